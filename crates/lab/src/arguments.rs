@@ -101,7 +101,7 @@ pub(crate) enum Command {
     New(New),
     /// List the built-in lessons.
     #[command(after_help = "Example: raft-lab lessons --lang ko")]
-    Lessons(Spoken),
+    Lessons(LanguageOption),
     /// Write the man pages and completions into a folder.
     #[command(hide = true)]
     Generate {
@@ -122,7 +122,6 @@ pub(crate) struct Render {
     pub(crate) strict: bool,
 }
 
-/// A file, a folder, - for the standard input, a link, or lesson/NAME.
 #[derive(Debug, Args)]
 pub(crate) struct Run {
     /// A scenario file, a share link, lesson/NAME, or - for standard input.
@@ -131,7 +130,7 @@ pub(crate) struct Run {
     #[arg(long)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) language: Spoken,
+    pub(crate) language: LanguageOption,
     /// Run this JavaScript server instead of the built-in Raft.
     #[arg(long, value_name = "FILE")]
     pub(crate) server: Option<PathBuf>,
@@ -165,9 +164,9 @@ pub(crate) struct Analyze {
     #[arg(long)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) public: Public,
+    pub(crate) host: HostOption,
     #[command(flatten)]
-    pub(crate) language: Spoken,
+    pub(crate) language: LanguageOption,
 }
 
 #[derive(Debug, Args)]
@@ -187,7 +186,7 @@ pub(crate) struct Trace {
     #[arg(long, conflicts_with_all = ["json", "shiviz"])]
     pub(crate) tla: bool,
     #[command(flatten)]
-    pub(crate) language: Spoken,
+    pub(crate) language: LanguageOption,
     /// Run this JavaScript server instead of the built-in Raft.
     #[arg(long, value_name = "FILE")]
     pub(crate) server: Option<PathBuf>,
@@ -238,9 +237,9 @@ pub(crate) struct Compare {
         value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,
     #[command(flatten)]
-    pub(crate) public: Public,
+    pub(crate) host: HostOption,
     #[command(flatten)]
-    pub(crate) language: Spoken,
+    pub(crate) language: LanguageOption,
 }
 
 impl Compare {
@@ -329,12 +328,12 @@ pub(crate) struct Link {
     #[arg(long, value_name = "TIME", value_parser = time_or_end)]
     pub(crate) at: Option<Moment>,
     #[command(flatten)]
-    pub(crate) public: Public,
+    pub(crate) host: HostOption,
     /// Open the run in a browser. Without --playground, the page is served locally.
     #[arg(long)]
     pub(crate) open: bool,
     #[command(flatten)]
-    pub(crate) page: Built,
+    pub(crate) page: PageOption,
 }
 
 #[derive(Debug, Args)]
@@ -350,20 +349,20 @@ pub(crate) struct Article {
     #[arg(long, value_name = "LANGUAGE", value_parser = language)]
     pub(crate) lang: Option<Language>,
     #[command(flatten)]
-    pub(crate) page: Built,
+    pub(crate) page: PageOption,
 }
 
-/// The built page.
+/// The option that names a hosted playground.
 #[derive(Debug, Args)]
-pub(crate) struct Public {
+pub(crate) struct HostOption {
     /// URL of a hosted playground, to which links lead. Without it, a link has no host.
     #[arg(long, value_name = "URL", env = "RAFT_PLAYGROUND_URL")]
     playground: Option<String>,
 }
 
-impl Public {
+impl HostOption {
     /// The address of the playground without a run; empty if there is none.
-    pub(crate) fn home(&self) -> Result<&str, String> {
+    pub(crate) fn playground_url(&self) -> Result<&str, String> {
         let given = self.playground.as_deref().unwrap_or_default().trim();
         let address = given.split('#').next().unwrap_or_default();
         if !given.is_empty() && !address.contains("://") {
@@ -375,8 +374,9 @@ impl Public {
     }
 }
 
+/// The option that names the folder of the built page.
 #[derive(Debug, Args)]
-pub(crate) struct Built {
+pub(crate) struct PageOption {
     /// Folder of the built page (dist), if it is not installed next to this program.
     #[arg(long = "page", value_name = "FOLDER", env = "RAFT_LAB_PAGE")]
     pub(crate) folder: Option<PathBuf>,
@@ -390,9 +390,9 @@ pub(crate) struct Page {
     #[arg(long, short, value_name = "FILE")]
     pub(crate) output: Option<PathBuf>,
     #[command(flatten)]
-    pub(crate) public: Public,
+    pub(crate) host: HostOption,
     #[command(flatten)]
-    pub(crate) page: Built,
+    pub(crate) page: PageOption,
 }
 
 #[derive(Debug, Args)]
@@ -427,15 +427,15 @@ pub(crate) struct Show {
     #[arg(long)]
     pub(crate) open: bool,
     #[command(flatten)]
-    pub(crate) public: Public,
+    pub(crate) host: HostOption,
     /// Keep reading as the log grows, and report new leaders, outages and violations. Handles log rotation
     /// and standard input.
     #[arg(long, short, conflicts_with_all = ["json", "output", "open"])]
     pub(crate) follow: bool,
     #[command(flatten)]
-    pub(crate) page: Built,
+    pub(crate) page: PageOption,
     #[command(flatten)]
-    pub(crate) language: Spoken,
+    pub(crate) language: LanguageOption,
 }
 
 #[derive(Debug, Args)]
@@ -449,24 +449,24 @@ pub(crate) struct New {
     /// The file to create, which must not exist [default: standard output].
     pub(crate) file: Option<PathBuf>,
     #[command(flatten)]
-    pub(crate) language: Spoken,
+    pub(crate) language: LanguageOption,
     /// Create a JavaScript server instead: the reference server (whole), or an exercise with its tests.
     #[arg(long, value_name = "EXERCISE", num_args = 0..=1, default_missing_value = "whole",
-        value_parser = own::internal::COURSE.map(|it| it.files.name))]
+        value_parser = own::internal::COURSE.map(|exercise| exercise.files.name))]
     pub(crate) server: Option<String>,
 }
 
 /// The language of sentences.
 #[derive(Clone, Copy, Debug, Args)]
-pub(crate) struct Spoken {
+pub(crate) struct LanguageOption {
     #[arg(long = "lang", value_name = "LANGUAGE", default_value = "en", value_parser = language)]
     #[arg(help = format!("Output language: {}", language_codes()))]
-    pub(crate) of: Language,
+    pub(crate) value: Language,
 }
 
 fn time(text: &str) -> Result<Time, String> {
-    let span = scenario::span(text.trim());
-    span.map(|span| Time(span.0)).ok_or_else(|| "expected a time such as 400ms or 1.5s".to_owned())
+    let span = scenario::span(text.trim()).ok_or("expected a time such as 400ms or 1.5s")?;
+    Ok(Time(span.0))
 }
 
 fn time_or_end(text: &str) -> Result<Moment, String> {
@@ -476,7 +476,7 @@ fn time_or_end(text: &str) -> Result<Moment, String> {
     time(text).map(Moment::Time).map_err(|why| format!("{why}, or end"))
 }
 
-/// `crashes=often`.
+/// Parses a fault's frequency, such as `crashes=often`.
 fn fault(text: &str) -> Result<(Fault, Share), String> {
     let (kind, share) = text.split_once('=').unwrap_or((text, ""));
     let mut kind = kind.trim();
@@ -486,7 +486,7 @@ fn fault(text: &str) -> Result<(Fault, Share), String> {
     }
 
     let fault = Fault::ALL.into_iter().find(|fault| fault.id().eq_ignore_ascii_case(kind));
-    let share = Share::ALL.into_iter().find(|one| one.id().eq_ignore_ascii_case(share.trim()));
+    let share = Share::ALL.into_iter().find(|known| known.id().eq_ignore_ascii_case(share.trim()));
     if let (Some(fault), Some(share)) = (fault, share) {
         return Ok((fault, share));
     }
@@ -496,14 +496,16 @@ fn fault(text: &str) -> Result<(Fault, Share), String> {
     Err(format!("expected one of {kinds}, then = and one of {shares}, such as crashes=often"))
 }
 
-/// `2/10`: the third of ten parts.
+/// Parses a shard. `2/10` is the third of ten.
 fn shard(text: &str) -> Result<(u64, u64), String> {
-    let parts = text.split_once('/');
-    let parts =
-        parts.and_then(|(part, of)| Some((part.trim().parse().ok()?, of.trim().parse().ok()?)));
-    parts.filter(|(part, of)| part < of).ok_or_else(|| {
-        "expected a shard index, from 0, and the number of shards, such as 2/10".to_owned()
-    })
+    if let Some((index, count)) = text.split_once('/')
+        && let Ok(index) = index.trim().parse()
+        && let Ok(count) = count.trim().parse()
+        && index < count
+    {
+        return Ok((index, count));
+    }
+    Err("expected a shard index, from 0, and the number of shards, such as 2/10".to_owned())
 }
 
 fn language_codes() -> String {
@@ -514,21 +516,34 @@ fn language(code: &str) -> Result<Language, String> {
     Language::from_code(code).ok_or_else(|| format!("expected one of {}", language_codes()))
 }
 
+/// Parses a server with an optional log index: `S2` or `S2:3`.
 fn entry(text: &str) -> Result<(NodeId, Option<usize>), String> {
-    let (server, index) =
-        text.split_once(':').map_or((text, None), |(server, it)| (server, Some(it)));
-    let id = server.trim().trim_start_matches(['S', 's']).parse().ok().and_then(NodeId::new);
-    let index = index.map(|it| it.trim().parse().ok().filter(|it| 0 < *it).ok_or(())).transpose();
-    id.zip(index.ok())
-        .ok_or_else(|| "expected a server and an index from 1, such as S2:3".to_owned())
+    const EXPECTED: &str = "expected a server and an index from 1, such as S2:3";
+    let (server, index) = match text.split_once(':') {
+        Some((server, index)) => (server, Some(index)),
+        None => (text, None),
+    };
+
+    let number = server.trim().trim_start_matches(['S', 's']).parse().map_err(|_| EXPECTED)?;
+    let id = NodeId::new(number).ok_or(EXPECTED)?;
+
+    let Some(index) = index else { return Ok((id, None)) };
+    match index.trim().parse() {
+        Ok(index @ 1..) => Ok((id, Some(index))),
+        Ok(0) | Err(_) => Err(EXPECTED.to_owned()),
+    }
 }
 
+/// Parses a bound of the exhaustive search, such as `terms=2`.
 fn bound(text: &str) -> Result<(Bound, u8), String> {
     let (name, count) = text.split_once('=').ok_or("expected KIND=N, such as terms=2")?;
-    let bound = Bound::ALL.into_iter().find(|it| it.id().eq_ignore_ascii_case(name.trim()));
-    let bound =
-        bound.ok_or_else(|| format!("expected one of {}", Bound::ALL.map(Bound::id).join(", ")))?;
-    Ok((bound, count.trim().parse().map_err(|_| "expected a number from 0 to 255 after =")?))
+    let bound = Bound::ALL.into_iter().find(|bound| bound.id().eq_ignore_ascii_case(name.trim()));
+    let Some(bound) = bound else {
+        return Err(format!("expected one of {}", Bound::ALL.map(Bound::id).join(", ")));
+    };
+
+    let count = count.trim().parse().map_err(|_| "expected a number from 0 to 255 after =")?;
+    Ok((bound, count))
 }
 
 #[cfg(test)]

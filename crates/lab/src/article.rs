@@ -2,19 +2,24 @@
 
 use crate::arguments::Article;
 use crate::input::Source;
-use crate::{Outcome, built, say};
+use crate::{Outcome, built, print};
 use course::internal::{Publication, publish};
 use std::process::ExitCode;
 
 pub(crate) fn article(args: &Article) -> Outcome<ExitCode> {
-    if args.lesson.extension().is_some_and(|it| it.eq_ignore_ascii_case("md")) {
+    if args.lesson.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md")) {
         let found = args.lesson.display();
         return Err(format!("expected the lesson first: raft-lab article LESSON.raft {found}"));
     }
-    Source::with_warnings(&args.lesson.to_string_lossy())?;
+    Source::of(&args.lesson.to_string_lossy())?.print_warnings();
 
-    let beside = Some(args.lesson.with_extension("md")).filter(|it| it.is_file());
-    let text = args.text.as_deref().or(beside.as_deref());
+    let default_text = args.lesson.with_extension("md");
+    let text = match &args.text {
+        Some(text) => Some(text.as_path()),
+        None if default_text.is_file() => Some(default_text.as_path()),
+        None => None,
+    };
+
     let warnings = publish(Publication {
         lesson: &args.lesson,
         text,
@@ -27,6 +32,6 @@ pub(crate) fn article(args: &Article) -> Outcome<ExitCode> {
     }
 
     let page = args.output.join("index.html");
-    say(&format!("wrote {} from {}\n", page.display(), text.unwrap_or(&args.lesson).display()))?;
+    print(&format!("wrote {} from {}\n", page.display(), text.unwrap_or(&args.lesson).display()))?;
     Ok(ExitCode::SUCCESS)
 }

@@ -1,12 +1,12 @@
 //! The folder of the built page.
 
 use crate::Outcome;
-use crate::arguments::Built;
+use crate::arguments::PageOption;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The folder of the built page: as given, beside this program, in an installed player, or in a checkout.
-pub(crate) fn folder(args: &Built) -> Outcome<PathBuf> {
+pub(crate) fn folder(args: &PageOption) -> Outcome<PathBuf> {
     if let Some(folder) = &args.folder {
         if is_page(folder) {
             return Ok(folder.clone());
@@ -16,23 +16,38 @@ pub(crate) fn folder(args: &Built) -> Outcome<PathBuf> {
         return Err(format!("{}: expected a built page, found {found}", folder.display()));
     }
 
-    let program = env::current_exe().and_then(|it| it.canonicalize()).unwrap_or_default();
-    let beside = program.ancestors().skip(1).take(3);
-    let beside = beside.flat_map(|it| [it.join("share/raft-lab/page"), it.join("dist")]);
-    let here = env::current_dir().unwrap_or_default();
-    let local = here.ancestors().map(|it| it.join("node_modules/@raft-playground/player/page"));
+    let program = env::current_exe().and_then(|path| path.canonicalize()).unwrap_or_default();
+    if let Some(folder) = candidates(&program).into_iter().find(|folder| is_page(folder)) {
+        return Ok(folder);
+    }
+
+    let others = "Or install the player's npm package, or pass the page's folder with --page.";
+    let advice = installation_advice(&program);
+    Err(format!("this command needs the web page, which is not installed. {advice}\n{others}"))
+}
+
+/// The folders in which the page may be, in the order of preference.
+fn candidates(program: &Path) -> Vec<PathBuf> {
+    let mut folders = Vec::new();
+    for parent in program.ancestors().skip(1).take(3) {
+        folders.push(parent.join("share/raft-lab/page"));
+        folders.push(parent.join("dist"));
+    }
+
+    let current = env::current_dir().unwrap_or_default();
+    for project in current.ancestors() {
+        folders.push(project.join("node_modules/@raft-playground/player/page"));
+    }
 
     // A global npm installation links its command to the package's `cli.js`.
-    let path = env::var_os("PATH").unwrap_or_default();
-    let commands = env::split_paths(&path).flat_map(|it| it.join("raft-playground").canonicalize());
-    let global = commands.map(|it| it.with_file_name("page"));
+    for bin in env::split_paths(&env::var_os("PATH").unwrap_or_default()) {
+        if let Ok(script) = bin.join("raft-playground").canonicalize() {
+            folders.push(script.with_file_name("page"));
+        }
+    }
 
-    let mut places = beside.chain(local).chain(global).chain([here.join("dist")]);
-    places.find(|it| is_page(it)).ok_or_else(|| {
-        let others = "Or install the player's npm package, or pass the page's folder with --page.";
-        let advice = advice(&program);
-        format!("this command needs the web page, which is not installed. {advice}\n{others}")
-    })
+    folders.push(current.join("dist"));
+    folders
 }
 
 /// True if the folder has the playground's `index.html`, and not that of another project.
@@ -42,16 +57,19 @@ fn is_page(folder: &Path) -> bool {
 }
 
 /// The command that installs the page. `cargo install --git` keeps the checkout that it built from.
-fn advice(program: &Path) -> String {
+fn installation_advice(program: &Path) -> String {
     let checkout = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2);
-    let checkout = checkout.filter(|it| it.join("Trunk.toml").is_file());
-    let root = program.parent().filter(|it| it.ends_with("bin")).and_then(Path::parent);
-    match checkout.zip(root) {
-        Some((checkout, root)) => format!(
+    if let Some(checkout) = checkout
+        && checkout.join("Trunk.toml").is_file()
+        && let Some(bin) = program.parent()
+        && bin.ends_with("bin")
+        && let Some(root) = bin.parent()
+    {
+        return format!(
             "To install it, run:\n  (cd '{}' && CARGO_INSTALL_ROOT='{}' cargo xtask install)",
             checkout.display(),
             root.display()
-        ),
-        None => "Run `cargo xtask install` in a checkout.".to_owned(),
+        );
     }
+    "Run `cargo xtask install` in a checkout.".to_owned()
 }

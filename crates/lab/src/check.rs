@@ -5,7 +5,7 @@ use crate::input::Source;
 use crate::judge::{Checked, examine};
 use crate::own::Server;
 use crate::parallel::Workers;
-use crate::{Context, FAILED, Outcome, UNREADABLE, junit, own, processors, say};
+use crate::{Context, FAILED, Outcome, UNREADABLE, junit, own, print, processors};
 use scenario::Language;
 use std::collections::BTreeSet;
 use std::process::ExitCode;
@@ -14,7 +14,7 @@ use std::time::Instant;
 pub(crate) fn check(args: &Check) -> Outcome<ExitCode> {
     let sources = Source::all(&args.runs)?;
     let start = Instant::now();
-    let server = match Server::given(args.server.as_deref()) {
+    let server = match Server::load(args.server.as_deref()) {
         Ok(server) => server,
         Err(why) => {
             // A file that does not load must not leave the report of an earlier one in place.
@@ -26,30 +26,36 @@ pub(crate) fn check(args: &Check) -> Outcome<ExitCode> {
     };
 
     let jobs = args.jobs.map_or_else(processors, usize::from).min(sources.len()).max(1);
-    let checked = in_parallel(&sources, jobs, server.as_ref());
-    for one in checked.iter().filter(|one| !one.has_passed()) {
-        match &one.result {
-            Err(mistakes) => say(&format!("{mistakes}\n"))?,
+    let workers = Workers::new(jobs, sources.len());
+    let checked =
+        workers.map(sources.len(), |position| check_source(&sources[position], server.as_ref()));
+    // This clears the line of progress.
+    drop(workers);
+
+    for case in checked.iter().filter(|case| !case.has_passed()) {
+        match &case.result {
+            Err(mistakes) => print(&format!("{mistakes}\n"))?,
             Ok(failures) => {
                 for failed in failures {
-                    say(&format!("{}: {}\n", one.name, failed.sentence()))?;
+                    print(&format!("{}: {}\n", case.name, failed.sentence()))?;
                 }
             }
         }
     }
-    remarks(checked.iter().filter(|one| !one.has_passed()))?;
+
+    print_remarks(checked.iter().filter(|case| !case.has_passed()))?;
     write_junit(args, &checked, start)?;
-    say(&totals(&checked, start))?;
+    print(&totals(&checked, start))?;
 
-    // After the result, so that whoever reads only that finds it first.
+    // These lines follow the totals, so that a passing check starts with its result.
     let tested: BTreeSet<_> =
-        checked.iter().map(|one| &one.tested).filter(|it| !it.is_empty()).collect();
+        checked.iter().map(|case| &case.tested).filter(|name| !name.is_empty()).collect();
     for implementation in tested {
-        say(&format!("tested: {implementation}\n"))?;
+        print(&format!("tested: {implementation}\n"))?;
     }
-    remarks(checked.iter().filter(|one| one.has_passed()))?;
+    print_remarks(checked.iter().filter(|case| case.has_passed()))?;
 
-    if checked.iter().any(|one| one.result.is_err()) {
+    if checked.iter().any(|case| case.result.is_err()) {
         Ok(ExitCode::from(UNREADABLE))
     } else if checked.iter().all(Checked::has_passed) {
         Ok(ExitCode::SUCCESS)
@@ -66,34 +72,29 @@ fn write_junit(args: &Check, checked: &[Checked], start: Instant) -> Outcome {
 
 /// The line with the numbers of passed and failed scenarios.
 fn totals(checked: &[Checked], start: Instant) -> String {
-    let passed = checked.iter().filter(|one| one.has_passed()).count();
+    let passed = checked.iter().filter(|case| case.has_passed()).count();
     let failed = checked.len() - passed;
-    let undecided = match checked.iter().filter(|one| one.has_no_verdict()).count() {
+    let undecided = match checked.iter().filter(|case| case.has_no_verdict()).count() {
         0 => String::new(),
         count => format!(" ({count} without a verdict)"),
     };
 
-    let count: usize = checked.iter().map(|one| one.expectations).sum();
+    let count: usize = checked.iter().map(|case| case.expectations).sum();
     let noun = if count == 1 { "expectation" } else { "expectations" };
     let seconds = start.elapsed().as_secs_f64();
     format!("{passed} passed, {failed} failed{undecided}; {count} {noun} in {seconds:.1} s\n")
 }
 
-fn remarks<'a>(all: impl Iterator<Item = &'a Checked>) -> Outcome<()> {
-    for one in all {
-        for remark in &one.remarks {
-            say(&format!("{}: {remark}\n", one.name))?;
+fn print_remarks<'a>(cases: impl Iterator<Item = &'a Checked>) -> Outcome<()> {
+    for case in cases {
+        for remark in &case.remarks {
+            print(&format!("{}: {remark}\n", case.name))?;
         }
     }
     Ok(())
 }
 
-/// Checks all sources on so many threads. The results are in the order of the sources.
-fn in_parallel(sources: &[Source], jobs: usize, server: Option<&Server>) -> Vec<Checked> {
-    Workers::new(jobs, sources.len()).map(sources.len(), |it| checked(&sources[it], server))
-}
-
-fn checked(source: &Source, server: Option<&Server>) -> Checked {
+fn check_source(source: &Source, server: Option<&Server>) -> Checked {
     let start = Instant::now();
     match examine(source, server, Language::ENGLISH) {
         Err(why) => Checked::unreadable(source, why),
@@ -103,7 +104,7 @@ fn checked(source: &Source, server: Option<&Server>) -> Checked {
             expectations: examined.scenario.expects.len(),
             took: start.elapsed(),
             remarks: examined.remarks,
-            tested: own::tested(examined.server.as_ref()),
+            tested: own::implementation_name(examined.server.as_ref()),
         },
     }
 }

@@ -33,13 +33,13 @@ pub(crate) struct Summary {
     seconds: f64,
 }
 
-/// Calls `turn` until it says that the answer is final, the time is up or the user interrupts. Returns the time taken.
-pub(crate) fn advance(mut turn: impl FnMut() -> bool, seconds: u64) -> Outcome<Duration> {
+/// Calls `step` until it says that the answer is final, the time is up or the user interrupts. Returns the time taken.
+pub(crate) fn advance_for(mut step: impl FnMut() -> bool, seconds: u64) -> Outcome<Duration> {
     interrupt::install()?;
-    let begin = Instant::now();
-    let length = Duration::from_secs(seconds);
-    while !turn() && begin.elapsed() < length && !interrupt::is_requested() {}
-    Ok(begin.elapsed())
+    let start = Instant::now();
+    let limit = Duration::from_secs(seconds);
+    while !step() && start.elapsed() < limit && !interrupt::is_requested() {}
+    Ok(start.elapsed())
 }
 
 impl Summary {

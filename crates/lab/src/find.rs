@@ -1,4 +1,4 @@
-//! `find`: searches for a short run in which a property breaks.
+//! `raft-lab find`: searches for a short run that violates a property.
 
 mod campaign;
 mod exhaustive;
@@ -8,7 +8,7 @@ mod report;
 
 use crate::arguments::Find;
 use crate::input::Source;
-use crate::{FAILED, Outcome, interrupt, own, processors, say};
+use crate::{FAILED, Outcome, blame, interrupt, own, print, processors};
 use campaign::Campaign;
 use explore::{Mix, Wanted};
 use finding::Finding;
@@ -19,7 +19,7 @@ use sim::{Property, Settings};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-/// The number of starts of which `--all-rules` prints the median.
+/// The number of searches of which `--all-rules` prints the median.
 const SEARCHES_PER_RULE: u64 = 3;
 
 pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
@@ -27,15 +27,17 @@ pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
         return merge::merge(&args.merge);
     }
 
-    let mut server = own::Server::given(args.server.as_deref())?;
+    let mut server = own::Server::load(args.server.as_deref())?;
     let mut script = None;
     if let Some(run) = &args.run {
-        let source = Source::with_warnings(run)?;
+        let source = Source::read_and_warn(run)?;
         let scenario = source.scenario()?;
-        server = own::Server::of(&source, &scenario, server.as_ref())?;
+        server = own::Server::for_scenario(&source, &scenario, server.as_ref())?;
         script = Some(scenario.script);
     }
-    let has_edits = script.iter().flat_map(|it| &it.acts).any(|it| Edit::of(&it.act).is_some());
+
+    let has_edits =
+        script.iter().flat_map(|script| &script.acts).any(|timed| Edit::of(&timed.act).is_some());
     if has_edits && args.at.is_none() {
         note!(
             "warning: the search ignores the actions of the run, including its edits; --at TIME keeps them"
@@ -43,11 +45,15 @@ pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
     }
 
     if args.exhaustive {
-        let wanted = wanted(args, script.as_ref().map(|script| script.settings))?;
+        let wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
         return exhaustive::find(args, &wanted, script, server.is_some());
     }
 
-    let session = server.as_ref().map(own::Server::session).transpose()?;
+    // The session keeps the user's program loaded until the search ends.
+    let session = match &server {
+        Some(server) => Some(server.session()?),
+        None => None,
+    };
     if server.is_some()
         && let Some(script) = &mut script
         && !script.settings.start.is_empty()
@@ -57,22 +63,23 @@ pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
         );
         script.settings.start = sim::InitialLogs::default();
     }
-    let mut wanted = wanted(args, script.as_ref().map(|script| script.settings))?;
+
+    let mut wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
     check_initial_logs(&wanted.settings)?;
 
     // A search from a moment must continue the run as it is; any other makes new runs.
     if args.at.is_none() {
         wanted.settings = sim::internal::revised(wanted.settings);
     }
-    wanted.settings.own = session.as_ref().map(|it| it.program());
-    if let Some(it) = &mut script {
-        it.settings.own = wanted.settings.own;
+    wanted.settings.own = session.as_ref().map(|session| session.program());
+    if let Some(script) = &mut script {
+        script.settings.own = wanted.settings.own;
     }
 
     let campaign = Campaign {
         wanted,
-        begin: script.zip(args.at),
-        length: match args.records {
+        continues_from: script.zip(args.at),
+        time_limit: match args.records {
             Some(_) => Duration::MAX,
             None => Duration::from_secs(args.seconds),
         },
@@ -81,24 +88,33 @@ pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
         shard: args.shard,
         jobs: args.jobs.map_or_else(processors, usize::from),
     };
-    if campaign.search(0).is_none() {
-        if server.is_some()
-            && let Some((script, _)) = &campaign.begin
-            && let Some(feature) = ::own::internal::unsupported(script)
-        {
-            return Err(format!(
-                "--at: user servers do not support {feature}; choose an earlier moment"
-            ));
-        }
-        let why = "the search cannot start there: a property was already violated, or the run is too long";
-        return Err(format!("--at: {why}; choose an earlier moment"));
-    }
+
+    check_start(&campaign, server.is_some())?;
 
     if args.all_rules {
         return all_rules(&campaign);
     }
     interrupt::install()?;
     search(args, campaign, server.as_ref())
+}
+
+/// Refuses a moment from which the search cannot continue.
+fn check_start(campaign: &Campaign, has_user_server: bool) -> Outcome {
+    if campaign.search(0).is_some() {
+        return Ok(());
+    }
+
+    if has_user_server
+        && let Some((script, _)) = &campaign.continues_from
+        && let Some(feature) = ::own::internal::unsupported(script)
+    {
+        return Err(format!(
+            "--at: user servers do not support {feature}; choose an earlier moment"
+        ));
+    }
+    let why =
+        "the search cannot start there: a property was already violated, or the run is too long";
+    Err(format!("--at: {why}; choose an earlier moment"))
 }
 
 /// Refuses initial logs from which a violation would prove nothing.
@@ -117,8 +133,8 @@ fn check_initial_logs(settings: &sim::Settings) -> Outcome {
 
 /// Plays the prepared runs and then the campaign, and prints the shortest failure.
 fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Outcome<ExitCode> {
-    let begin = Instant::now();
-    let code = server.map_or("", |it| &it.code);
+    let start = Instant::now();
+    let code = server.map_or("", |server| &server.code);
 
     // Unless the options narrow the search, a user's server first takes the exercises' tests.
     let is_unrestricted = args.run.is_none() && args.faults.is_empty() && args.property.is_none();
@@ -129,59 +145,67 @@ fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> 
 
     let result = match &shortest {
         Some(finding) => {
-            announce(args, finding, begin.elapsed(), code)?;
+            announce(args, finding, start.elapsed(), code)?;
             let shortest = Some(finding.found.clone());
-            campaign::Result { shortest, took: begin.elapsed(), ..Default::default() }
+            campaign::SearchResult { shortest, took: start.elapsed(), ..Default::default() }
         }
         None => {
-            campaign.length = campaign.length.saturating_sub(begin.elapsed());
+            campaign.time_limit = campaign.time_limit.saturating_sub(start.elapsed());
             let result = campaign.run(|found| {
                 let finding = Finding::of(found.clone(), server, campaign.wanted.property)?;
-                announce(args, &finding, begin.elapsed(), code)?;
+                announce(args, &finding, start.elapsed(), code)?;
                 shortest = Some(finding);
                 Ok(())
             })?;
-            campaign::Result { took: begin.elapsed(), ..result }
+            campaign::SearchResult { took: start.elapsed(), ..result }
         }
     };
 
     if args.json {
-        say(&report::summary(&result, campaign.jobs))?;
+        print(&report::json_summary(&result, campaign.jobs))?;
     } else if let Some(finding) = &shortest {
-        say(&report::scenario(finding, code))?;
+        print(&report::scenario(finding, code))?;
     }
-    if let Some(blame) = shortest.and_then(|it| it.blame) {
-        note!("{}", own::blame(&blame, Language::ENGLISH));
+
+    if let Some(blame) = shortest.and_then(|finding| finding.blame) {
+        note!("{}", blame::sentence(&blame, Language::ENGLISH));
     }
     if server.is_some() {
-        note!("tested: {}", own::tested(server));
+        note!("tested: {}", own::implementation_name(server));
     }
-    note!("{}", report::tally(&result, campaign.jobs, server.is_some()));
+    note!("{}", report::statistics(&result, campaign.jobs, server.is_some()));
     Ok(if result.shortest.is_some() { ExitCode::from(FAILED) } else { ExitCode::SUCCESS })
 }
 
 /// Reports a finding while the search continues.
 fn announce(args: &Find, finding: &Finding, elapsed: Duration, code: &str) -> Outcome {
     if args.json {
-        return say(&report::line(finding, elapsed, code));
+        return print(&report::json_line(finding, elapsed, code));
     }
-    note!("{}", report::news(finding, elapsed));
+    note!("{}", report::progress_line(finding, elapsed));
     Ok(())
 }
 
 /// The subject of the search: these settings, or any settings.
-fn wanted(args: &Find, given: Option<Settings>) -> Outcome<Wanted> {
+fn search_target(args: &Find, given: Option<Settings>) -> Outcome<Wanted> {
     let mut settings = given.unwrap_or_default();
     for id in &args.off {
-        settings.raft.off = settings.raft.off.with(rule(id)?);
+        settings.raft.off = settings.raft.off.with(parse_rule(id)?);
     }
-    let property = args.property.as_deref().map(property).transpose()?;
-    let mix =
-        args.faults.iter().fold(Mix::default(), |mix, (fault, share)| mix.with(*fault, *share));
+
+    let property = match &args.property {
+        Some(id) => Some(parse_property(id)?),
+        None => None,
+    };
+
+    let mut mix = Mix::default();
+    for (fault, frequency) in &args.faults {
+        mix = mix.with(*fault, *frequency);
+    }
     Ok(Wanted { settings, property, varies_settings: given.is_none(), mix })
 }
 
-fn rule(id: &str) -> Outcome<Rule> {
+fn parse_rule(id: &str) -> Outcome<Rule> {
     let optional = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off());
     if let Some(rule) = optional.clone().find(|rule| rule.id().eq_ignore_ascii_case(id)) {
         return Ok(rule);
@@ -191,26 +215,28 @@ fn rule(id: &str) -> Outcome<Rule> {
     Err(format!("--off {id}: expected one of {}", all.join(", ")))
 }
 
-fn property(id: &str) -> Outcome<Property> {
-    let found = Property::ALL.iter().copied().find(|one| one.id().eq_ignore_ascii_case(id));
+fn parse_property(id: &str) -> Outcome<Property> {
+    let found =
+        Property::ALL.iter().copied().find(|property| property.id().eq_ignore_ascii_case(id));
     found.ok_or_else(|| {
-        let all: Vec<&str> = Property::ALL.iter().map(|one| one.id()).collect();
+        let all: Vec<&str> = Property::ALL.iter().map(|property| property.id()).collect();
         format!("--property {id}: expected one of {}", all.join(", "))
     })
 }
 
-/// A table of all rules that can be off: how soon a run is found, and how short it gets.
+/// Disables each rule in turn, and prints how soon a failing run is found and how short it gets.
 fn all_rules(campaign: &Campaign) -> Outcome<ExitCode> {
-    say(&report::table_head())?;
+    print(&report::table_head())?;
     for rule in Rule::ALL.iter().copied().filter(|rule| rule.can_be_off()) {
         let mut wanted = campaign.wanted;
         wanted.settings.raft.off = RuleSet::NONE.with(rule);
+
         let mut results = Vec::new();
-        for start in 0..SEARCHES_PER_RULE {
-            let seed = campaign.seed.wrapping_add(start * 1_000);
+        for round in 0..SEARCHES_PER_RULE {
+            let seed = campaign.seed.wrapping_add(round * 1_000);
             results.push(Campaign { wanted, seed, ..campaign.clone() }.run(|_| Ok(()))?);
         }
-        say(&report::row(rule, &mut results))?;
+        print(&report::row(rule, &mut results))?;
     }
     Ok(ExitCode::SUCCESS)
 }

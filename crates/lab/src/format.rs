@@ -2,14 +2,14 @@
 
 use crate::arguments::Fmt;
 use crate::input::Source;
-use crate::{Context, FAILED, Outcome, say};
+use crate::{Context, FAILED, Outcome, print};
 use scenario::Language;
 use std::fs;
 use std::process::ExitCode;
 
 pub(crate) fn format(args: &Fmt) -> Outcome<ExitCode> {
-    let input = vec!["-".to_owned()];
-    let sources = Source::all(if args.files.is_empty() { &input } else { &args.files })?;
+    let stdin = vec!["-".to_owned()];
+    let sources = Source::all(if args.files.is_empty() { &stdin } else { &args.files })?;
 
     let mut unformatted = 0;
     let mut mistakes = Vec::new();
@@ -24,18 +24,17 @@ pub(crate) fn format(args: &Fmt) -> Outcome<ExitCode> {
         };
 
         let is_formatted = formatted.as_bytes() == source.bytes;
-        match &source.file {
-            _ if args.check => {
-                if !is_formatted {
-                    say(&format!("{}: not formatted\n", source.name))?;
-                    unformatted += 1;
-                }
+        if args.check {
+            if !is_formatted {
+                print(&format!("{}: not formatted\n", source.name))?;
+                unformatted += 1;
             }
-            Some(file) if !is_formatted => {
-                fs::write(file, formatted).map_err(|why| format!("{}: {why}", source.name))?;
+        } else if let Some(file) = &source.file {
+            if !is_formatted {
+                fs::write(file, formatted).context(&source.name)?;
             }
-            Some(_) => {}
-            None => say(&formatted)?,
+        } else {
+            print(&formatted)?;
         }
     }
 

@@ -14,27 +14,30 @@ pub(crate) struct Source {
     /// The name of the file, `-`, or the link itself.
     pub(crate) name: String,
     pub(crate) bytes: Vec<u8>,
-    /// The place of the file, if it is one.
+    /// The path, if it is a file.
     pub(crate) file: Option<PathBuf>,
 }
 
 impl Source {
-    /// The source that a word of the command line names.
-    pub(crate) fn of(word: &str) -> Outcome<Self> {
-        if word == "-" {
+    /// The source that an argument names. One that is no existing file is itself the run, such as a link.
+    pub(crate) fn of(argument: &str) -> Outcome<Self> {
+        if argument == "-" {
             let bytes = read_limited(stdin()).map_err(|why| format!("standard input: {why}"))?;
             return Ok(Self { name: "-".to_owned(), bytes, file: None });
         }
-        match fs::metadata(word) {
-            Ok(found) if found.is_dir() => Err(format!("{word}: expected a file, found a folder")),
-            Ok(_) => Self::file(Path::new(word)),
-            Err(_) => Ok(Self { name: word.to_owned(), bytes: word.into(), file: None }),
+
+        match fs::metadata(argument) {
+            Ok(found) if found.is_dir() => {
+                Err(format!("{argument}: expected a file, found a folder"))
+            }
+            Ok(_) => Self::file(Path::new(argument)),
+            Err(_) => Ok(Self { name: argument.to_owned(), bytes: argument.into(), file: None }),
         }
     }
 
-    /// The source that a word names, after its warnings are printed.
-    pub(crate) fn with_warnings(word: &str) -> Outcome<Self> {
-        let source = Self::of(word)?;
+    /// Like [`Self::of`], and prints the source's warnings.
+    pub(crate) fn read_and_warn(argument: &str) -> Outcome<Self> {
+        let source = Self::of(argument)?;
         source.print_warnings();
         Ok(source)
     }
@@ -55,27 +58,29 @@ impl Source {
         }
     }
 
-    fn file(place: &Path) -> Outcome<Self> {
-        let name = place.display().to_string();
+    fn file(path: &Path) -> Outcome<Self> {
+        let name = path.display().to_string();
         let bytes =
-            fs::File::open(place).and_then(read_limited).map_err(|why| format!("{name}: {why}"))?;
-        Ok(Self { name, bytes, file: Some(place.to_owned()) })
+            fs::File::open(path).and_then(read_limited).map_err(|why| format!("{name}: {why}"))?;
+        Ok(Self { name, bytes, file: Some(path.to_owned()) })
     }
 
-    /// The sources of several words. A folder stands for the `.raft` files in it.
-    pub(crate) fn all(words: &[String]) -> Outcome<Vec<Self>> {
+    /// The sources of several arguments. A folder stands for the `.raft` files in it.
+    pub(crate) fn all(arguments: &[String]) -> Outcome<Vec<Self>> {
         let mut found = Vec::new();
-        for word in words {
-            if Path::new(word).is_dir() {
-                let files = scenarios_in(Path::new(word))?;
+        for argument in arguments {
+            if Path::new(argument).is_dir() {
+                let files = scenarios_in(Path::new(argument))?;
                 if files.is_empty() {
-                    return Err(format!("{word}: expected .raft files in this folder, found none"));
+                    return Err(format!(
+                        "{argument}: expected .raft files in this folder, found none"
+                    ));
                 }
                 for file in files {
                     found.push(Self::file(&file)?);
                 }
             } else {
-                found.push(Self::of(word)?);
+                found.push(Self::of(argument)?);
             }
         }
         Ok(found)
@@ -95,7 +100,7 @@ impl Source {
 
     fn is_log(&self) -> bool {
         let extension = self.file.as_deref().and_then(Path::extension);
-        extension.is_some_and(|it| it.eq_ignore_ascii_case("log"))
+        extension.is_some_and(|extension| extension.eq_ignore_ascii_case("log"))
     }
 
     /// The run in it as a scenario.
@@ -105,37 +110,41 @@ impl Source {
             Run::Scenario(scenario) => Ok(*scenario),
             Run::Lesson(lesson) => scenario::parse(lesson.text).map_err(|why| why.to_string()),
             Run::Greeting => Err(format!("{}: expected a run, found an empty text", self.name)),
-            Run::Fresh(_) | Run::Link(_) => Ok(played(opened.run)?.scenario()),
+            Run::Fresh(_) | Run::Link(_) => Ok(open_at_moment(opened.run)?.scenario()),
         }
     }
 
     /// All mistakes, each with the name of the source and its place.
     fn describe_error(&self, error: &OpenError) -> String {
-        let is_word = self.file.is_none() && self.name.as_bytes() == self.bytes;
-        if is_word && matches!(error, OpenError::Link(_)) && !resembles_link(&self.name) {
+        let is_inline = self.file.is_none() && self.name.as_bytes() == self.bytes;
+        if is_inline && matches!(error, OpenError::Link(_)) && !resembles_link(&self.name) {
             return format!("{}: expected a file or a link, found no such file", self.name);
         }
-        if self.file.as_deref().and_then(Path::extension).is_some_and(|it| it == "js") {
+        if self.file.as_deref().and_then(Path::extension).is_some_and(|extension| extension == "js")
+        {
             return format!(
                 "{0}: expected a scenario, found a program; `--server {0}` runs it",
                 self.name
             );
         }
+
         let lines = error.say_all(Language::ENGLISH);
-        let place = if is_word { String::new() } else { format!("{}: ", self.name) };
-        lines.iter().map(|text| format!("{place}{text}")).collect::<Vec<_>>().join("\n")
+        let prefix = if is_inline { String::new() } else { format!("{}: ", self.name) };
+        lines.iter().map(|text| format!("{prefix}{text}")).collect::<Vec<_>>().join("\n")
     }
 }
 
 /// True if a word is more likely a share link than a path. Without its `#`, a link is long base64url
 /// text that starts with the format version.
-fn resembles_link(word: &str) -> bool {
-    let is_bare = word.starts_with(['A', 'B']) && 16 <= word.len();
-    word.contains('#') || is_bare && !word.contains(['.', '/', '\\'])
+fn resembles_link(argument: &str) -> bool {
+    let is_bare = argument.starts_with(['A', 'B'])
+        && argument.len() >= 16
+        && !argument.contains(['.', '/', '\\']);
+    argument.contains('#') || is_bare
 }
 
 /// The run, played to its moment.
-pub(crate) fn played(run: Run) -> Outcome<Playback> {
+pub(crate) fn open_at_moment(run: Run) -> Outcome<Playback> {
     let Opened { mut playback, remark, .. } = Playback::open(run);
     match remark.or_else(|| playback.arrive()) {
         Some(remark) => Err(remark.say(Language::ENGLISH)),
@@ -167,12 +176,12 @@ fn scenarios_in(folder: &Path) -> Outcome<Vec<PathBuf>> {
 
     let mut found = Vec::new();
     for entry in entries {
-        let place = entry.path();
+        let path = entry.path();
         // `file_type` does not follow symbolic links, so a cycle of links cannot recurse.
         if entry.file_type().context(folder.display())?.is_dir() {
-            found.extend(scenarios_in(&place)?);
-        } else if place.extension().is_some_and(|it| it.eq_ignore_ascii_case("raft")) {
-            found.push(place);
+            found.extend(scenarios_in(&path)?);
+        } else if path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("raft")) {
+            found.push(path);
         }
     }
     Ok(found)

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 static IS_REQUESTED: AtomicBool = AtomicBool::new(false);
 
-/// Takes interrupts from now on. The second one ends the program at once.
+/// Installs the handler for interrupts.
 pub(crate) fn install() -> Outcome {
     match ctrlc::set_handler(on_interrupt) {
         Ok(()) | Err(ctrlc::Error::MultipleHandlers) => Ok(()),
@@ -20,7 +20,7 @@ fn on_interrupt() {
     }
 }
 
-/// True if the user or a system asked for the end.
+/// True if an interrupt has arrived.
 pub(crate) fn is_requested() -> bool {
     IS_REQUESTED.load(Ordering::Relaxed)
 }

@@ -1,9 +1,9 @@
-//! The judgement of one scenario: its failed expectations and broken properties.
+//! The judgement of one scenario: its failed expectations and violated properties.
 
-use crate::Outcome;
 use crate::input::Source;
 use crate::own::{self, Server};
-use ::own::internal::{Outcome as Judged, unsupported};
+use crate::{Outcome, blame};
+use ::own::internal::{Judgement, Outcome as Judged, unsupported};
 use explore::internal::is_limit;
 use scenario::internal::{Solutions, Warning};
 use scenario::limits::MAX_RECORDS;
@@ -11,7 +11,7 @@ use scenario::{Claim, Language, Played, Scenario};
 use sim::{Property, World};
 use std::time::Duration;
 
-/// A failed expectation or a broken property.
+/// A failed expectation or a violated property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Failed {
     /// The line of the expectation; none for a property that no line names.
@@ -59,7 +59,7 @@ fn line_warnings(source: &Source, scenario: &Scenario, language: Language) -> Ve
 }
 
 /// The warnings about the actions, a line each. They are no failure.
-fn warnings(scenario: &Scenario, language: Language) -> Vec<String> {
+fn action_warnings(scenario: &Scenario, language: Language) -> Vec<String> {
     let mut lines = Vec::new();
     for Warning { position, act, is_idle, why, .. } in
         scenario::internal::warnings(scenario, language)
@@ -102,8 +102,8 @@ impl Checked {
 
     /// True if the scenario was played, and neither passed nor failed.
     pub(crate) fn has_no_verdict(&self) -> bool {
-        !self.has_passed()
-            && self.result.as_ref().is_ok_and(|all| all.iter().all(|it| it.has_no_verdict))
+        let Ok(failures) = &self.result else { return false };
+        !failures.is_empty() && failures.iter().all(|failure| failure.has_no_verdict)
     }
 
     pub(crate) fn has_passed(&self) -> bool {
@@ -128,7 +128,7 @@ pub(crate) fn examine(
     language: Language,
 ) -> Outcome<Examined> {
     let scenario = source.scenario()?;
-    let server = Server::of(source, &scenario, given)?;
+    let server = Server::for_scenario(source, &scenario, given)?;
     if server.is_some() && !scenario.script.settings.start.is_empty() {
         return Err(format!("{}: {}", source.name, scenario::say!(language, "table-needs-core")));
     }
@@ -151,9 +151,12 @@ pub(crate) fn examine(
         until_exception.as_ref().unwrap_or(&scenario),
         scenario::play,
     )?;
+
     let mut failures = failed_expectations(&scenario, &played);
     let mut remarks = match until_exception {
-        None => own::with_server(server.as_ref(), &scenario, |it| warnings(it, language))?,
+        None => own::with_server(server.as_ref(), &scenario, |scenario| {
+            action_warnings(scenario, language)
+        })?,
         Some(_) => Vec::new(),
     };
     remarks.extend(line_warnings(source, &scenario, language));
@@ -178,44 +181,60 @@ pub(crate) fn examine(
     }
     remarks.extend(setting_remarks(&scenario, &played.world, language));
 
-    if let Some((server, judgement)) = server.as_ref().zip(judgement) {
+    let mut examined = Examined { scenario, server, played, failures, remarks };
+    if let Some(judgement) = judgement {
+        examined.apply_judgement(judgement, given.is_some(), language);
+    }
+    examined.failures.splice(..0, unmet_requirements(source, examined.server.as_ref()));
+    Ok(examined)
+}
+
+impl Examined {
+    /// Adds the judgement of a user server. If the run could not finish, that replaces the other failures, which
+    /// may only be its result.
+    fn apply_judgement(&mut self, judgement: Judgement, is_server_given: bool, language: Language) {
+        let Self { scenario, server: Some(server), played, failures, remarks } = self else {
+            return;
+        };
         let expects_violation =
-            scenario.expects.iter().any(|it| matches!(it.claim, Claim::Breaks(..)));
+            scenario.expects.iter().any(|expect| matches!(expect.claim, Claim::Breaks(..)));
+        let replaces_program = is_server_given && !scenario.program.is_empty();
+
         match judgement.outcome {
             Judged::Stopped { server: id, fault, .. } => {
-                failures =
-                    vec![Failed::stopped(&fault, server.stopped(id, judgement.at.0, &fault))];
+                let text = server.exception_sentence(id, judgement.at.0, &fault);
+                *failures = vec![Failed::stopped(&fault, text)];
             }
-            Judged::Unsupported(feature) => failures = vec![Failed::unsupported(feature)],
+            Judged::Unsupported(feature) => *failures = vec![Failed::unsupported(feature)],
             Judged::Stalled(stall) => {
-                failures.push(Failed::new(None, "progress", format!("none: {}", own::stall(stall))))
+                let found = format!("none: {}", blame::stall_sentence(stall));
+                failures.push(Failed::new(None, "progress", found));
             }
             Judged::Violation(_) => {
+                // The judge stops at the violation, so it has not seen a later exception.
                 if let Some(fault) = sim::internal::faults(&played.world).first() {
-                    let text = server.stopped(fault.server, fault.time, &fault.value);
+                    let text = server.exception_sentence(fault.server, fault.time, &fault.value);
                     failures.push(Failed::stopped(&fault.value, text));
                 }
             }
-            Judged::TooLong => failures.retain(|it| it.has_no_verdict),
+            Judged::TooLong => failures.retain(|failure| failure.has_no_verdict),
             Judged::Passed if failures.is_empty() => {}
-            Judged::Passed
-                if given.is_some() && expects_violation && !scenario.program.is_empty() =>
-            {
+            Judged::Passed if replaces_program && expects_violation => {
                 remarks.push(
                     "this run was found with another server; yours does not fail in it".into(),
                 );
             }
             Judged::Passed => {
                 if let Some(feature) = unsupported(&scenario.script) {
-                    failures = vec![Failed::unsupported(feature)];
+                    *failures = vec![Failed::unsupported(feature)];
                 }
             }
         }
-        remarks.extend(judgement.blame.map(|it| own::blame(&it, language)));
-    }
 
-    failures.splice(..0, unmet_requirements(source, server.as_ref()));
-    Ok(Examined { scenario, server, played, failures, remarks })
+        if let Some(blame) = &judgement.blame {
+            remarks.push(blame::sentence(blame, language));
+        }
+    }
 }
 
 /// The remarks on initial logs and settings under which Raft's guarantees may not hold.
@@ -306,23 +325,24 @@ fn unexpected_violations(
         return Vec::new();
     }
 
-    let mut all: Vec<UnexpectedViolation> = Vec::new();
+    let mut unexpected: Vec<UnexpectedViolation> = Vec::new();
     for (record, violation) in world.broken() {
         let property = violation.property;
-        // An event in time depends on the network, and is a matter of expectations.
-        let is_known = all.iter().any(|it| it.property == property);
+        // Liveness depends on the network, so only an `expect` line can require it.
+        let is_known = unexpected.iter().any(|known| known.property == property);
         if property.is_of_time() || is_known || has_expectation_for(scenario, property) {
             continue;
         }
 
-        let mut violations = world.broken().iter().filter(|(_, it)| it.property == property);
+        // A violation in the initial state, or one that is only secondary, is a remark.
+        let mut violations = world.broken().iter().filter(|(_, other)| other.property == property);
         let fails_scenario =
-            *record > 0 && violations.any(|(_, it)| !sim::internal::is_secondary(world, it));
+            *record > 0 && violations.any(|(_, other)| !sim::internal::is_secondary(world, other));
         let sentence =
             scenario::internal::explain_violation_in(world, *record, violation, language);
-        all.push(UnexpectedViolation { property, sentence, fails_scenario });
+        unexpected.push(UnexpectedViolation { property, sentence, fails_scenario });
     }
-    all
+    unexpected
 }
 
 /// The unexpected violations of all winning sequences of clicks, each with its shortest sequence.
@@ -331,21 +351,21 @@ fn unexpected_in_wins(
     solutions: &Solutions,
     language: Language,
 ) -> Vec<UnexpectedViolation> {
-    let mut all: Vec<UnexpectedViolation> = Vec::new();
+    let mut unexpected: Vec<UnexpectedViolation> = Vec::new();
     for (clicks, win) in solutions.wins() {
         for mut violation in unexpected_violations(scenario, win.world(), language) {
             // A remark about a short sequence must not hide a failure after a longer one.
-            let is_known = all.iter().any(|known| {
+            let is_known = unexpected.iter().any(|known| {
                 known.property == violation.property
                     && (known.fails_scenario || !violation.fails_scenario)
             });
             if !is_known {
                 violation.sentence += &format!(" Clicks: {clicks}.");
-                all.push(violation);
+                unexpected.push(violation);
             }
         }
     }
-    all
+    unexpected
 }
 
 /// True if an expectation is about this property.

@@ -6,32 +6,34 @@ use std::time::Duration;
 
 /// One test case for each scenario.
 pub(crate) fn report(checked: &[Checked], took: Duration) -> String {
-    let errors = checked.iter().filter(|one| one.result.is_err() || one.has_no_verdict()).count();
-    let failures = checked.iter().filter(|one| !one.has_passed()).count() - errors;
+    let errors =
+        checked.iter().filter(|case| case.result.is_err() || case.has_no_verdict()).count();
+    let failures = checked.iter().filter(|case| !case.has_passed()).count() - errors;
     let tests = checked.len();
     let time = took.as_secs_f64();
     let counts = format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"");
+
     let mut text = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites {counts} time=\"{time:.3}\">\n\
          <testsuite name=\"raft-lab\" {counts} time=\"{time:.3}\">\n"
     );
 
-    for one in checked {
-        let name = escaped(&one.name);
-        let time = one.took.as_secs_f64();
+    for case in checked {
+        let name = escaped(&case.name);
+        let time = case.took.as_secs_f64();
         // Writing into a String cannot fail.
         let _ =
             write!(text, "<testcase classname=\"raft-lab\" name=\"{name}\" time=\"{time:.3}\">");
-        text += &match &one.result {
+        text += &match &case.result {
             Ok(failures) if failures.is_empty() => String::new(),
-            Ok(failures) if one.has_no_verdict() => element("error", &lines(failures)),
+            Ok(failures) if case.has_no_verdict() => element("error", &lines(failures)),
             Ok(failures) => element("failure", &lines(failures)),
             Err(mistakes) => element("error", mistakes),
         };
 
-        if !one.tested.is_empty() {
-            let mut output = format!("tested: {}", one.tested);
-            for remark in &one.remarks {
+        if !case.tested.is_empty() {
+            let mut output = format!("tested: {}", case.tested);
+            for remark in &case.remarks {
                 output += &format!("\n{remark}");
             }
             let _ = write!(text, "<system-out>{}</system-out>", escaped(&output));
@@ -54,16 +56,16 @@ fn element(kind: &str, text: &str) -> String {
 /// Text for XML, without the characters that XML cannot hold.
 fn escaped(text: &str) -> String {
     let mut safe = String::new();
-    for letter in text.chars() {
-        match letter {
+    for character in text.chars() {
+        match character {
             '&' => safe += "&amp;",
             '<' => safe += "&lt;",
             '>' => safe += "&gt;",
             '"' => safe += "&quot;",
-            '\n' | '\t' => safe.push(letter),
+            '\n' | '\t' => safe.push(character),
             '\u{fffe}' | '\u{ffff}' => safe.push('\u{fffd}'),
-            letter if letter.is_control() => safe.push('\u{fffd}'),
-            letter => safe.push(letter),
+            character if character.is_control() => safe.push('\u{fffd}'),
+            character => safe.push(character),
         }
     }
     safe

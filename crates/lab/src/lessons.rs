@@ -1,12 +1,14 @@
 //! `raft-lab lessons`: the built-in lessons, which every command takes as a run.
 
 use crate::table::aligned;
-use crate::{Outcome, say};
+use crate::{Outcome, print};
 use scenario::{Language, lessons};
 use std::process::ExitCode;
 
 pub(crate) fn list(language: Language) -> Outcome<ExitCode> {
-    let rows = lessons::ALL.iter().map(|it| [format!("lesson/{}", it.name), it.title(language)]);
-    say(&(aligned(&rows.collect::<Vec<_>>()) + "\n"))?;
+    let rows = lessons::ALL
+        .iter()
+        .map(|lesson| [format!("lesson/{}", lesson.name), lesson.title(language)]);
+    print(&(aligned(&rows.collect::<Vec<_>>()) + "\n"))?;
     Ok(ExitCode::SUCCESS)
 }

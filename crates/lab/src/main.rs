@@ -19,6 +19,8 @@ macro_rules! note {
 mod analyze;
 mod arguments;
 mod article;
+mod blame;
+mod browser;
 mod built;
 mod check;
 mod compare;
@@ -98,7 +100,7 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
         Command::Picture { arguments } => Ok(picture::command("raft-lab picture", &arguments)),
         Command::Render(args) => render::render(&args),
         Command::New(args) => new::new(&args),
-        Command::Lessons(language) => lessons::list(language.of),
+        Command::Lessons(language) => lessons::list(language.value),
         Command::Generate { folder } => generate::generate(&folder),
     }
 }
@@ -122,7 +124,7 @@ fn is_terminal_control(letter: char) -> bool {
 }
 
 /// Writes a text to the standard output.
-fn say(text: &str) -> Outcome {
+fn print(text: &str) -> Outcome {
     stream(|out| out.write_all(printable(text).as_bytes()))
 }
 

@@ -1,7 +1,7 @@
 //! `raft-lab new`: a scenario or a server to start from.
 
 use crate::arguments::New;
-use crate::{Context, Outcome, say};
+use crate::{Context, Outcome, print};
 use own::internal::COURSE;
 use std::fs::OpenOptions;
 use std::io::{ErrorKind, Write};
@@ -9,19 +9,21 @@ use std::path::Path;
 use std::process::ExitCode;
 
 pub(crate) fn new(args: &New) -> Outcome<ExitCode> {
-    let exercise =
-        COURSE.iter().map(|it| it.files).find(|it| Some(it.name) == args.server.as_deref());
+    let exercise = COURSE
+        .iter()
+        .map(|exercise| exercise.files)
+        .find(|files| Some(files.name) == args.server.as_deref());
     let text = match exercise {
         Some(exercise) if exercise.code == own::SERVER => own::internal::standalone_server(),
         Some(exercise) => exercise.code.to_owned(),
-        None => scenario::template(args.language.of),
+        None => scenario::template(args.language.value),
     };
 
     let Some(file) = &args.file else {
-        say(&text)?;
+        print(&text)?;
         return Ok(ExitCode::SUCCESS);
     };
-    if exercise.is_none() && file.extension().is_some_and(|it| it == "js") {
+    if exercise.is_none() && file.extension().is_some_and(|extension| extension == "js") {
         let name = file.display();
         return Err(format!(
             "{name}: expected --server for a server in JavaScript, or a name that ends in .raft"
@@ -31,10 +33,10 @@ pub(crate) fn new(args: &New) -> Outcome<ExitCode> {
     create(file, &text)?;
     let name = file.display();
     let Some(exercise) = exercise else {
-        say(&format!("{name}: written; `raft-lab check {name}` checks it\n"))?;
+        print(&format!("{name}: written; `raft-lab check {name}` checks it\n"))?;
         return Ok(ExitCode::SUCCESS);
     };
-    say(&format!("{name}: written\n"))?;
+    print(&format!("{name}: written\n"))?;
 
     let mut tests = Vec::new();
     for (text, number) in exercise.tests.iter().zip(1..) {
@@ -47,13 +49,14 @@ pub(crate) fn new(args: &New) -> Outcome<ExitCode> {
 
     if !tests.is_empty() {
         let tests = tests.join(" ");
-        say(&format!("{tests}: written; to run these tests:\n"))?;
-        say(&format!("  raft-lab check {tests} --server {name}\n"))?;
+        print(&format!("{tests}: written; to run these tests:\n"))?;
+        print(&format!("  raft-lab check {tests} --server {name}\n"))?;
     }
-    say(&format!("To search for a failing run:\n  raft-lab find --server {name}\n"))?;
+    print(&format!("To search for a failing run:\n  raft-lab find --server {name}\n"))?;
     Ok(ExitCode::SUCCESS)
 }
 
+/// Writes a new file, and refuses to overwrite one.
 fn create(file: &Path, text: &str) -> Outcome {
     match OpenOptions::new().write(true).create_new(true).open(file) {
         Ok(mut created) => created.write_all(text.as_bytes()).context(file.display()),

@@ -1,7 +1,7 @@
 //! `raft-lab page`: the page and a run in one file.
 
-use crate::arguments::{Built, Page};
-use crate::{Context, Outcome, built, link, say};
+use crate::arguments::{Page, PageOption};
+use crate::{Context, Outcome, built, link, print};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use std::fs;
@@ -10,24 +10,25 @@ use std::process::ExitCode;
 
 pub(crate) fn page(args: &Page) -> Outcome<ExitCode> {
     let run = link::fragment(&args.run)?;
-    let page = whole(&args.page, &run, args.public.home()?)?;
+    let page = single_file(&args.page, &run, args.host.playground_url()?)?;
     match &args.output {
         Some(file) => write(file, &page)?,
-        None => say(&page)?,
+        None => print(&page)?,
     }
     Ok(ExitCode::SUCCESS)
 }
 
 /// The built page with this run, in one file.
-pub(crate) fn whole(built: &Built, run: &str, home: &str) -> Outcome<String> {
+pub(crate) fn single_file(built: &PageOption, run: &str, home: &str) -> Outcome<String> {
     let folder = built::folder(built)?;
     let index = String::from_utf8(read(&folder.join("index.html"))?);
     let index = index.map_err(|why| format!("{}/index.html: {why}", folder.display()))?;
+
     let mut contents = Vec::new();
     for file in view::portable::files(&index) {
         let bytes = BASE64_STANDARD.encode(read(&folder.join(file))?);
-        let address = format!("data:{};base64,{bytes}", view::portable::kind(file));
-        contents.push((file.to_owned(), address));
+        let data_url = format!("data:{};base64,{bytes}", view::portable::kind(file));
+        contents.push((file.to_owned(), data_url));
     }
     Ok(view::portable::page(&index, &contents, run, home))
 }

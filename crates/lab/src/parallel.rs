@@ -43,32 +43,45 @@ impl Workers {
     pub(crate) fn map<T: Send>(&self, count: usize, task: impl Fn(usize) -> T + Sync) -> Vec<T> {
         let next = AtomicUsize::new(0);
         let results = Mutex::new(Vec::from_iter((0..count).map(|_| None)));
-        let work = || {
-            loop {
-                let position = next.fetch_add(1, Ordering::Relaxed);
-                if position >= count {
-                    return;
-                }
-                let result = task(position);
-                results.lock().unwrap_or_else(PoisonError::into_inner)[position] = Some(result);
-                self.advance();
-            }
-        };
 
         thread::scope(|scope| {
             for _ in 1..self.jobs.min(count) {
                 // The threads that did start do all the work.
-                if thread::Builder::new().spawn_scoped(scope, work).is_err() {
+                let spawned = thread::Builder::new()
+                    .spawn_scoped(scope, || self.work(count, &next, &task, &results));
+                if spawned.is_err() {
                     break;
                 }
             }
-            work();
+            self.work(count, &next, &task, &results);
         });
+
         let results = results.into_inner().unwrap_or_else(PoisonError::into_inner);
         results.into_iter().map_while(|result| result).collect()
     }
 
-    fn advance(&self) {
+    /// Takes the next task and stores its result, until all `count` tasks are taken.
+    fn work<T>(
+        &self,
+        count: usize,
+        next: &AtomicUsize,
+        task: impl Fn(usize) -> T,
+        results: &Mutex<Vec<Option<T>>>,
+    ) {
+        loop {
+            let position = next.fetch_add(1, Ordering::Relaxed);
+            if position >= count {
+                return;
+            }
+
+            let result = task(position);
+            results.lock().unwrap_or_else(PoisonError::into_inner)[position] = Some(result);
+            self.count_finished_task();
+        }
+    }
+
+    /// Counts a task, and shows the progress if an update is due.
+    fn count_finished_task(&self) {
         let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
         let Ok(mut last_shown) = self.last_shown.try_lock() else { return };
 

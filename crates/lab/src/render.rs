@@ -1,7 +1,7 @@
 //! `raft-lab render`: pictures for the embeds of a built site. `web/player/render.js` does the same I/O for npm.
 
 use crate::arguments::Render;
-use crate::{Context, FAILED, Outcome, say};
+use crate::{Context, FAILED, Outcome, print};
 use figure::internal::render_page;
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,11 +11,12 @@ use std::process::ExitCode;
 /// Renders all pages, and writes them only if none has an error.
 pub(crate) fn render(args: &Render) -> Outcome<ExitCode> {
     let (root, pages) = if args.site.is_file() {
-        let folder = args.site.parent().filter(|it| *it != Path::new(""));
+        let folder = args.site.parent().filter(|folder| *folder != Path::new(""));
         (folder.unwrap_or(Path::new(".")), Vec::from_iter(args.site.file_name().map(PathBuf::from)))
     } else {
-        (args.site.as_path(), pages(&args.site, Path::new(""))?)
+        (args.site.as_path(), html_files(&args.site, Path::new(""))?)
     };
+
     let site = root.display().to_string();
     if pages.is_empty() {
         return Err(format!("{site}: expected HTML files, found none; build the site first"));
@@ -56,14 +57,14 @@ pub(crate) fn render(args: &Render) -> Outcome<ExitCode> {
     }
 
     for (file, html) in &changed {
-        replace(file, html).context(file.display())?;
+        replace_atomically(file, html).context(file.display())?;
     }
-    say(&format!("figures: {figures}; pages changed: {} of {}\n", changed.len(), pages.len()))?;
+    print(&format!("figures: {figures}; pages changed: {} of {}\n", changed.len(), pages.len()))?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// The HTML files below `folder`, relative to `root`. Links, hidden folders and `node_modules` are skipped.
-fn pages(root: &Path, folder: &Path) -> Outcome<Vec<PathBuf>> {
+fn html_files(root: &Path, folder: &Path) -> Outcome<Vec<PathBuf>> {
     let full_path = root.join(folder);
     let mut found = Vec::new();
     for entry in fs::read_dir(&full_path).context(full_path.display())? {
@@ -73,7 +74,7 @@ fn pages(root: &Path, folder: &Path) -> Outcome<Vec<PathBuf>> {
         let path = folder.join(entry.file_name());
         let name = entry.file_name().to_string_lossy().to_lowercase();
         if kind.is_dir() && !name.starts_with('.') && name != "node_modules" {
-            found.extend(pages(root, &path)?);
+            found.extend(html_files(root, &path)?);
         } else if kind.is_file() && (name.ends_with(".html") || name.ends_with(".htm")) {
             found.push(path);
         }
@@ -83,10 +84,14 @@ fn pages(root: &Path, folder: &Path) -> Outcome<Vec<PathBuf>> {
 }
 
 /// Replaces a file at once, so that an interruption leaves no half of it.
-fn replace(file: &Path, bytes: &[u8]) -> std::io::Result<()> {
+fn replace_atomically(file: &Path, bytes: &[u8]) -> std::io::Result<()> {
     let temporary = file.with_added_extension("raft-tmp");
     let result = fs::write(&temporary, bytes)
         .and_then(|()| fs::set_permissions(&temporary, fs::metadata(file)?.permissions()))
         .and_then(|()| fs::rename(&temporary, file));
-    result.inspect_err(|_| drop(fs::remove_file(&temporary)))
+    if result.is_err() {
+        // The first error is the one to report.
+        let _ = fs::remove_file(&temporary);
+    }
+    result
 }

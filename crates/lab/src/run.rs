@@ -1,23 +1,20 @@
 //! `raft-lab run`: plays a run, and prints its summary.
 
+mod clients;
+
 use crate::arguments::Run;
 use crate::input::Source;
 use crate::judge::{Examined, examine};
-use crate::{FAILED, Outcome, own, say};
-use explore::history::{self, Verdict};
+use crate::{FAILED, Outcome, own, print};
 use playback::internal::{Forecast, Health, Narrator, StateReport, fault_label, network_labels};
 use playback::{Destination, Playback};
 use report::{ClusterState, ServerState};
+use scenario::internal::full_state;
 use scenario::internal::typography::join;
-use scenario::internal::{Circumstances, full_state};
 use scenario::{Language, Played, described};
 use sim::internal::story::WriteState;
 use sim::internal::{ServerFault, SiteAct, past_departures};
-use sim::{
-    Act, ClientOperation, Command, Outcome as Ended, Property, ReadBy, RequestLife, RequestStatus,
-    Response, Timeline, World,
-};
-use std::collections::BTreeMap;
+use sim::{Act, ClientOperation, RequestStatus, Timeline, World};
 use std::fmt::Display;
 use std::process::ExitCode;
 
@@ -27,55 +24,71 @@ const MAX_PENDING: usize = 5;
 const MAX_WRITES: usize = 10;
 
 pub(crate) fn run(args: &Run) -> Outcome<ExitCode> {
-    let given = own::Server::given(args.server.as_deref())?;
-    let language = args.language.of;
+    let given = own::Server::load(args.server.as_deref())?;
+    let language = args.language.value;
     let source = Source::of(&args.run)?;
-    let Examined { scenario, server, played, failures, remarks } =
-        examine(&source, given.as_ref(), language)?;
-    let state = full_state(&played.world, language);
+    let examined = examine(&source, given.as_ref(), language)?;
+
+    let state = full_state(&examined.played.world, language);
     if args.json {
         let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
-        say(&format!("{json}\n"))?;
-        for failed in &failures {
+        print(&format!("{json}\n"))?;
+        for failed in &examined.failures {
             note!("{}", failed.sentence());
         }
     } else {
-        let title = scenario.title.read(language);
-        let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
-        let health = Health::of(&played.world);
-        let (forecast, history) = if played.is_whole && server.is_none() {
-            let playback = replay(&source, &played)?;
-            let origin = playback.forecast_origin();
-            let forecast = origin.and_then(|origin| Forecast::at(playback.timeline(), origin));
-            (forecast, History::of(playback.timeline(), &played.world, language))
-        } else {
-            let history = own::with_server(server.as_ref(), &scenario, |scenario| {
-                let mut timeline = Timeline::new(scenario.script.clone());
-                timeline.play_to_record(played.world.record().number);
-                History::of(&timeline, &played.world, language)
-            });
-            (None, history?)
-        };
-
-        let report = match forecast {
-            Some(forecast) => forecast.report(&played.world, &health, language),
-            None => StateReport::of_facts(&health, language),
-        };
-        say(&(title + &summary(&state.cluster, &report, history, &played.world, language)))?;
-        if server.is_some() {
-            say(&row("tested", own::tested(server.as_ref())))?;
-        }
-        if !sim::internal::console(&played.world).is_empty() {
-            say(&row("console", "`raft-lab trace` shows the output"))?;
-        }
-        for remark in remarks {
-            say(&format!("\n{remark}\n"))?;
-        }
-        for failed in &failures {
-            say(&format!("\n{}\n", failed.sentence()))?;
-        }
+        print_text(&source, &examined, &state.cluster, language)?;
     }
-    Ok(if failures.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
+    Ok(if examined.failures.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
+}
+
+/// Prints the summary for people, followed by the remarks and the failures.
+fn print_text(
+    source: &Source,
+    examined: &Examined,
+    state: &ClusterState,
+    language: Language,
+) -> Outcome {
+    let Examined { scenario, server, played, failures, remarks } = examined;
+    let title = scenario.title.read(language);
+    let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
+
+    // Only a finished run of the built-in Raft can be played ahead for a forecast.
+
+    let (forecast, history) = if played.is_whole && server.is_none() {
+        let playback = replay(source, played)?;
+        let origin = playback.forecast_origin();
+        let forecast = origin.and_then(|origin| Forecast::at(playback.timeline(), origin));
+        (forecast, History::of(playback.timeline(), &played.world, language))
+    } else {
+        let history = own::with_server(server.as_ref(), scenario, |scenario| {
+            let mut timeline = Timeline::new(scenario.script.clone());
+            timeline.play_to_record(played.world.record().number);
+            History::of(&timeline, &played.world, language)
+        });
+        (None, history?)
+    };
+
+    let health = Health::of(&played.world);
+    let report = match forecast {
+        Some(forecast) => forecast.report(&played.world, &health, language),
+        None => StateReport::of_facts(&health, language),
+    };
+    print(&(title + &summary(state, &report, history, &played.world, language)))?;
+
+    if server.is_some() {
+        print(&row("tested", own::implementation_name(server.as_ref())))?;
+    }
+    if !sim::internal::console(&played.world).is_empty() {
+        print(&row("console", "`raft-lab trace` shows the output"))?;
+    }
+    for remark in remarks {
+        print(&format!("\n{remark}\n"))?;
+    }
+    for failed in failures {
+        print(&format!("\n{}\n", failed.sentence()))?;
+    }
+    Ok(())
 }
 
 /// The run as the page has it at its end.
@@ -97,9 +110,11 @@ struct History {
 impl History {
     fn of(timeline: &Timeline, world: &World, language: Language) -> Self {
         let narrator = Narrator::of_run(timeline, language);
-        let requests =
-            world.ended_from(0).filter(|it| matches!(it.wish, ClientOperation::Command(_)));
-        let mut writes: Vec<_> = requests.filter_map(|it| narrator.story.write_of(it.id)).collect();
+        let requests = world
+            .ended_from(0)
+            .filter(|request| matches!(request.wish, ClientOperation::Command(_)));
+        let mut writes: Vec<_> =
+            requests.filter_map(|request| narrator.story.write_of(request.id)).collect();
         writes.retain(|write| match write.state() {
             WriteState::Lost(_) | WriteState::Superseded(_) => true,
             WriteState::Committed => write.unanswered.is_some(),
@@ -118,7 +133,8 @@ impl History {
             ));
         }
 
-        let violations = world.broken().iter().map(|(record, it)| narrator.violation(*record, it));
+        let violations =
+            world.broken().iter().map(|(record, violation)| narrator.violation(*record, violation));
         Self { writes: sentences, violations: violations.collect() }
     }
 }
@@ -136,7 +152,7 @@ fn summary(
     }
     text += &row("state", join([&report.sentence, &report.second_line()]));
     for (label, acts) in &report.remedies {
-        text += &row("remedy", format!("{label}: {}", lines(acts, world).join("; ")));
+        text += &row("remedy", format!("{label}: {}", scenario_lines(acts, world).join("; ")));
     }
 
     text += &row("leader", leaders(state, world));
@@ -155,7 +171,7 @@ fn summary(
         text += &row("network", label);
     }
 
-    text += &row("requests", requests(world));
+    text += &row("requests", clients::outcome_counts(world));
     let pending = world.pending().filter(|request| request.life == RequestStatus::Pending);
     for request in pending.take(MAX_PENDING) {
         let reason = report.pending(world, request, language);
@@ -166,7 +182,7 @@ fn summary(
     }
 
     text += &row("commands", format!("{} acknowledged", world.commands_acknowledged()));
-    text += &row("clients", linearizability_text(world, language));
+    text += &row("clients", clients::linearizability_text(world, language));
     text += &row("digest", &state.digest);
     for sentence in history.violations {
         text += &row("violation", sentence);
@@ -180,7 +196,7 @@ fn row(name: &str, value: impl Display) -> String {
 }
 
 /// Actions as the lines of a scenario. Those on a whole site share one.
-fn lines(acts: &[Act], world: &World) -> Vec<String> {
+fn scenario_lines(acts: &[Act], world: &World) -> Vec<String> {
     let sites = world.settings().sites.among(world.all());
     let acts: Vec<&Act> = acts.iter().collect();
     let mut rest = &acts[..];
@@ -198,10 +214,10 @@ fn lines(acts: &[Act], world: &World) -> Vec<String> {
 
 /// The leader of the latest term. After a forced recovery or an edit, each cluster can have its own.
 fn leaders(state: &ClusterState, world: &World) -> String {
-    let all = state.servers.iter().filter(|it| it.standing == "leader");
-    let all: Vec<&str> = all.map(|it| it.id.as_str()).collect();
-    if all.len() > 1 && past_departures(world).may_be_split() {
-        return all.join(", ");
+    let leaders = state.servers.iter().filter(|server| server.standing == "leader");
+    let leaders: Vec<&str> = leaders.map(|server| server.id.as_str()).collect();
+    if leaders.len() > 1 && past_departures(world).may_be_split() {
+        return leaders.join(", ");
     }
     state.leader.clone().unwrap_or_else(|| "none".to_owned())
 }
@@ -211,88 +227,4 @@ fn server_line(server: &ServerState, is_member: bool) -> String {
     let standing = if *standing == "learner" && !is_member { "not a member" } else { standing };
     let last = log.entries.last().map_or(log.compacted, |entry| entry.index);
     format!("{standing:<13} term {term:<4} committed {commit_index:<5} last index {last}")
-}
-
-/// The number of steps after which the search for an explanation of the clients' history ends.
-const MAX_LINEARIZABILITY_STEPS: usize = 30_000;
-
-/// The judgement of what clients saw, without a look into the servers.
-fn linearizability_text(world: &World, language: Language) -> String {
-    match history::judge_all(world, MAX_LINEARIZABILITY_STEPS) {
-        Verdict::Linearizable if has_query(world) => {
-            "history of the keys is linearizable; that of the journal was not checked".to_owned()
-        }
-        Verdict::Linearizable if has_local_read(world) => {
-            "history is linearizable; local reads were not checked".to_owned()
-        }
-        Verdict::Linearizable => "history is linearizable".to_owned(),
-        Verdict::Impossible(request) => {
-            let mut text =
-                format!("history is not linearizable: see the reply to request {request}");
-            for number in history::contradiction(world, MAX_LINEARIZABILITY_STEPS) {
-                if let Some(conflicting) = find_request(world, number) {
-                    text += &format!("\n{}", operation(conflicting));
-                }
-            }
-
-            let record = find_request(world, request).map_or(u64::MAX, |request| request.records.1);
-            match Circumstances::of(world, record).cause(Property::ReadsAreCurrent, language) {
-                Some(cause) => format!("{text}\n{:<14} {cause}", ""),
-                None => text,
-            }
-        }
-        Verdict::Undecided => {
-            "history was not checked: it reads a prefix of keys, or exceeds the search limit"
-                .to_owned()
-        }
-    }
-}
-
-fn find_request(world: &World, number: u64) -> Option<&RequestLife> {
-    world.ended_from(0).chain(world.pending()).find(|request| request.id.0 == number)
-}
-
-fn has_local_read(world: &World) -> bool {
-    world
-        .ended_from(0)
-        .any(|request| matches!(request.wish, ClientOperation::Read(_, ReadBy::Local)))
-}
-
-fn has_query(world: &World) -> bool {
-    let mut requests = world.ended_from(0);
-    requests.any(|request| matches!(request.wish, ClientOperation::Command(Command::Query { .. })))
-}
-
-/// A request as its client saw it: `  request 2  put x 2  801.2ms to 812.5ms`.
-fn operation(status: &RequestLife) -> String {
-    let asks = described::asks(&status.wish);
-    let begin = status.asked_at;
-    let RequestStatus::Settled { at, outcome } = &status.life else {
-        return format!("{:<14} request {}  {asks}  from {begin}", "", status.id.0);
-    };
-    let answer = if let Ended::Acknowledged { response, .. } | Ended::Read { response, .. } =
-        outcome
-        && let Response::Value(value) = response
-    {
-        value.as_ref().map_or(": no value".to_owned(), |value| format!(": {value}"))
-    } else {
-        String::new()
-    };
-    format!("{:<14} request {}  {asks}  {begin} to {at}{answer}", "", status.id.0)
-}
-
-/// The number of requests with each outcome: `3 acknowledged, 1 unknown`.
-fn requests(world: &World) -> String {
-    let ended = world.ended_from(0).filter_map(|request| match &request.life {
-        RequestStatus::Settled { outcome, .. } => Some(described::ended(outcome)),
-        RequestStatus::Pending | RequestStatus::Watching(_) => None,
-    });
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for end in ended.chain(world.pending().map(|_| "pending")) {
-        *counts.entry(end).or_default() += 1;
-    }
-    if counts.is_empty() {
-        return "none".to_owned();
-    }
-    counts.iter().map(|(end, count)| format!("{count} {end}")).collect::<Vec<_>>().join(", ")
 }

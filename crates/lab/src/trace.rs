@@ -2,15 +2,15 @@
 
 use crate::arguments::Trace;
 use crate::input::Source;
-use crate::{Outcome, own, say, shiviz, tla};
+use crate::{Outcome, own, print, shiviz, tla};
 use playback::clock;
 use playback::internal::Narrator;
 use raft::{Log, NodeId};
-use report::RunRecord;
+use report::{LogChange, RunRecord};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Language, Scenario, described};
 use serde::Serialize;
-use sim::{Run, Timeline};
+use sim::{Run, Timeline, World};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 
@@ -43,29 +43,29 @@ struct Line<'a> {
 }
 
 pub(crate) fn trace(args: &Trace) -> Outcome<ExitCode> {
-    let source = Source::with_warnings(&args.run)?;
-    let given = own::Server::given(args.server.as_deref())?;
+    let source = Source::read_and_warn(&args.run)?;
+    let given = own::Server::load(args.server.as_deref())?;
     let scenario = source.scenario()?;
-    let server = own::Server::of(&source, &scenario, given.as_ref())?;
+    let server = own::Server::for_scenario(&source, &scenario, given.as_ref())?;
 
     own::with_server(server.as_ref(), &scenario, |scenario| {
         if args.shiviz {
-            say(&shiviz::log(scenario))
+            print(&shiviz::log(scenario))
         } else if args.tla {
-            say(&tla::behaviour(scenario)?)
+            print(&tla::behaviour(scenario)?)
         } else if args.story {
-            story(scenario, args.language.of)
+            print_story(scenario, args.language.value)
         } else if args.json {
-            json(scenario, args)
+            print_json(scenario, args)
         } else {
-            say(&scenario::trace(scenario))
+            print(&scenario::trace(scenario))
         }
     })??;
     Ok(ExitCode::SUCCESS)
 }
 
 /// Prints the rows that Why has at the end of the run, the oldest first.
-fn story(scenario: &Scenario, language: Language) -> Outcome {
+fn print_story(scenario: &Scenario, language: Language) -> Outcome {
     let mut timeline = Timeline::new(scenario.script.clone());
     let has_ended = timeline.seek_within(scenario.end, u64::MAX, MAX_RECORDS as usize);
 
@@ -73,7 +73,7 @@ fn story(scenario: &Scenario, language: Language) -> Outcome {
     for row in narrator.rows(usize::MAX).iter().rev() {
         // A value may contain a line break.
         let sentence = narrator.sentence(row).replace(char::is_control, " ");
-        say(&format!("{:>8}  {sentence}\n", clock::brief(row.event.time)))?;
+        print(&format!("{:>8}  {sentence}\n", clock::brief(row.event.time)))?;
     }
 
     if let Some(list) = scenario::internal::modifications(timeline.world(), language) {
@@ -93,8 +93,8 @@ fn too_long() -> String {
     format!("the run has more than {MAX_RECORDS} records")
 }
 
-fn json(scenario: &Scenario, args: &Trace) -> Outcome {
-    let language = args.language.of;
+fn print_json(scenario: &Scenario, args: &Trace) -> Outcome {
+    let language = args.language.value;
     let header = Header {
         format: "raft-lab",
         version: report::VERSION,
@@ -104,34 +104,39 @@ fn json(scenario: &Scenario, args: &Trace) -> Outcome {
         seed: scenario.script.seed,
         scenario: scenario::print(scenario),
     };
-    say(&line(&header)?)?;
+    print(&json_line(&header)?)?;
 
     let mut run = Run::new(&scenario.script);
     let mut logs: BTreeMap<NodeId, Log> = BTreeMap::new();
     while run.step(&scenario.script, scenario.end).is_some() {
         let world = run.world();
-        let acted = world.record().followed.server.and_then(|id| world.server(id));
-        let log = acted.and_then(|server| {
-            let before = logs.entry(server.node().id()).or_default();
-            let change = described::log_change(before, server)?;
-            before.clone_from(server.node().log());
-            Some(change)
-        });
-
+        let log = log_change(world, &mut logs);
         let printed = sim::internal::printed_in(world, world.record().number);
-        say(&line(&Line {
+        let line = Line {
             record: RunRecord { log, ..described::last_record(world, language) },
-            console: printed.iter().map(|it| &*it.value).collect(),
-            exception: world.record().followed.fault.as_ref().map(|it| it.says.as_str()),
-        })?)?;
-        if run.world().record().number >= MAX_RECORDS {
+            console: printed.iter().map(|line| &*line.value).collect(),
+            exception: world.record().followed.fault.as_ref().map(|fault| fault.says.as_str()),
+        };
+        print(&json_line(&line)?)?;
+
+        if world.record().number >= MAX_RECORDS {
             return Err(too_long());
         }
     }
     Ok(())
 }
 
-fn line(value: &impl Serialize) -> Outcome<String> {
+/// The last record's change to a server's log. `logs` holds each log as it was last printed, and is updated.
+fn log_change(world: &World, logs: &mut BTreeMap<NodeId, Log>) -> Option<LogChange> {
+    let server = world.server(world.record().followed.server?)?;
+    let previous = logs.entry(server.node().id()).or_default();
+
+    let change = described::log_change(previous, server)?;
+    previous.clone_from(server.node().log());
+    Some(change)
+}
+
+fn json_line(value: &impl Serialize) -> Outcome<String> {
     let json = serde_json::to_string(value).map_err(|why| why.to_string())?;
     Ok(json + "\n")
 }

@@ -1,7 +1,7 @@
 //! `analyze --entry` and `--violation`: the page's answers, with both searches where the logs do not decide.
 
 use crate::Outcome;
-use crate::exhaustive::{DEFAULT_MB, Summary, advance};
+use crate::exhaustive::{DEFAULT_MB, Summary, advance_for};
 use explore::internal::{Combined, Goal};
 use playback::{Opening, Playback};
 use raft::NodeId;
@@ -32,9 +32,9 @@ pub(super) struct Search {
     link: Option<String>,
 }
 
-/// The line about the votes that have one reason.
-pub(super) fn vote((is_granted, who, why): &(bool, String, &str)) -> String {
-    format!("  {} {who}: {why}", if *is_granted { '✓' } else { '✗' })
+/// The line about the servers that grant or deny their vote for one reason.
+pub(super) fn vote_line((is_granted, voters, reason): &(bool, String, &str)) -> String {
+    format!("  {} {voters}: {reason}", if *is_granted { '✓' } else { '✗' })
 }
 
 impl Entry {
@@ -45,22 +45,23 @@ impl Entry {
         seconds: u64,
         language: Language,
     ) -> Outcome<Self> {
-        let count = timeline.world().servers().len();
+        let server_count = timeline.world().servers().len();
         let Some(server) = timeline.world().server(id) else {
             return Err(format!(
-                "--entry: there is no {id} at this moment; choose from S1 to S{count}"
+                "--entry: there is no {id} at this moment; choose from S1 to S{server_count}"
             ));
         };
-        let last = server.node().log().last_index().0 as usize;
-        let index = index.unwrap_or(last);
-        if index > last {
+
+        let last_index = server.node().log().last_index().0 as usize;
+        let index = index.unwrap_or(last_index);
+        if index > last_index {
             return Err(format!(
-                "--entry: the last index of {id} is {last} at this moment; choose another entry, or another moment with --at"
+                "--entry: the last index of {id} is {last_index} at this moment; choose another entry, or another moment with --at"
             ));
         }
 
         let (answers, goals) = Answers::in_run(timeline, (id, index), language);
-        let rows = timeline.world().settings().start.rows(count as u8);
+        let rows = timeline.world().settings().start.rows(server_count as u8);
         let mut sentences = Vec::new();
         if let Some(row) = rows.get(row(id))
             && !row.label.is_empty()
@@ -72,8 +73,9 @@ impl Entry {
                 label = row.label
             ));
         }
+
         sentences.extend(answers.fate.into_iter().chain(answers.election).map(|answer| answer.0));
-        sentences.extend(answers.votes.iter().map(vote));
+        sentences.extend(answers.votes.iter().map(vote_line));
         sentences.extend(answers.unsupported.map(str::to_owned));
         sentences.extend(answers.assumptions);
 
@@ -85,13 +87,15 @@ impl Entry {
     }
 
     pub(super) fn text(&self, home: &str) -> String {
-        let searches = self.searches.iter().map(|search| search.text(home));
-        let all = [self.sentences.join("\n")].into_iter().chain(searches);
-        all.filter(|it| !it.is_empty()).collect::<Vec<_>>().join("\n\n")
+        let mut paragraphs = vec![self.sentences.join("\n")];
+        paragraphs.extend(self.searches.iter().map(|search| search.text(home)));
+        paragraphs.retain(|paragraph| !paragraph.is_empty());
+        paragraphs.join("\n\n")
     }
 }
 
 impl Search {
+    /// Searches from the timeline's moment for at most `seconds`.
     pub(super) fn of(
         timeline: &Timeline,
         goal: Goal,
@@ -99,8 +103,8 @@ impl Search {
         language: Language,
     ) -> Outcome<Self> {
         let mut search = Combined::new(timeline, goal, usize::from(DEFAULT_MB) << 20)
-            .map_err(|it| playback::internal::search::obstacle(it, language).0)?;
-        let took = advance(
+            .map_err(|obstacle| playback::internal::search::obstacle(obstacle, language).0)?;
+        let took = advance_for(
             || {
                 search.advance();
                 search.is_final()
@@ -126,13 +130,16 @@ impl Search {
             },
             summary: Summary::of(report, took, timeline.world()),
             sentences,
-            link: run.and_then(|it| Playback::open(Opening::scenario(it)).playback.link().ok()),
+            link: run.and_then(|run| Playback::open(Opening::scenario(run)).playback.link().ok()),
         })
     }
 
     /// The sentences, and the link to the playground at `home`.
     pub(super) fn text(&self, home: &str) -> String {
-        let link = self.link.iter().map(|it| format!("{home}#{it}"));
-        self.sentences.iter().cloned().chain(link).collect::<Vec<_>>().join("\n  ")
+        let mut lines = self.sentences.clone();
+        if let Some(fragment) = &self.link {
+            lines.push(format!("{home}#{fragment}"));
+        }
+        lines.join("\n  ")
     }
 }

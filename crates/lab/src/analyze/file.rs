@@ -25,12 +25,13 @@ pub(super) fn read(
         // Without a separator of cells, it is more likely a damaged link or a scenario.
         Pasted::Refused(NoTable::Empty) if !text.contains([',', '\t', '|']) => return Ok(None),
         Pasted::Refused(why) => return Err(format!("{name}: {}", paste::error(&why, language))),
-        Pasted::Uncertain(all) => {
-            let Some(chosen) = reading.and_then(|number| all.get(number.checked_sub(1)?)) else {
+        Pasted::Uncertain(readings) => {
+            let Some(chosen) = reading.and_then(|number| readings.get(number.checked_sub(1)?))
+            else {
                 return Err(format!(
                     "{name}: this table needs a confirmation; add the option of the correct \
                      reading, or change the text\n{}",
-                    list_readings(&all, language)
+                    list_readings(&readings, language)
                 ));
             };
             for doubt in &paste::doubts(chosen, language) {

@@ -5,9 +5,9 @@ mod file;
 mod recovery;
 
 use crate::arguments::Analyze;
-use crate::input::{Source, played};
-use crate::{Outcome, say};
-use entry::{Entry, Search, vote};
+use crate::input::{Source, open_at_moment};
+use crate::{Outcome, print};
+use entry::{Entry, Search, vote_line};
 use explore::internal::{Fate, Goal, Occurrence, Question, Unsupported, refusal};
 use playback::internal::table;
 use playback::{Destination, Playback};
@@ -63,7 +63,7 @@ struct Server {
 
 pub(crate) fn analyze(args: &Analyze) -> Outcome<ExitCode> {
     let playback = open(args)?;
-    let language = args.language.of;
+    let language = args.language.value;
     let mut analysis = match Question::of(playback.timeline()) {
         Ok(question) => Analysis::of(&question, language),
         Err(why) => {
@@ -83,26 +83,26 @@ pub(crate) fn analyze(args: &Analyze) -> Outcome<ExitCode> {
     let world = playback.timeline().world();
     analysis.recovery = recovery::costs(world, language);
 
-    let home = args.public.home()?;
+    let home = args.host.playground_url()?;
     let output = if args.json {
         serde_json::to_string_pretty(&analysis).map_err(|why| why.to_string())?
     } else {
         report(args, &analysis, world, home)
     };
-    say(&(output + "\n"))?;
+    print(&(output + "\n"))?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// The answers that the options ask for. Without options, the costs of a recovery appear only if one is needed.
 fn report(args: &Analyze, analysis: &Analysis, world: &World, home: &str) -> String {
-    let language = args.language.of;
+    let language = args.language.value;
     let is_about_logs = args.entry.is_some() || args.violation;
 
     let mut parts = Vec::new();
     if is_about_logs || !args.recovery {
         parts.push(analysis.text(home, language));
     }
-    if args.recovery || !is_about_logs && recovery::is_needed(world, &analysis.recovery) {
+    if args.recovery || (!is_about_logs && recovery::is_needed(world, &analysis.recovery)) {
         parts.push(recovery::text(world, &analysis.recovery, language));
     }
     parts.join("\n\n")
@@ -110,9 +110,9 @@ fn report(args: &Analyze, analysis: &Analysis, world: &World, home: &str) -> Str
 
 /// The run at the given time, or else at its link's moment or after its last action.
 fn open(args: &Analyze) -> Outcome<Playback> {
-    let source = Source::with_warnings(&args.run)?;
+    let source = Source::read_and_warn(&args.run)?;
     if source.open().is_err()
-        && let Some(script) = file::read(&source, args.reading, args.language.of)?
+        && let Some(script) = file::read(&source, args.reading, args.language.value)?
     {
         return Ok(Playback::new(script));
     }
@@ -123,7 +123,7 @@ fn open(args: &Analyze) -> Outcome<Playback> {
         return Err(format!(
             "{}: {}",
             source.name,
-            table::unsupported(Unsupported::Program, args.language.of)
+            table::unsupported(Unsupported::Program, args.language.value)
         ));
     }
 
@@ -133,11 +133,11 @@ fn open(args: &Analyze) -> Outcome<Playback> {
         at = Some(scenario.script.acts.last().map_or(Time::ZERO, |timed| timed.at));
     }
 
-    let mut playback = played(run)?;
+    let mut playback = open_at_moment(run)?;
     if let Some(at) = at
         && let Some(remark) = playback.go(Destination::Time(at)).or_else(|| playback.arrive())
     {
-        return Err(remark.say(args.language.of));
+        return Err(remark.say(args.language.value));
     }
     Ok(playback)
 }
@@ -148,8 +148,9 @@ impl Analysis {
         let occurrence = question.occurrence();
         let doubt = question.doubt();
         let (possible, history) = match &occurrence {
-            Occurrence::Possible(it) => {
-                (Some(true), it.reigns.iter().map(|(_, it)| table::reign(it, language)).collect())
+            Occurrence::Possible(history) => {
+                let reigns = history.reigns.iter().map(|(_, reign)| table::reign(reign, language));
+                (Some(true), reigns.collect())
             }
             Occurrence::Impossible(_) => (Some(false), Vec::new()),
             Occurrence::Unknown => (None, Vec::new()),
@@ -180,7 +181,7 @@ impl Analysis {
             },
             safe_through: safe.as_ref().and_then(|lengths| lengths.iter().copied().max()),
             reason,
-            unsupported: doubt.map(|it| table::unsupported(it, language)),
+            unsupported: doubt.map(|doubt| table::unsupported(doubt, language)),
             followers: table::followers(question, &occurrence, language),
             assumptions: table::assumptions(question, &occurrence, language),
             history,
@@ -189,6 +190,7 @@ impl Analysis {
         }
     }
 
+    /// The answers to `--entry` and `--violation`, or without those the analysis of the whole table.
     fn text(&self, home: &str, language: Language) -> String {
         let mut answers = Vec::new();
         if let Some(entry) = &self.entry {
@@ -205,7 +207,7 @@ impl Analysis {
         if !self.history.is_empty() {
             summary.push(scenario::say!(language, "table-history").to_owned());
         }
-        summary.extend(self.history.iter().chain(&self.followers).map(|it| format!("  {it}")));
+        summary.extend(self.history.iter().chain(&self.followers).map(|line| format!("  {line}")));
         summary.push(self.assumptions.clone());
         if let Some(reason) = self.unsupported {
             summary.push(reason.to_owned());
@@ -213,7 +215,7 @@ impl Analysis {
                 summary.push(scenario::say!(language, "analyze-ask").to_owned());
             }
         }
-        summary.retain(|it| !it.is_empty());
+        summary.retain(|line| !line.is_empty());
 
         let mut paragraphs = vec![summary.join("\n")];
         paragraphs.extend(self.servers.iter().map(Server::text));
@@ -258,7 +260,7 @@ impl Server {
         let mut voters = None;
         if question.knows_votes() {
             sentences.push(table::election(question, id, language));
-            sentences.extend(table::votes(question, id, language).iter().map(vote));
+            sentences.extend(table::votes(question, id, language).iter().map(vote_line));
             if question.is_disrupted() {
                 sentences.push(scenario::say!(language, "elect-assumes").to_owned());
             }

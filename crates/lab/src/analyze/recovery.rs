@@ -54,9 +54,9 @@ fn cost(world: &World, server: &sim::Server, style: RecoveryStyle, language: Lan
         is_up: server.running().is_some(),
         style: style.id(),
         possible: refusal.is_none(),
-        kept_through: known.map(|it| it.kept_through.0),
-        lost: known.map(|it| writes(&it.lost)),
-        forced: known.map(|it| writes(&it.forced)),
+        kept_through: known.map(|cost| cost.kept_through.0),
+        lost: known.map(|cost| writes(&cost.lost)),
+        forced: known.map(|cost| writes(&cost.forced)),
         sentence: if is_unknown {
             say!(language, "fate-unknown-logs").to_owned()
         } else {
@@ -74,9 +74,13 @@ fn writes(affected: &[AffectedWrite]) -> Vec<Write> {
 
 /// True if the running servers are no majority, and a recovery is possible.
 pub(super) fn is_needed(world: &World, costs: &[Cost]) -> bool {
-    let up = world.servers().iter().filter(|it| it.running().is_some()).map(|it| it.node().id());
+    let up = world
+        .servers()
+        .iter()
+        .filter(|server| server.running().is_some())
+        .map(|server| server.node().id());
     let result = world.configuration().0.vote_result(up.collect(), raft::NodeSet::EMPTY);
-    result != raft::VoteResult::Won && costs.iter().any(|it| it.possible)
+    result != raft::VoteResult::Won && costs.iter().any(|cost| cost.possible)
 }
 
 pub(super) fn text(world: &World, costs: &[Cost], language: Language) -> String {
@@ -97,6 +101,7 @@ pub(super) fn text(world: &World, costs: &[Cost], language: Language) -> String 
     lines.push(say!(language, "recovery-at", time = world.now()));
 
     for cost in costs {
+        // Each server has one heading, above the first of its styles.
         if cost.style == RecoveryStyle::IDS[0] {
             lines.push(if cost.is_up {
                 say!(language, "recovery-server-up", server = cost.server)
@@ -104,7 +109,7 @@ pub(super) fn text(world: &World, costs: &[Cost], language: Language) -> String 
                 say!(language, "recovery-server-down", server = cost.server)
             });
         }
-        let kept = cost.kept_through.map(|it| say!(language, "recovery-keeps", index = it));
+        let kept = cost.kept_through.map(|index| say!(language, "recovery-keeps", index = index));
         let sentences = join(kept.iter().chain([&cost.sentence]));
         lines.push(format!("  {}{}{sentences}", cost.style, colon(language)));
     }

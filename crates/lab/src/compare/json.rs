@@ -73,7 +73,8 @@ impl Serialize for Runs<'_> {
 impl Runs<'_> {
     fn run(&self, position: usize) -> Value {
         let trial = &self.series.trials[position];
-        let violation = trial.violation.and_then(|(_, it)| Property::ALL.get(usize::from(it)));
+        let violation =
+            trial.violation.and_then(|(_, property)| Property::ALL.get(usize::from(property)));
         let mut run = json!({
             "seed": self.series.plan.seed(position),
             "outcome": trial.outcome.id(),

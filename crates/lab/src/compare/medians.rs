@@ -17,11 +17,11 @@ struct Figure {
 }
 
 const FIGURES: [Figure; 5] = [
-    Figure { name: "without a leader", value: |it| it.leaderless.0, is_time: true },
-    Figure { name: "elections", value: |it| it.elections as u64, is_time: false },
-    Figure { name: "messages", value: |it| it.messages, is_time: false },
-    Figure { name: "bytes", value: |it| it.bytes, is_time: false },
-    Figure { name: "requests answered", value: |it| it.answered as u64, is_time: false },
+    Figure { name: "without a leader", value: |run| run.leaderless.0, is_time: true },
+    Figure { name: "elections", value: |run| run.elections as u64, is_time: false },
+    Figure { name: "messages", value: |run| run.messages, is_time: false },
+    Figure { name: "bytes", value: |run| run.bytes, is_time: false },
+    Figure { name: "requests answered", value: |run| run.answered as u64, is_time: false },
 ];
 
 /// The medians and the 95th percentiles of each variant.
@@ -68,6 +68,7 @@ fn replay(script: Script, end: Time, options: &Options) -> Outcome<Vec<Figures>>
         if figures.is_empty() {
             figures.push(Figures::of(timeline.branch(), timeline.world(), &since));
         }
+        // A turn switches to the changed run.
         timeline.turn();
         figures.push(Figures::of(timeline.branch(), timeline.world(), &since));
     }
@@ -79,11 +80,11 @@ impl Figure {
         let mut values: Vec<u64> = runs.map(self.value).collect();
         values.sort_unstable();
 
-        let [median, slow] = [50, 95].map(|percent| values[percentile_rank(values.len(), percent)]);
+        let [median, p95] = [50, 95].map(|percent| values[percentile_rank(values.len(), percent)]);
         if self.is_time {
-            format!("{} ({})", Span(median), Span(slow))
+            format!("{} ({})", Span(median), Span(p95))
         } else {
-            format!("{median} ({slow})")
+            format!("{median} ({p95})")
         }
     }
 }

@@ -7,19 +7,19 @@ mod seeds;
 
 use crate::arguments::Compare;
 use crate::input::Source;
-use crate::{Outcome, own, say};
+use crate::{Outcome, own, print};
 use playback::internal::failover::Options;
 use scenario::{Change, Comparison, Scenario};
 use sim::Settings;
 use std::process::ExitCode;
 
 pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
-    let source = Source::with_warnings(&args.run)?;
+    let source = Source::read_and_warn(&args.run)?;
     let scenario = source.scenario()?;
     let options = options(args, &source, &scenario)?;
     let settings = scenario.script.settings;
 
-    let server = own::Server::of(&source, &scenario, None)?;
+    let server = own::Server::for_scenario(&source, &scenario, None)?;
     for change in &options.changes {
         check_servers(*change, &settings)?;
         if server.is_some() {
@@ -39,11 +39,11 @@ pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
     own::with_server(server.as_ref(), &scenario, |scenario| {
         pair::report(args, scenario, &comparison)
     })??;
-    for warning in comparison.change.scale_warnings(&settings, args.language.of) {
+    for warning in comparison.change.scale_warnings(&settings, args.language.value) {
         if args.json {
             note!("warning: {warning}");
         } else {
-            say(&format!("{warning}\n"))?;
+            print(&format!("{warning}\n"))?;
         }
     }
     Ok(ExitCode::SUCCESS)
@@ -58,7 +58,7 @@ fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Outcome<Opti
     }
 
     if !args.with.is_empty() {
-        options.changes = args.with.iter().map(|it| read_change(it)).collect::<Outcome<_>>()?;
+        options.changes = args.with.iter().map(|text| read_change(text)).collect::<Outcome<_>>()?;
         options.from = args.from;
     } else if let Some(comparison) = scenario.teaching.comparison
         && options.changes.is_empty()
@@ -106,6 +106,7 @@ fn check_servers(change: Change, before: &Settings) -> Outcome {
     for (setting, amount) in change.amounts(before) {
         setting.set(&mut after, amount);
     }
+
     for id in before.all().without(after.all()).iter() {
         if !before.start.log(id).is_empty() {
             note!("warning: with {change}, {id} and its initial log are left out");
@@ -117,13 +118,22 @@ fn check_servers(change: Change, before: &Settings) -> Outcome {
 /// Refuses a difference that a user server would not notice, and warns if it would notice only a part.
 fn check_for_user_server(change: Change, settings: &Settings) -> Outcome {
     let changed = change.amounts(settings);
-    let ignored: Vec<_> =
-        changed.iter().filter(|it| view::user_code::is_ours(it.0)).map(|it| it.0.name).collect();
-    let remark = format!("a user server ignores {}", ignored.join(", "));
-    match ignored.len() {
-        0 => {}
-        count if count < changed.len() => note!("warning: {remark}"),
-        _ => return Err(format!("{remark}; compare another setting, or remove the program")),
+    let mut ignored = Vec::new();
+    for (setting, _) in &changed {
+        let needs_built_in_raft = view::user_code::is_ours(setting);
+        if needs_built_in_raft {
+            ignored.push(setting.name);
+        }
     }
+    if ignored.is_empty() {
+        return Ok(());
+    }
+
+    let remark = format!("a user server ignores {}", ignored.join(", "));
+    if ignored.len() == changed.len() {
+        return Err(format!("{remark}; compare another setting, or remove the program"));
+    }
+    note!("warning: {remark}");
+
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use crate::arguments::Compare;
 use crate::table::aligned;
-use crate::{Outcome, say};
+use crate::{Outcome, print};
 use scenario::internal::{edit_label, why_not_act};
 use scenario::{Change, Comparison, Language, Scenario, described, told_apart, written};
 use serde_json::{Value, json};
@@ -25,7 +25,7 @@ struct Pair {
     is_user_server: bool,
 }
 
-/// The outcome of one of them.
+/// The outcome of one of the two runs.
 struct RunResult {
     digest: String,
     figures: Figures,
@@ -38,30 +38,58 @@ struct RunResult {
 }
 
 impl RunResult {
-    fn of(timeline: &Timeline, since: &Baseline) -> Self {
+    fn of(timeline: &Timeline, baseline: &Baseline) -> Self {
         let branch = timeline.branch();
         let world = timeline.world();
         Self {
             digest: world.digest().to_string(),
-            figures: Figures::of(branch, world, since),
-            disruptions: Disruptions::of(branch, world, since),
+            figures: Figures::of(branch, world, baseline),
+            disruptions: Disruptions::of(branch, world, baseline),
             violated: world.broken().first().map(|(_, violation)| violation.property.id()),
             left_out: branch.history().left_out().to_vec(),
             edits: edits(world).iter().map(edit_label).collect(),
         }
     }
+
+    fn json(&self, name: &str, language: Language) -> Value {
+        let mut left_out = Vec::new();
+        for LeftOut { time, act, refusal, .. } in &self.left_out {
+            let why = why_not_act(act, refusal, language);
+            left_out.push(json!({ "act": written(act), "time": described::ms(*time), "why": why }));
+        }
+
+        let figures = &self.figures;
+        json!({
+            "name": name,
+            "digest": self.digest,
+            "leaderless": described::ms(Time(figures.leaderless.0)),
+            "elections": figures.elections,
+            "messages": figures.messages,
+            "bytes": figures.bytes,
+            "commands": figures.commands,
+            "answered": figures.answered,
+            "requests": figures.requests,
+            "leftOut": left_out,
+            "edits": self.edits,
+        })
+    }
 }
 
 /// Plays both runs, and prints their figures and their first difference.
 pub(super) fn report(args: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outcome {
-    let (mut timeline, since) = play(scenario.script.clone(), scenario.end, comparison)?;
-    let pair = Pair::of(&mut timeline, comparison.change, &since).ok_or("nothing to compare")?;
-    let text = if args.json { pair.json(args.language.of)? } else { pair.text(args.language.of) };
-    say(&text)?;
+    let (mut timeline, baseline) = play(scenario.script.clone(), scenario.end, comparison)?;
+    let pair = Pair::of(&mut timeline, comparison.change, &baseline).ok_or("nothing to compare")?;
+    let text =
+        if args.json { pair.json(args.language.value) } else { pair.text(args.language.value) };
+    print(&text)?;
 
     for TimedAction { at, act, .. } in &pair.renumbered {
-        let warning =
-            scenario::say!(args.language.of, "compare-renumbered", act = written(act), clock = at);
+        let warning = scenario::say!(
+            args.language.value,
+            "compare-renumbered",
+            act = written(act),
+            clock = at
+        );
         note!("warning: {warning}");
     }
     Ok(())
@@ -74,14 +102,16 @@ pub(super) fn play(
     comparison: &Comparison,
 ) -> Outcome<(Timeline, Baseline)> {
     let mut timeline = Timeline::new(script);
-    let since = comparison.begin(&mut timeline).map_err(|_| "there are too many branches")?;
+    let baseline = comparison.begin(&mut timeline).map_err(|_| "there are too many branches")?;
+
+    // The changed run follows the original to its end.
     timeline.seek(end.max(timeline.now()));
     timeline.follow(usize::MAX);
-    Ok((timeline, since))
+    Ok((timeline, baseline))
 }
 
 impl Pair {
-    fn of(timeline: &mut Timeline, change: Change, since: &Baseline) -> Option<Self> {
+    fn of(timeline: &mut Timeline, change: Change, baseline: &Baseline) -> Option<Self> {
         let (other, _) = timeline.beside()?;
         let branches: [BranchId; 2] = [timeline.current(), other];
         let settings = timeline.branch().script().settings;
@@ -89,9 +119,9 @@ impl Pair {
         divergence.go_on(timeline, timeline.now(), usize::MAX);
 
         // Each turn swaps the two runs, so the second one restores the order.
-        let original = RunResult::of(timeline, since);
+        let original = RunResult::of(timeline, baseline);
         timeline.turn();
-        let changed = RunResult::of(timeline, since);
+        let changed = RunResult::of(timeline, baseline);
         timeline.turn();
 
         let runs = [original, changed];
@@ -129,9 +159,9 @@ impl Pair {
 
         rows.extend(self.disruptions());
         if self.runs.iter().any(|run| run.violated.is_some()) {
-            let [here, there] =
+            let [original, changed] =
                 self.runs.each_ref().map(|run| run.violated.unwrap_or("none").to_owned());
-            rows.push(["first violation".to_owned(), here, there]);
+            rows.push(["first violation".to_owned(), original, changed]);
         }
 
         let mut text = aligned(&rows) + "\n";
@@ -152,8 +182,8 @@ impl Pair {
 
     /// A row of the table: its name, and a cell for each run.
     fn row(&self, name: &str, cell: impl Fn(&Figures) -> String) -> [String; 3] {
-        let [here, there] = self.runs.each_ref().map(|run| cell(&run.figures));
-        [name.to_owned(), here, there]
+        let [original, changed] = self.runs.each_ref().map(|run| cell(&run.figures));
+        [name.to_owned(), original, changed]
     }
 
     /// The row about deposed leaders, if there were any.
@@ -163,11 +193,11 @@ impl Pair {
             return None;
         }
 
-        let [here, there] = runs.map(|run| match run.deposed {
+        let [original, changed] = runs.map(|run| match run.deposed {
             0 => "0".to_owned(),
             count => format!("{count}, by {}", run.candidates),
         });
-        Some(["leaders deposed".to_owned(), here, there])
+        Some(["leaders deposed".to_owned(), original, changed])
     }
 
     /// The first difference, and what each server did.
@@ -187,7 +217,7 @@ impl Pair {
         text
     }
 
-    fn json(&self, language: Language) -> Outcome<String> {
+    fn json(&self, language: Language) -> String {
         let mut first = Value::Null;
         if let Some(Difference { at, server, records }) = &self.first {
             let records = records
@@ -196,28 +226,19 @@ impl Pair {
             first = json!({ "time": described::ms(*at), "server": server.to_string(), "records": records });
         }
 
-        let runs = self.names.iter().zip(&self.runs).map(|(name, run)| {
-            let it = &run.figures;
-            let left_out = run.left_out.iter().map(|left_out| {
-                let why = why_not_act(&left_out.act, &left_out.refusal, language);
-                json!({ "act": written(&left_out.act), "time": described::ms(left_out.time), "why": why })
-            });
-            json!({
-                "name": name, "digest": run.digest, "leaderless": described::ms(Time(it.leaderless.0)),
-                "elections": it.elections, "messages": it.messages, "bytes": it.bytes,
-                "commands": it.commands, "answered": it.answered, "requests": it.requests,
-                "leftOut": left_out.collect::<Vec<_>>(), "edits": run.edits,
-            })
-        });
-
+        let runs = self.names.iter().zip(&self.runs).map(|(name, run)| run.json(name, language));
         let runs: Vec<Value> = runs.collect();
         let pair = json!({ "difference": self.change.to_string(), "first": first, "runs": runs });
-        Ok(format!("{pair:#}\n"))
+        format!("{pair:#}\n")
     }
 }
 
-/// `4.7`, or `-` without a command.
+/// The average per command with one decimal, such as `4.7`; `-` without a command.
 fn per_command(sum: u64, commands: u64) -> String {
-    let tenths = (sum * 10).checked_div(commands);
-    tenths.map_or_else(|| "-".to_owned(), |tenths| format!("{}.{}", tenths / 10, tenths % 10))
+    if commands == 0 {
+        return "-".to_owned();
+    }
+
+    let tenths = sum * 10 / commands;
+    format!("{}.{}", tenths / 10, tenths % 10)
 }

@@ -4,7 +4,7 @@ use super::{json, medians};
 use crate::arguments::Compare;
 use crate::parallel::Workers;
 use crate::table::aligned;
-use crate::{Outcome, processors, say, stream};
+use crate::{Outcome, print, processors, stream};
 use playback::internal::failover::{
     Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, measure_name,
     obstacle_reason,
@@ -14,9 +14,10 @@ use scenario::{Language, Scenario};
 use std::io::{self, Write};
 use view::choice::Theme;
 
+/// Plays the failover trials, and prints them in the format that the options choose.
 pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> Outcome {
-    let language = args.language.of;
-    let home = args.public.home()?;
+    let language = args.language.value;
+    let home = args.host.playground_url()?;
     let mut study = match Study::new(scenario, options.clone()) {
         Ok(study) => study,
         Err(obstacle) => return without_trials(args, scenario, &options, obstacle),
@@ -26,8 +27,9 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> O
     let (_, trial_count) = study.progress();
     let replay_count = if args.is_text() { seeds } else { 0 };
     let workers = Workers::new(jobs(args, scenario), trial_count + replay_count).logging();
+    let needs_links = args.json || args.csv;
     for series in &mut study.series {
-        series.trials = workers.map(seeds, |it| series.plan.play(it, args.json || args.csv));
+        series.trials = workers.map(seeds, |position| series.plan.play(position, needs_links));
     }
     let replays =
         if args.is_text() { medians::table(scenario, &options, &workers)? } else { String::new() };
@@ -35,10 +37,10 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> O
 
     let report = Report::of(&study, language);
     if args.is_text() {
-        return say(&text(&study, &report, &replays, home, language));
+        return print(&text(&study, &report, &replays, home, language));
     }
     if args.svg {
-        return say(&picture::internal::plot_file(&report, Theme::Light, language));
+        return print(&picture::internal::plot_file(&report, Theme::Light, language));
     }
 
     for note in report.violations.iter().chain(&report.notes) {
@@ -66,7 +68,7 @@ fn without_trials(
     options: &Options,
     obstacle: Obstacle,
 ) -> Outcome {
-    let language = args.language.of;
+    let language = args.language.value;
     let reason = obstacle_reason(obstacle, language);
     if !args.is_text() {
         return Err(format!("{}: {reason}", args.run));
@@ -80,7 +82,7 @@ fn without_trials(
         lines.extend(change.scale_warnings(&scenario.script.settings, language));
     }
     lines.dedup();
-    say(&(lines.join("\n") + "\n"))
+    print(&(lines.join("\n") + "\n"))
 }
 
 fn text(study: &Study, report: &Report, replays: &str, home: &str, language: Language) -> String {
@@ -112,9 +114,10 @@ fn table(heading: &str, rows: &[Row], report: &Report, language: Language) -> Ve
 
     let mut lines = vec![heads];
     for row in rows {
-        lines.push(
-            [&row.name].into_iter().chain(&row.cells).chain([&row.needless]).cloned().collect(),
-        );
+        let mut cells = vec![row.name.clone()];
+        cells.extend(row.cells.iter().cloned());
+        cells.push(row.needless.clone());
+        lines.push(cells);
     }
     lines
 }

@@ -9,8 +9,8 @@ use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The number of records after which a thread looks whether it should stop.
-const SLICE: u64 = 1_000;
+/// The number of records after which a thread checks whether it should stop.
+const RECORDS_PER_SLICE: u64 = 1_000;
 
 /// The interval at which the main thread checks the time limit and for an interrupt.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -19,10 +19,10 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 #[derive(Clone, Debug)]
 pub(crate) struct Campaign {
     pub(crate) wanted: Wanted,
-    /// The run that each one goes on from, and the moment; none if each begins anew.
-    pub(crate) begin: Option<(Script, Time)>,
+    /// The run and the moment that every random run continues; none if each starts a new cluster.
+    pub(crate) continues_from: Option<(Script, Time)>,
     /// The time after which it ends.
-    pub(crate) length: Duration,
+    pub(crate) time_limit: Duration,
     /// The number of records after which each thread ends.
     pub(crate) records: u64,
     pub(crate) seed: u64,
@@ -33,7 +33,7 @@ pub(crate) struct Campaign {
 
 /// The result of a search.
 #[derive(Debug, Default)]
-pub(crate) struct Result {
+pub(crate) struct SearchResult {
     pub(crate) shortest: Option<Found>,
     /// The time until the first run was found.
     pub(crate) first: Option<Duration>,
@@ -60,11 +60,11 @@ fn shortness_key(found: &Found) -> (usize, u8, (u64, u64)) {
 
 impl Campaign {
     /// Searches, and passes on each run that is shorter than the last one.
-    pub(crate) fn run(&self, mut notify: impl FnMut(&Found) -> Outcome) -> Outcome<Result> {
-        let begin = Instant::now();
+    pub(crate) fn run(&self, mut notify: impl FnMut(&Found) -> Outcome) -> Outcome<SearchResult> {
+        let start = Instant::now();
         let shared = Shared::default();
         let (sender, finds) = mpsc::channel();
-        let mut result = Result::default();
+        let mut result = SearchResult::default();
 
         thread::scope(|scope| {
             for job in 0..self.jobs as u64 {
@@ -77,7 +77,7 @@ impl Campaign {
 
             // A thread may find a run in its last slice, so the loop waits for all of them.
             loop {
-                if begin.elapsed() >= self.length || interrupt::is_requested() {
+                if start.elapsed() >= self.time_limit || interrupt::is_requested() {
                     shared.must_stop.store(true, Ordering::Relaxed);
                 }
                 let found = match finds.recv_timeout(POLL_INTERVAL) {
@@ -86,12 +86,12 @@ impl Campaign {
                     Err(mpsc::RecvTimeoutError::Disconnected) => return Ok(()),
                 };
 
-                if result
+                let is_shorter = result
                     .shortest
                     .as_ref()
-                    .is_none_or(|last| shortness_key(&found) < shortness_key(last))
-                {
-                    result.first.get_or_insert_with(|| begin.elapsed());
+                    .is_none_or(|last| shortness_key(&found) < shortness_key(last));
+                if is_shorter {
+                    result.first.get_or_insert_with(|| start.elapsed());
                     if let Err(why) = notify(&found) {
                         shared.must_stop.store(true, Ordering::Relaxed);
                         return Err(why);
@@ -101,11 +101,11 @@ impl Campaign {
             }
         })?;
 
-        Ok(Result {
+        Ok(SearchResult {
             worlds: shared.worlds.into_inner(),
             records: shared.records.into_inner(),
             reached: shared.reached.into_inner().unwrap_or_else(PoisonError::into_inner),
-            took: begin.elapsed(),
+            took: start.elapsed(),
             ..result
         })
     }
@@ -122,7 +122,7 @@ impl Campaign {
                 break;
             }
 
-            let progress = search.advance(SLICE.min(self.records - records));
+            let progress = search.advance(RECORDS_PER_SLICE.min(self.records - records));
             shared.worlds.fetch_add(progress.worlds - worlds, Ordering::Relaxed);
             shared.records.fetch_add(progress.records - records, Ordering::Relaxed);
             worlds = progress.worlds;
@@ -135,6 +135,7 @@ impl Campaign {
             }
         }
 
+        // A run whose shrinking was interrupted is still a finding.
         if let Some(found) = half_shortened(&search) {
             drop(finds.send(found.clone()));
         }
@@ -142,9 +143,9 @@ impl Campaign {
         *reached = reached.or(search.reached());
     }
 
-    /// A search with this seed; none if nothing can go on from the moment.
+    /// A search with this seed; none if the run cannot be continued from its moment.
     pub(crate) fn search(&self, seed: u64) -> Option<Search> {
-        match &self.begin {
+        match &self.continues_from {
             Some((script, at)) => Search::after(self.wanted, script.clone(), *at, seed),
             None => Some(Search::new(self.wanted, seed)),
         }
@@ -153,7 +154,7 @@ impl Campaign {
     /// The seed of one thread: no two threads of any shard have the same.
     const fn seed_of(&self, job: u64) -> u64 {
         let (shard, shards) = self.shard;
-        let place = job * shards + shard;
-        self.seed.wrapping_add(place.wrapping_mul(0x9e37_79b9_7f4a_7c15))
+        let thread_number = job * shards + shard;
+        self.seed.wrapping_add(thread_number.wrapping_mul(0x9e37_79b9_7f4a_7c15))
     }
 }

@@ -3,8 +3,8 @@
 use super::finding::Finding;
 use super::report;
 use crate::arguments::Find;
-use crate::exhaustive::{Summary, advance};
-use crate::{FAILED, Outcome, say};
+use crate::exhaustive::{Summary, advance_for};
+use crate::{FAILED, Outcome, print};
 use explore::internal::{
     Answer, Bound, Bounds, Exhaustive, Goal, Obstacle, Plan, Report, small_cluster,
 };
@@ -15,17 +15,17 @@ use sim::internal::set;
 use sim::{Act, Amount, Script, Settings, Timeline, World};
 use std::process::ExitCode;
 
-/// The number of states between two looks at the clock.
-const SLICE: usize = 5_000;
+/// The number of states between two checks of the time limit.
+const STATES_PER_SLICE: usize = 5_000;
 const ENGLISH: Language = Language::ENGLISH;
 
 pub(super) fn find(
     args: &Find,
     wanted: &Wanted,
     script: Option<Script>,
-    is_own: bool,
+    has_user_server: bool,
 ) -> Outcome<ExitCode> {
-    if is_own {
+    if has_user_server {
         return Err(refusal(Obstacle::Program));
     }
     for bound in Bound::ALL {
@@ -34,34 +34,38 @@ pub(super) fn find(
         }
     }
 
-    let timeline = start(args, wanted.settings, script)?;
-    let bounds =
-        args.bounds.iter().fold(Bounds::default(), |all, (it, count)| all.with(*it, *count));
+    let timeline = starting_timeline(args, wanted.settings, script)?;
+    let mut bounds = Bounds::default();
+    for (bound, count) in &args.bounds {
+        bounds = bounds.with(*bound, *count);
+    }
     let plan = if args.bounds.is_empty() { Plan::Rising } else { Plan::Within(bounds) };
+
     let goal = Goal::Violation(wanted.property);
     let bytes = usize::from(args.memory) << 20;
     let mut search = Exhaustive::new(&timeline, goal, plan, bytes).map_err(refusal)?;
-    let took = advance(|| search.advance(SLICE).is_final(), args.seconds)?;
+    let took = advance_for(|| search.advance(STATES_PER_SLICE).is_final(), args.seconds)?;
 
     let result = search.report();
-    if let Answer::Found(it) = &result.answer
-        && let (Some(violation), Some(last)) = (it.violation, it.script.acts.last())
+    if let Answer::Found(run) = &result.answer
+        && let Some(violation) = run.violation
+        && let Some(last) = run.script.acts.last()
     {
         let found =
-            Found { script: it.script.clone(), failure: Failure::Broken(violation), at: last.at };
+            Found { script: run.script.clone(), failure: Failure::Broken(violation), at: last.at };
         let finding = Finding::of(found, None, wanted.property)?;
         if args.json {
-            say(&report::line(&finding, took, ""))?;
+            print(&report::json_line(&finding, took, ""))?;
         } else {
-            note!("{}", report::news(&finding, took));
-            say(&report::scenario(&finding, ""))?;
+            note!("{}", report::progress_line(&finding, took));
+            print(&report::scenario(&finding, ""))?;
         }
     }
 
     if args.json {
-        say(&report::json(&Summary::of(result, took, timeline.world())))?;
+        print(&report::json(&Summary::of(result, took, timeline.world())))?;
     }
-    note!("{}", tally(result, timeline.world()));
+    note!("{}", answer_text(result, timeline.world()));
     Ok(if matches!(result.answer, Answer::Found(_)) {
         ExitCode::from(FAILED)
     } else {
@@ -70,12 +74,12 @@ pub(super) fn find(
 }
 
 /// The moment from which to search. As in the random search, `--off` applies from there on.
-fn start(args: &Find, settings: Settings, script: Option<Script>) -> Outcome<Timeline> {
+fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) -> Outcome<Timeline> {
     let off = settings.raft.off;
     let (script, at) = match (script, args.at) {
         (Some(script), Some(at)) => (script, at),
         (given, _) => {
-            if given.as_ref().is_some_and(|it| !it.acts.is_empty()) {
+            if given.as_ref().is_some_and(|script| !script.acts.is_empty()) {
                 note!(
                     "The search uses only this run's settings and initial logs. Add --at to start after its actions."
                 );
@@ -117,7 +121,7 @@ fn refusal(obstacle: Obstacle) -> String {
 }
 
 /// The answer with its bounds and assumptions.
-fn tally(result: &Report, world: &World) -> String {
+fn answer_text(result: &Report, world: &World) -> String {
     let mut lines = Vec::new();
     let scope = sentences::scope(result, ENGLISH).unwrap_or_default();
     match result.answer {
@@ -127,7 +131,8 @@ fn tally(result: &Report, world: &World) -> String {
                 "No violation in a cluster of {} within these bounds.",
                 world.settings().servers
             ));
-            lines.extend([scope].into_iter().chain(sentences::also_finished(result, ENGLISH)));
+            lines.push(scope);
+            lines.extend(sentences::also_finished(result, ENGLISH));
             lines.extend(playback::internal::table::server_assumptions(world, ENGLISH));
             lines.push(format!("Assumptions: {}", scenario::say!(ENGLISH, "search-assumes")));
             lines.extend(sentences::hints(world, ENGLISH));
@@ -140,6 +145,8 @@ fn tally(result: &Report, world: &World) -> String {
         Some(_) => "",
         None => " Raise --seconds to search further.",
     };
-    lines.extend(sentences::rest(result, false, ENGLISH).map(|it| it + fix));
+    if let Some(unfinished) = sentences::rest(result, false, ENGLISH) {
+        lines.push(unfinished + fix);
+    }
     lines.join("\n")
 }

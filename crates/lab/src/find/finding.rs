@@ -1,7 +1,7 @@
 //! A found run, replayed in a fresh engine and put into words.
 
-use crate::Outcome;
-use crate::own::{self, Server};
+use crate::own::Server;
+use crate::{Outcome, blame};
 use ::own::internal::{Blame, FailedRun, Judgement, Outcome as Judged, first_failure};
 use explore::internal::is_limit;
 use explore::{Failure, Found, MAX_RECORDS};
@@ -14,7 +14,7 @@ pub(super) struct Finding {
     pub(super) found: Found,
     /// The property, or a word for the kind of failure.
     pub(super) kind: &'static str,
-    pub(super) says: String,
+    pub(super) explanation: String,
     pub(super) blame: Option<Blame>,
 }
 
@@ -27,7 +27,10 @@ impl Finding {
     ) -> Outcome<Self> {
         let Some(server) = server else { return Ok(Self::without_blame(found)) };
         let judgement = server.judge(&found.script, found.at, MAX_RECORDS)?;
-        if matches!(judgement.outcome, Judged::Violation(first) if wanted.is_some_and(|it| it != first.property))
+
+        // The blame is about the first violation, which may not be the wanted one.
+        if let Judged::Violation(first) = &judgement.outcome
+            && wanted.is_some_and(|property| property != first.property)
         {
             return Ok(Self::without_blame(found));
         }
@@ -36,7 +39,7 @@ impl Finding {
 
     /// The first prepared run that the server does not pass.
     pub(super) fn of_exercise_tests(server: &Server) -> Outcome<Option<Self>> {
-        let failed = first_failure(&server.code).map_err(|why| server.refusal(&why))?;
+        let failed = first_failure(&server.code).map_err(|why| server.load_error(&why))?;
         let Some(FailedRun { run, judgement, .. }) = failed else { return Ok(None) };
 
         let found = Found { script: run.script, failure: Failure::Stuck, at: run.end };
@@ -44,22 +47,23 @@ impl Finding {
     }
 
     fn without_blame(found: Found) -> Self {
-        let (kind, says) = match &found.failure {
-            Failure::Broken(it) => {
+        let (kind, explanation) = match &found.failure {
+            Failure::Broken(violation) => {
                 // A search that continues a run inherits its forced recoveries and variants.
                 let mut run = sim::Run::new(&found.script);
                 while run.step(&found.script, found.at).is_some() {}
                 let circumstances = scenario::internal::Circumstances::of(run.world(), u64::MAX);
-                (it.property.id(), circumstances.explain(it, Language::ENGLISH))
+                (violation.property.id(), circumstances.explain(violation, Language::ENGLISH))
             }
             Failure::Stuck => (
                 "agreement",
                 "The servers never converge, although all faults have stopped.".to_owned(),
             ),
         };
-        Self { found, kind, says, blame: None }
+        Self { found, kind, explanation, blame: None }
     }
 
+    /// The finding for a judged run of a user server, cut off at its failure.
     fn from_judgement(mut found: Found, server: &Server, judgement: Judgement) -> Outcome<Self> {
         let Judgement { outcome, at: (at, _), blame, .. } = judgement;
         found.script.acts.retain(|timed| timed.at <= at);
@@ -67,15 +71,15 @@ impl Finding {
         // `Stuck` stands for every failure but a violation; `kind` distinguishes them.
         found.failure = Failure::Stuck;
 
-        let (kind, says) = match outcome {
+        let (kind, explanation) = match outcome {
             Judged::Violation(violation) => {
                 found.failure = Failure::Broken(violation);
                 return Ok(Self { blame, ..Self::without_blame(found) });
             }
-            Judged::Stalled(stall) => ("no progress", own::stall(stall).to_owned()),
+            Judged::Stalled(stall) => ("no progress", blame::stall_sentence(stall).to_owned()),
             Judged::Stopped { server: id, fault, .. } => (
                 if is_limit(&fault) { "no verdict" } else { "exception" },
-                server.stopped(id, at, &fault),
+                server.exception_sentence(id, at, &fault),
             ),
             Judged::TooLong => (
                 "no verdict",
@@ -94,6 +98,6 @@ impl Finding {
                 ));
             }
         };
-        Ok(Self { found, kind, says, blame })
+        Ok(Self { found, kind, explanation, blame })
     }
 }

@@ -1,6 +1,6 @@
 //! Merges the results of the parts of a larger search.
 
-use crate::{Context, FAILED, Outcome, say};
+use crate::{Context, FAILED, Outcome, print};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -27,20 +27,22 @@ pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
         let mut has_summary = false;
         let text = std::fs::read_to_string(file).context(file.display())?;
         let lines = text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty());
-        let is_whole = text.ends_with('\n');
-        let last = text.lines().count();
+        let is_last_line_complete = text.ends_with('\n');
+        let last_number = text.lines().count();
 
         for (line, number) in lines {
-            let place = format!("{}, line {number}", file.display());
+            let location = format!("{}, line {number}", file.display());
             let line: Line = match serde_json::from_str(line) {
                 Ok(line) => line,
-                // A part that was ended while it wrote leaves half a line.
-                Err(_) if !is_whole && number == last => {
-                    note!("{place}: skipped, because the line is incomplete");
+                // A shard that was killed while it wrote leaves half a line.
+                Err(_) if !is_last_line_complete && number == last_number => {
+                    note!("{location}: skipped, because the line is incomplete");
                     continue;
                 }
                 Err(why) => {
-                    return Err(format!("{place}: expected a line of raft-lab find --json: {why}"));
+                    return Err(format!(
+                        "{location}: expected a line of raft-lab find --json: {why}"
+                    ));
                 }
             };
 
@@ -49,8 +51,9 @@ pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
                 has_summary = true;
                 continue;
             }
+
             let Some(acts) = line.acts else {
-                return Err(format!("{place}: expected a line of raft-lab find --json"));
+                return Err(format!("{location}: expected a line of raft-lab find --json"));
             };
             let best = shortest.entry(line.off).or_insert((usize::MAX, String::new()));
             if acts < best.0 {
@@ -68,14 +71,14 @@ pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
     if shortest.is_empty() && !unfinished.is_empty() {
         return Err(unfinished.join("\n"));
     }
-    for it in &unfinished {
-        note!("{it}");
+    for warning in &unfinished {
+        note!("{warning}");
     }
     if shortest.is_empty() {
         note!("nothing found in {clusters} clusters");
     }
 
     let texts: Vec<&str> = shortest.values().map(|(_, text)| text.as_str()).collect();
-    say(&texts.join("\n"))?;
+    print(&texts.join("\n"))?;
     Ok(if texts.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }

@@ -1,6 +1,6 @@
 //! The output of a search.
 
-use super::campaign::Result;
+use super::campaign::SearchResult;
 use super::finding::Finding;
 use explore::{Failure, Found};
 use own::internal::Session;
@@ -42,36 +42,39 @@ struct Summary {
 }
 
 /// The run as a scenario that expects its failure.
-pub(super) fn scenario(Finding { found, kind, says, .. }: &Finding, code: &str) -> String {
+pub(super) fn scenario(Finding { found, kind, explanation, .. }: &Finding, code: &str) -> String {
     let remark = match found.failure {
         Failure::Broken(_) => String::new(),
-        Failure::Stuck => format!("# {kind}: {says}\n"),
+        Failure::Stuck => format!("# {kind}: {explanation}\n"),
     };
+
     let mut annotated = view::finder::as_scenario(found);
     // The notes of our rules say nothing about another program.
     if code.is_empty() {
         annotated = view::found::with_notes(annotated, Language::ENGLISH);
     } else {
-        annotated.expects = violations(found, code);
+        annotated.expects = expected_violations(found, code);
     }
+
     let text = scenario::print(&annotated) + &remark;
     if code.is_empty() { text } else { format!("{text}\nprogram\n{code}") }
 }
 
 /// An expectation for each property that a user server violates in the run: `check` fails on any other.
-fn violations(found: &Found, code: &str) -> Vec<Expect> {
-    let session = found.failure.property().and_then(|_| Session::new(code).ok());
-    let Some(script) = session.as_ref().map(|it| it.script(&found.script)) else {
-        return Vec::new();
-    };
+fn expected_violations(found: &Found, code: &str) -> Vec<Expect> {
+    let Failure::Broken(_) = found.failure else { return Vec::new() };
+    let Ok(session) = Session::new(code) else { return Vec::new() };
+    let script = session.script(&found.script);
+
     let mut run = Run::new(&script);
-    let mut first = BTreeMap::new();
+    let mut first_times = BTreeMap::new();
     while let Some(record) = run.step(&script, found.at) {
         for violation in &record.followed.violations {
-            first.entry(violation.property).or_insert(record.time);
+            first_times.entry(violation.property).or_insert(record.time);
         }
     }
-    first
+
+    first_times
         .into_iter()
         .map(|(property, at)| Expect { line: SourceLine(0), claim: Claim::Breaks(at, property) })
         .collect()
@@ -81,28 +84,35 @@ fn property(found: &Found) -> &'static str {
     found.failure.property().map_or("agreement", |property| property.id())
 }
 
-/// `0.3 s  5 acts  leader-completeness: …`.
-pub(super) fn news(Finding { found, kind, says, .. }: &Finding, after: Duration) -> String {
-    format!("{:.1} s  {} actions  {kind}: {says}", after.as_secs_f64(), found.script.acts.len())
+/// The line that announces a finding: `0.3 s  5 actions  leader-completeness: …`.
+pub(super) fn progress_line(
+    Finding { found, kind, explanation, .. }: &Finding,
+    elapsed: Duration,
+) -> String {
+    format!(
+        "{:.1} s  {} actions  {kind}: {explanation}",
+        elapsed.as_secs_f64(),
+        found.script.acts.len()
+    )
 }
 
-pub(super) fn line(finding: &Finding, after: Duration, code: &str) -> String {
+pub(super) fn json_line(finding: &Finding, elapsed: Duration, code: &str) -> String {
     let Finding { found, kind, blame, .. } = finding;
     let off = found.script.settings.raft.off;
     let line = Line {
         off: Rule::ALL.iter().filter(|rule| off.contains(**rule)).map(|rule| rule.id()).collect(),
         property: found.failure.property().map(|property| property.id()),
         acts: found.script.acts.len(),
-        seconds: after.as_secs_f64(),
+        seconds: elapsed.as_secs_f64(),
         scenario: &scenario(finding, code),
         kind,
-        line: blame.as_ref().map(|it| it.line),
-        rule: blame.as_ref().map(|it| it.suspect.difference.rule.id()),
+        line: blame.as_ref().map(|blame| blame.line),
+        rule: blame.as_ref().map(|blame| blame.suspect.difference.rule.id()),
     };
     json(&line)
 }
 
-pub(super) fn summary(result: &Result, jobs: usize) -> String {
+pub(super) fn json_summary(result: &SearchResult, jobs: usize) -> String {
     json(&Summary {
         found: result.shortest.is_some(),
         worlds: result.worlds,
@@ -117,8 +127,8 @@ pub(super) fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_default() + "\n"
 }
 
-/// The end of a search. Which rules decided says nothing about another program.
-pub(super) fn tally(result: &Result, jobs: usize, is_own: bool) -> String {
+/// The last line of a search. The rules that never fired are listed only for the built-in Raft.
+pub(super) fn statistics(result: &SearchResult, jobs: usize, has_user_server: bool) -> String {
     if result.worlds == 0 && result.shortest.is_some() {
         return "an exercise test did not pass, so no random clusters were played".to_owned();
     }
@@ -128,7 +138,7 @@ pub(super) fn tally(result: &Result, jobs: usize, is_own: bool) -> String {
     if result.shortest.is_some() {
         return clusters;
     }
-    if is_own {
+    if has_user_server {
         let seconds = result.took.as_secs();
         return format!("nothing found in {seconds} s: {clusters}; `--seconds 60` searches longer");
     }
@@ -146,7 +156,7 @@ pub(super) fn table_head() -> String {
 }
 
 /// The medians of several searches. A search that found nothing counts as the longest.
-pub(super) fn row(rule: Rule, results: &mut [Result]) -> String {
+pub(super) fn row(rule: Rule, results: &mut [SearchResult]) -> String {
     // Each column has its own median.
     let middle = results.len() / 2;
     results.sort_by_key(|result| result.first.unwrap_or(Duration::MAX));
@@ -156,10 +166,10 @@ pub(super) fn row(rule: Rule, results: &mut [Result]) -> String {
     });
     let shortest = results.get(middle).and_then(|result| result.shortest.as_ref());
 
-    let first = first.map_or("not found".to_owned(), |it| format!("{:.2} s", it.as_secs_f64()));
-    let (breaks, acts) = match shortest {
+    let first = first.map_or("not found".to_owned(), |time| format!("{:.2} s", time.as_secs_f64()));
+    let (violated, acts) = match shortest {
         Some(found) => (property(found), found.script.acts.len().to_string()),
         None => ("", String::new()),
     };
-    format!("| `{}` | {first} | {breaks} | {acts} |\n", rule.id())
+    format!("| `{}` | {first} | {violated} | {acts} |\n", rule.id())
 }

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use trace::internal::{Limit, Note, Skipped, is_log};
 
 /// The files that were read, and those that were not.
-pub(super) struct Found {
+pub(super) struct LogFiles {
     pub(super) chunks: Vec<Chunk>,
     pub(super) skipped: Vec<Note>,
     /// The number of bytes that may still be read or unpacked.
@@ -19,16 +19,16 @@ pub(super) struct Found {
     language: Language,
 }
 
-/// The most archives inside each other.
+/// The maximum depth of nested archives. Each may have two layers, as a `.tar.gz` has.
 const MAX_NESTED: usize = 3;
 
-/// Reads the files that these words of the command line name.
-pub(super) fn read_all(words: &[String], language: Language) -> Outcome<Found> {
-    let mut found = Found::new(language);
-    for path in found.list(words)? {
-        found.read(&path)?;
+/// Reads the files that these arguments name.
+pub(super) fn read_all(arguments: &[String], language: Language) -> Outcome<LogFiles> {
+    let mut files = LogFiles::new(language);
+    for path in files.list(arguments)? {
+        files.read(&path)?;
     }
-    Ok(found)
+    Ok(files)
 }
 
 /// Opens a file that the user named.
@@ -46,7 +46,7 @@ pub(super) fn is_gzip(bytes: &[u8]) -> bool {
     bytes.starts_with(&[0x1f, 0x8b])
 }
 
-impl Found {
+impl LogFiles {
     pub(super) const fn new(language: Language) -> Self {
         Self {
             chunks: Vec::new(),
@@ -56,25 +56,25 @@ impl Found {
         }
     }
 
-    /// Returns the paths that these words stand for, each once. A folder stands for the logs below it.
-    pub(super) fn list(&mut self, words: &[String]) -> Outcome<Vec<String>> {
+    /// Returns the paths that these arguments stand for, each once. A folder stands for the logs below it.
+    pub(super) fn list(&mut self, arguments: &[String]) -> Outcome<Vec<String>> {
         let mut paths = Vec::new();
-        for word in words {
-            if !Path::new(word).is_dir() {
-                paths.push(word.clone());
+        for argument in arguments {
+            if !Path::new(argument).is_dir() {
+                paths.push(argument.clone());
                 continue;
             }
 
-            let before = paths.len();
-            let skipped = self.skipped.len();
-            self.list_folder(Path::new(word), &mut paths)?;
-            if paths.len() == before {
-                let other =
-                    self.skipped.get(skipped).map(|it| format!("; to read {}, name it", it.path));
-                return Err(format!(
-                    "{word}: expected log files in this folder, found none{}",
-                    other.unwrap_or_default()
-                ));
+            let listed_before = paths.len();
+            let skipped_before = self.skipped.len();
+            self.list_folder(Path::new(argument), &mut paths)?;
+            if paths.len() == listed_before {
+                let mut error =
+                    format!("{argument}: expected log files in this folder, found none");
+                if let Some(skipped) = self.skipped.get(skipped_before) {
+                    error += &format!("; to read {}, name it", skipped.path);
+                }
+                return Err(error);
             }
         }
 
@@ -91,12 +91,13 @@ impl Found {
         let mut entries = entries.context(folder.display())?;
         entries.sort_by_key(fs::DirEntry::path);
 
-        for entry in entries.iter().filter(|it| !it.file_name().to_string_lossy().starts_with('.'))
+        for entry in
+            entries.iter().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'))
         {
             let path = entry.path();
             let name = entry.path().display().to_string();
             // `file_type` does not follow symbolic links, so a cycle of links cannot recurse.
-            if entry.file_type().is_ok_and(|it| it.is_dir()) {
+            if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
                 if self.list_folder(&path, paths).is_err() {
                     self.skip(&name, Skipped::Unreadable);
                 }
@@ -118,17 +119,21 @@ impl Found {
     /// Reads a file or the standard input to its end.
     pub(super) fn read(&mut self, path: &str) -> Outcome {
         let (bytes, error) = if path == "-" {
-            self.take(path, stdin().lock(), 0)?
+            self.read_within_limit(path, stdin().lock(), 0)?
         } else {
             let file = open(path)?;
-            let size = file.metadata().map_or(0, |it| it.len());
-            self.take(path, file, size)?
+            let size = file.metadata().map_or(0, |metadata| metadata.len());
+            self.read_within_limit(path, file, size)?
         };
-        error.map_or_else(|| self.add(path, bytes, 0), |why| Err(format!("{path}: {why}")))
+
+        if let Some(error) = error {
+            return Err(format!("{path}: {error}"));
+        }
+        self.add(path, bytes, 0)
     }
 
     /// Reads up to the limit, and returns the bytes with the error that ended them, if any.
-    fn take(
+    fn read_within_limit(
         &mut self,
         path: &str,
         from: impl Read,
@@ -148,7 +153,8 @@ impl Found {
 
     /// Adds a file, or the files in it if it is an archive.
     fn add(&mut self, path: &str, bytes: Vec<u8>, depth: usize) -> Outcome {
-        if depth == 2 * MAX_NESTED || !is_gzip(&bytes) && !is_tar(&bytes) {
+        let is_archive = is_gzip(&bytes) || is_tar(&bytes);
+        if !is_archive || depth == 2 * MAX_NESTED {
             self.chunks.push(Chunk::whole(path.to_owned(), bytes));
             return Ok(());
         }
@@ -159,9 +165,10 @@ impl Found {
             return self.add_tar(path, &bytes, depth);
         }
 
-        // Tape archivers pad with zeros.
-        let padding = bytes.iter().rev().take_while(|it| **it == 0).count();
-        let (mut text, error) = self.take(path, MultiGzDecoder::new(bytes.as_slice()), 0)?;
+        // Tape archivers pad with zeros, which the decoder takes for a damaged second stream.
+        let padding = bytes.iter().rev().take_while(|byte| **byte == 0).count();
+        let (mut text, error) =
+            self.read_within_limit(path, MultiGzDecoder::new(bytes.as_slice()), 0)?;
         if error.is_some_and(|why| padding < 8 || why.kind() == ErrorKind::UnexpectedEof) {
             self.skip(path, Skipped::Damaged);
             if !is_tar(&text) {
@@ -182,6 +189,7 @@ impl Found {
 
             let inner = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
             let name = format!("{path}/{}", inner.trim_start_matches("./"));
+            // macOS stores a file's attributes beside it, under a name that starts with `._`.
             if !entry.header().entry_type().is_file() || name.contains("/._") {
                 continue;
             }
@@ -191,7 +199,7 @@ impl Found {
             }
 
             let size = entry.size();
-            let (mut text, _) = self.take(&name, entry, 0)?;
+            let (mut text, _) = self.read_within_limit(&name, entry, 0)?;
             if (text.len() as u64) < size {
                 drop_partial_line(&mut text);
             }

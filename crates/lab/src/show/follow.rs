@@ -1,10 +1,10 @@
 //! `raft-lab show --follow`: reports what happens in a cluster while its logs grow.
 
-use super::files::{Found, is_gzip, open};
+use super::files::{LogFiles, is_gzip, open};
 use super::tail::Tail;
 use super::text;
 use crate::arguments::Show;
-use crate::{Outcome, interrupt, say};
+use crate::{Outcome, interrupt, print};
 use playback::OpenLog;
 use playback::internal::{Diagnosis, Reading, guesses, is_tar, place, sentence, skipped_files};
 use scenario::{Language, say};
@@ -16,8 +16,8 @@ use std::time::Duration;
 use trace::Trace;
 use trace::internal::{Details, Skipped, Status};
 
-/// The time between two looks at the files.
-const PAUSE: Duration = Duration::from_millis(200);
+/// The time between two reads of the files.
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The most leaders that are listed for the part of a log that was already there.
 const MAX_INITIAL_LEADERS: usize = 12;
 
@@ -25,19 +25,19 @@ const MAX_INITIAL_LEADERS: usize = 12;
 pub(crate) fn follow(args: &Show) -> Outcome<ExitCode> {
     interrupt::install()?;
     let options = super::options(args)?;
-    let mut found = Found::new(args.language.of);
+    let mut files = LogFiles::new(args.language.value);
     let mut tails = Vec::new();
-    for path in found.list(&args.log)? {
+    for path in files.list(&args.log)? {
         if is_archive(&path) {
-            found.read(&path)?;
+            files.read(&path)?;
         } else {
             let mut tail = Tail::of(&path)?;
-            found.chunks.push(tail.read()?);
-            tails.push((found.chunks.len() - 1, tail));
+            files.chunks.push(tail.read()?);
+            tails.push((files.chunks.len() - 1, tail));
         }
     }
 
-    let mut reading = Reading::new(found.chunks, &found.skipped, options);
+    let mut reading = Reading::new(files.chunks, &files.skipped, options);
     let mut reported = Reported::default();
     let mut has_grown = true;
     loop {
@@ -46,6 +46,7 @@ pub(crate) fn follow(args: &Show) -> Outcome<ExitCode> {
         let mut is_behind = false;
         for (file, tail) in &mut tails {
             let chunk = tail.read()?;
+            // After more than a megabyte, more is likely to be waiting.
             is_behind |= chunk.bytes.len() > 1 << 20;
             has_grown |= !chunk.bytes.is_empty() || chunk.is_last;
             reading.push(*file, chunk);
@@ -54,26 +55,29 @@ pub(crate) fn follow(args: &Show) -> Outcome<ExitCode> {
         let has_ended = is_interrupted || tails.iter().all(|(_, tail)| tail.has_ended());
         if core::mem::take(&mut has_grown) || has_ended {
             let log = super::open(&mut reading, args)?;
-            say(&reported.news(&log, args))?;
+            print(&reported.unreported_text(&log, args))?;
             if has_ended && log.trace.records() == 0 {
-                return Err(text::nothing(&log, args));
+                return Err(text::no_events_error(&log, args));
             } else if has_ended {
                 return Ok(super::exit_code(&log));
             }
         }
         if !is_behind {
-            thread::sleep(PAUSE);
+            thread::sleep(POLL_INTERVAL);
         }
     }
 }
 
 /// True if the file is compressed or an archive, and so cannot grow line by line.
 fn is_archive(path: &str) -> bool {
+    // Reading from a pipe would consume its first bytes.
+    if !std::fs::metadata(path).is_ok_and(|metadata| metadata.is_file()) {
+        return false;
+    }
+    let Ok(file) = open(path) else { return false };
+
     let mut start = Vec::new();
-    let is_file = std::fs::metadata(path).is_ok_and(|it| it.is_file());
-    is_file
-        && open(path).is_ok_and(|it| it.take(512).read_to_end(&mut start).is_ok())
-        && (is_gzip(&start) || is_tar(&start))
+    file.take(512).read_to_end(&mut start).is_ok() && (is_gzip(&start) || is_tar(&start))
 }
 
 /// Everything that was reported already.
@@ -94,11 +98,12 @@ struct Seen {
 }
 
 impl Reported {
-    fn news(&mut self, log: &OpenLog, args: &Show) -> String {
-        let language = args.language.of;
+    /// The lines about everything in the log that has not been reported, which then counts as reported.
+    fn unreported_text(&mut self, log: &OpenLog, args: &Show) -> String {
+        let language = args.language.value;
         // A file that has no events yet may get some.
         let skipped =
-            log.trace.notes().into_iter().filter(|it| it.why != Skipped::NoEvents).collect();
+            log.trace.notes().into_iter().filter(|note| note.why != Skipped::NoEvents).collect();
         let mut notes = skipped_files(skipped, text::MAX_FILES, language);
         notes.retain(|note| self.keys.insert(note.clone()));
 
@@ -110,15 +115,16 @@ impl Reported {
 
             let name = if log.clusters.len() > 1 { trace.name() } else { None };
             let prefix = name.map(|name| format!("{name}: ")).unwrap_or_default();
-            let mut lines = self.leaders(number, trace, args);
-            lines.extend(self.events(trace, language));
+            let mut lines = self.new_leaders(number, trace, args);
+            lines.extend(self.new_findings(trace, language));
             notes.extend(lines.iter().map(|line| format!("{prefix}{line}")));
         }
-        notes.iter().map(|it| format!("{it}\n")).collect()
+        notes.iter().map(|note| format!("{note}\n")).collect()
     }
 
-    fn leaders(&mut self, number: usize, trace: &Trace, args: &Show) -> Vec<String> {
-        let language = args.language.of;
+    /// The new guesses and the new leaders of the cluster at position `number`.
+    fn new_leaders(&mut self, number: usize, trace: &Trace, args: &Show) -> Vec<String> {
+        let language = args.language.value;
         let all = trace.leaders();
         let seen = self.seen[number];
         self.seen[number] = Seen {
@@ -127,11 +133,11 @@ impl Reported {
             last_line: leader_line(trace, all.len()),
         };
 
-        let mut news = guesses(trace, language);
+        let mut lines = guesses(trace, language);
         if trace.is_guessed() {
-            news.insert(0, say!(language, "log-guessed").to_owned());
+            lines.insert(0, say!(language, "log-guessed").to_owned());
         }
-        news.retain(|note| self.keys.insert(note.clone()));
+        lines.retain(|note| self.keys.insert(note.clone()));
 
         let omitted = if seen.records == 0 && !args.verbose {
             all.len().saturating_sub(MAX_INITIAL_LEADERS)
@@ -139,16 +145,19 @@ impl Reported {
             0
         };
         if omitted > 0 {
-            news.push(say!(language, "log-leaders-earlier", count = omitted));
+            lines.push(say!(language, "log-leaders-earlier", count = omitted));
         }
 
         // A late line may have inserted a leader before the known ones.
         let first =
             if leader_line(trace, seen.leaders) == seen.last_line { seen.leaders } else { 0 };
+
+        // The key identifies a cluster by its name, or a later run of a test by its first line.
         let is_later_run = trace.run().is_some_and(|run| run > 1);
         let first_of_run =
             if is_later_run { trace.moment(1).map(|moment| moment.line) } else { None };
         let name = if trace.run().is_none() { trace.name() } else { None };
+
         for (position, leader) in all.iter().enumerate().skip(first) {
             // A leader may first be named by a follower, and then by itself.
             let key = match leader.term {
@@ -157,43 +166,44 @@ impl Reported {
             };
             let is_new = self.keys.insert(format!("{name:?} {first_of_run:?} {key}"));
             if is_new && position >= omitted {
-                news.push(text::leadership(trace, leader, language));
+                lines.push(text::leadership(trace, leader, language));
             }
         }
-        news
+        lines
     }
 
     /// The new violations and warnings, and the symptoms of an outage that continues.
-    fn events(&mut self, trace: &Trace, language: Language) -> Vec<String> {
-        let mut news = Vec::new();
+    fn new_findings(&mut self, trace: &Trace, language: Language) -> Vec<String> {
+        let mut lines = Vec::new();
         for suspect in trace.suspects() {
-            let last = suspect.broken.evidence.last().and_then(|it| trace.moment(it.record));
+            let last =
+                suspect.broken.evidence.last().and_then(|evidence| trace.moment(evidence.record));
             let key = (
                 suspect.broken.violation.property,
-                last.map(|it| it.line),
+                last.map(|moment| moment.line),
                 suspect.assumptions.is_empty(),
             );
             if self.keys.insert(format!("{key:?}")) {
-                news.push(text::claim(trace, suspect, language));
+                lines.push(text::claim(trace, suspect, language));
             }
         }
 
-        let has_no_leader = trace.status() == Status::NoLeader;
-        let open = if has_no_leader { trace.outages().last() } else { None };
-        let Some(open) = open else {
-            return news;
-        };
-        if self.keys.insert(format!("outage {}", open.start.line)) {
-            news.push(Diagnosis::of(trace, language).status);
+        if trace.status() != Status::NoLeader {
+            return lines;
         }
-        for finding in trace::internal::diagnosis::findings(open) {
+        let Some(outage) = trace.outages().last() else { return lines };
+
+        if self.keys.insert(format!("outage {}", outage.start.line)) {
+            lines.push(Diagnosis::of(trace, language).status);
+        }
+        for finding in trace::internal::diagnosis::findings(outage) {
             let key = (finding.symptom, &finding.reporter, &finding.peer);
-            if self.keys.insert(format!("{} {key:?}", open.start.line)) {
+            if self.keys.insert(format!("{} {key:?}", outage.start.line)) {
                 let location = place(trace, finding.quote.line, language);
-                news.push(format!("  {} ({location})", sentence(finding, language)));
+                lines.push(format!("  {} ({location})", sentence(finding, language)));
             }
         }
-        news
+        lines
     }
 }
 

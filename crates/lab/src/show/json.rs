@@ -165,23 +165,26 @@ struct Line<'a> {
 const MAX_QUOTED: usize = 8_192;
 
 pub(super) fn report(log: &OpenLog, language: Language) -> Outcome<String> {
-    let clusters: Vec<Cluster<'_>> = log.clusters.iter().map(|it| cluster(it, language)).collect();
+    let clusters: Vec<Cluster<'_>> =
+        log.clusters.iter().map(|trace| cluster(trace, language)).collect();
     let mut seen = BTreeSet::new();
-    let servers = clusters.iter().flat_map(|it| it.servers.iter().copied());
+    let servers = clusters.iter().flat_map(|cluster| cluster.servers.iter().copied());
+
     let skipped = log
         .trace
         .notes()
         .into_iter()
-        .map(|it| Skipped { file: it.path, reason: skipped_id(it.why) });
-    let is_guessed = clusters.iter().any(|it| it.guessed);
-    let guessed = if is_guessed { log.trace.guessed_patterns() } else { &[] };
+        .map(|note| Skipped { file: note.path, reason: skipped_id(note.why) });
+
+    let is_guessed = clusters.iter().any(|cluster| cluster.guessed);
+    let patterns = if is_guessed { log.trace.guessed_patterns() } else { &[] };
 
     let report = Report {
-        guessed_patterns: guessed.iter().map(ToString::to_string).collect(),
-        servers: servers.filter(|it| seen.insert(*it)).collect(),
+        guessed_patterns: patterns.iter().map(ToString::to_string).collect(),
+        servers: servers.filter(|name| seen.insert(*name)).collect(),
         lines: log.trace.counts().lines,
         read: log.trace.counts().read,
-        broken: clusters.iter().flat_map(|it| it.broken.iter().cloned()).collect(),
+        broken: clusters.iter().flat_map(|cluster| cluster.broken.iter().cloned()).collect(),
         clusters,
         skipped: skipped.collect(),
         notes: file_notes(&log.trace, usize::MAX, language),
@@ -199,13 +202,13 @@ fn line(trace: &Trace, Quote { line, time }: Quote) -> Line<'_> {
 }
 
 fn line_of(trace: &Trace, record: u64) -> Line<'_> {
-    let moment = trace.moment(record).map(|it| Quote { line: it.line, time: it.time });
+    let moment = trace.moment(record).map(|moment| Quote { line: moment.line, time: moment.time });
     line(trace, moment.unwrap_or(Quote { line: 0, time: Time::ZERO }))
 }
 
-fn leader<'a>(trace: &'a Trace, leads: &'a trace::Leadership) -> Leader<'a> {
-    let Line { time, timestamp, .. } = line_of(trace, leads.record);
-    Leader { term: leads.term.map(|term| term.0), server: &leads.server, time, timestamp }
+fn leader<'a>(trace: &'a Trace, leadership: &'a trace::Leadership) -> Leader<'a> {
+    let Line { time, timestamp, .. } = line_of(trace, leadership.record);
+    Leader { term: leadership.term.map(|term| term.0), server: &leadership.server, time, timestamp }
 }
 
 fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
@@ -214,7 +217,7 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
         guessed: trace.is_guessed(),
         diagnosis: summary(trace, language),
         servers: trace.servers().iter().map(|(_, name)| name.as_str()).collect(),
-        leaders: trace.leaders().iter().map(|it| leader(trace, it)).collect(),
+        leaders: trace.leaders().iter().map(|leadership| leader(trace, leadership)).collect(),
         broken: trace.broken().iter().map(|found| broken(trace, found, &[], language)).collect(),
         warnings: warnings(trace)
             .map(|suspect| broken(trace, &suspect.broken, &suspect.assumptions, language))
@@ -222,8 +225,8 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
         judged: trace.judged().iter().map(|property| property.id()).collect(),
         unjudged: PROPERTIES
             .iter()
-            .filter(|it| !trace.judged().contains(it))
-            .map(|it| it.id())
+            .filter(|property| !trace.judged().contains(property))
+            .map(|property| property.id())
             .collect(),
         notes: guesses(trace, language),
     }
@@ -244,11 +247,13 @@ fn broken<'a>(
 }
 
 fn summary(trace: &Trace, language: Language) -> Summary<'_> {
-    let refusal =
-        trace.cut_off().and_then(|it| Some((it.leader.as_deref()?, line(trace, it.last))));
-    let (state, leader) = match (trace.status(), refusal) {
-        (Status::Leader(place), _) => {
-            ("leader", trace.leaders().get(place).map(|it| leader(trace, it)))
+    // A server that is cut off can still name the leader that the others follow.
+    let named_leader = trace
+        .cut_off()
+        .and_then(|finding| Some((finding.leader.as_deref()?, line(trace, finding.last))));
+    let (state, leader) = match (trace.status(), named_leader) {
+        (Status::Leader(position), _) => {
+            ("leader", trace.leaders().get(position).map(|leadership| leader(trace, leadership)))
         }
         (Status::Followed, Some((server, Line { time, timestamp, .. }))) => {
             ("leader", Some(Leader { term: None, server, time, timestamp }))
@@ -258,7 +263,7 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
     };
 
     let outages = trace.outages().iter().map(|outage| {
-        let findings = findings(outage).map(|it| finding(trace, it, language));
+        let findings = findings(outage).map(|found| finding(trace, found, language));
         Outage {
             start: line(trace, outage.start),
             end: outage.end.map(|(end, _)| line(trace, end)),
@@ -283,10 +288,10 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
     });
 
     let Diagnosis { status: sentence, missing, .. } = Diagnosis::of(trace, language);
-    let symptoms = symptoms(trace).map(|it| finding(trace, it, language)).collect();
+    let symptoms = symptoms(trace).map(|symptom| finding(trace, symptom, language)).collect();
     let causes =
-        diagnosis::causes(trace).into_iter().map(|it| cause(trace, it, language)).collect();
-    let servers = diagnosis::servers(trace).into_iter().map(|it| server(trace, it)).collect();
+        diagnosis::causes(trace).into_iter().map(|found| cause(trace, found, language)).collect();
+    let servers = diagnosis::servers(trace).into_iter().map(|row| server(trace, row)).collect();
     Summary {
         state,
         leader,
@@ -299,19 +304,19 @@ fn summary(trace: &Trace, language: Language) -> Summary<'_> {
     }
 }
 
-fn cause<'a>(trace: &'a Trace, it: OutageCause<'a>, language: Language) -> Cause<'a> {
-    let (event, voters) = match it.kind {
-        CauseKind::Stated | CauseKind::Unreachable => (it.finding.symptom.id(), None),
+fn cause<'a>(trace: &'a Trace, cause: OutageCause<'a>, language: Language) -> Cause<'a> {
+    let (event, voters) = match cause.kind {
+        CauseKind::Stated | CauseKind::Unreachable => (cause.finding.symptom.id(), None),
         CauseKind::NoQuorum(voters) => ("no-majority", Some(voters)),
     };
     Cause {
-        rank: it.rank as u8,
+        rank: cause.rank as u8,
         event,
-        server: it.finding.reporter.as_deref(),
+        server: cause.finding.reporter.as_deref(),
         voters,
-        sentence: playback::internal::cause(&it, language),
-        line: line(trace, it.finding.quote),
-        peers: it.peers,
+        sentence: playback::internal::cause(&cause, language),
+        line: line(trace, cause.finding.quote),
+        peers: cause.peers,
     }
 }
 
@@ -320,8 +325,8 @@ fn server<'a>(trace: &'a Trace, row: ServerRow<'a>) -> Server<'a> {
         name: row.name,
         aliases: row.aliases,
         role: row.role.map(sim::RoleKind::id),
-        term: row.term.map(|it| it.0),
-        last: row.last.map(|it| line(trace, it)),
+        term: row.term.map(|term| term.0),
+        last: row.last.map(|quote| line(trace, quote)),
         gone: row.is_gone,
         unreachable_from: row.unreachable_from,
     }
@@ -329,18 +334,18 @@ fn server<'a>(trace: &'a Trace, row: ServerRow<'a>) -> Server<'a> {
 
 fn finding<'a>(
     trace: &'a Trace,
-    it: &'a trace::internal::Finding,
+    finding: &'a trace::internal::Finding,
     language: Language,
 ) -> Finding<'a> {
     Finding {
-        event: it.symptom.id(),
-        error: it.error.map(trace::internal::ConnectionError::id),
-        server: it.reporter.as_deref(),
-        peer: it.peer.as_deref(),
-        leader: it.leader.as_deref(),
-        count: it.count,
-        sentence: sentence(it, language),
-        line: line(trace, it.quote),
-        last: line(trace, it.last),
+        event: finding.symptom.id(),
+        error: finding.error.map(trace::internal::ConnectionError::id),
+        server: finding.reporter.as_deref(),
+        peer: finding.peer.as_deref(),
+        leader: finding.leader.as_deref(),
+        count: finding.count,
+        sentence: sentence(finding, language),
+        line: line(trace, finding.quote),
+        last: line(trace, finding.last),
     }
 }

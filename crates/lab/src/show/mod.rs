@@ -9,7 +9,7 @@ mod text;
 pub(crate) use follow::follow;
 
 use crate::arguments::Show;
-use crate::{Context, FAILED, Outcome, link, page, say};
+use crate::{Context, FAILED, Outcome, browser, page, print};
 use playback::OpenLog;
 use playback::internal::{Reading, refusal};
 use playback::messages::broken_pattern;
@@ -20,45 +20,51 @@ use trace::{Pattern, Unit};
 
 pub(crate) fn show(args: &Show) -> Outcome<ExitCode> {
     let options = options(args)?;
-    let found = files::read_all(&args.log, args.language.of)?;
+    let found = files::read_all(&args.log, args.language.value)?;
     let log = open(&mut Reading::new(found.chunks, &found.skipped, options), args)?;
     if log.trace.records() == 0 {
-        return Err(text::nothing(&log, args));
+        return Err(text::no_events_error(&log, args));
     }
+
     if args.open || args.output.is_some() {
         write_page(args, &log)?;
     }
-    say(&if args.json { json::report(&log, args.language.of)? } else { text::report(&log, args) })?;
+
+    let report =
+        if args.json { json::report(&log, args.language.value)? } else { text::report(&log, args) };
+    print(&report)?;
     Ok(exit_code(&log))
 }
 
 fn open(reading: &mut Reading, args: &Show) -> Outcome<OpenLog> {
-    reading.open().map_err(|limit| refusal(limit, args.language.of)).context(args.log.join(" "))
+    reading.open().map_err(|limit| refusal(limit, args.language.value)).context(args.log.join(" "))
 }
 
 fn exit_code(log: &OpenLog) -> ExitCode {
-    let is_broken = log.clusters.iter().any(|trace| !trace.broken().is_empty());
-    if is_broken { ExitCode::from(FAILED) } else { ExitCode::SUCCESS }
+    let has_violation = log.clusters.iter().any(|trace| !trace.broken().is_empty());
+    if has_violation { ExitCode::from(FAILED) } else { ExitCode::SUCCESS }
 }
 
 /// Writes the page with the log into one file, and opens it if that is asked for.
 fn write_page(args: &Show, log: &OpenLog) -> Outcome {
-    let page = page::whole(&args.page, "", args.public.home()?)?;
+    let page = page::single_file(&args.page, "", args.host.playground_url()?)?;
     let page = view::portable::with_log(page, &log.name, log.trace.text());
+
     let name = format!("{}.html", if log.name.is_empty() { "raft-log" } else { &log.name });
     let file = args.output.clone().unwrap_or_else(|| std::env::temp_dir().join(name));
     page::write(&file, &page)?;
+
     if args.open {
         // As a path: in an address, a # in its name would end it.
         let file = std::path::absolute(&file).context(file.display())?;
         note!("opening {}", file.display());
-        link::browse(file)?;
+        browser::open(file);
     }
     Ok(())
 }
 
 fn options(args: &Show) -> Outcome<Options> {
-    let language = args.language.of;
+    let language = args.language.value;
     let mut patterns = Vec::new();
     for pattern in &args.pattern {
         let pattern = Pattern::read(pattern).map_err(|why| broken_pattern(&why, language));
@@ -67,8 +73,8 @@ fn options(args: &Show) -> Outcome<Options> {
 
     for path in &args.patterns {
         let name = path.display();
-        let bytes = fs::read(path).map_err(|why| format!("{name}: {why}"))?;
-        let text = scenario::decode(&bytes).map_err(|why| format!("{name}: {why}"))?;
+        let bytes = fs::read(path).context(&name)?;
+        let text = scenario::decode(&bytes).context(&name)?;
         for (number, line) in (1..).zip(text.lines()) {
             for pattern in trace::pattern_lines(line) {
                 let pattern = file_pattern(pattern).map_err(|why| broken_pattern(&why, language));

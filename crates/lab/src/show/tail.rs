@@ -11,18 +11,18 @@ use std::thread;
 /// A log that may grow.
 pub(super) struct Tail {
     path: String,
-    from: Source,
+    source: Source,
 }
 
 enum Source {
     /// A file, and the one that replaces it. A writer keeps the old file until it is told to reopen its log.
-    File(Open, Option<Open>),
+    File(OpenFile, Option<OpenFile>),
     /// A pipe, which another thread reads.
     Pipe(Receiver<Vec<u8>>),
     Ended,
 }
 
-struct Open {
+struct OpenFile {
     file: File,
     identity: u64,
     offset: u64,
@@ -36,20 +36,22 @@ const COMPARED_SUFFIX_BYTES: usize = 256;
 
 impl Tail {
     pub(super) fn of(path: &str) -> Outcome<Self> {
-        let is_file = path != "-" && fs::metadata(path).ok().is_none_or(|it| it.is_file());
-        let from = if is_file { Source::File(Open::of(path)?, None) } else { pipe(path) };
-        Ok(Self { path: path.to_owned(), from })
+        let is_file =
+            path != "-" && fs::metadata(path).ok().is_none_or(|metadata| metadata.is_file());
+        let source =
+            if is_file { Source::File(OpenFile::of(path)?, None) } else { spawn_pipe_reader(path) };
+        Ok(Self { path: path.to_owned(), source })
     }
 
     /// True if nothing more can come.
     pub(super) const fn has_ended(&self) -> bool {
-        matches!(self.from, Source::Ended)
+        matches!(self.source, Source::Ended)
     }
 
     /// Returns what was written since the last call.
     pub(super) fn read(&mut self) -> Outcome<Chunk> {
         let mut chunk = Chunk { path: self.path.clone(), ..Chunk::default() };
-        match &mut self.from {
+        match &mut self.source {
             Source::Ended => {}
             Source::Pipe(pipe) => {
                 while chunk.bytes.len() < MAX_READ_BYTES && !chunk.is_last {
@@ -66,7 +68,7 @@ impl Tail {
                 // During a rotation, the path may briefly name no file.
                 let known = next.as_ref().unwrap_or(current).identity;
                 if fs::metadata(&self.path).is_ok_and(|now| identity(&now) != known) {
-                    *next = Open::of(&self.path).ok();
+                    *next = OpenFile::of(&self.path).ok();
                 }
 
                 // The writer has moved on once the new file has contents.
@@ -75,6 +77,7 @@ impl Tail {
                         .as_ref()
                         .is_some_and(|next| next.file.metadata().is_ok_and(|file| file.len() > 0));
                 if has_moved_on && let Some(next) = next.take() {
+                    // The old file may have got its last lines just now. The switch then waits for a later call.
                     current.read(&mut chunk).context(&self.path)?;
                     if chunk.bytes.is_empty() {
                         *current = next;
@@ -86,19 +89,20 @@ impl Tail {
         }
 
         if chunk.is_last {
-            self.from = Source::Ended;
+            self.source = Source::Ended;
         }
         Ok(chunk)
     }
 }
 
-impl Open {
+impl OpenFile {
     fn of(path: &str) -> Outcome<Self> {
         let file = open(path)?;
         let identity = identity(&file.metadata().map_err(|why| format!("{path}: {why}"))?);
         Ok(Self { file, identity, offset: 0, last: Vec::new() })
     }
 
+    /// Appends the new bytes to `chunk`. A file that was truncated is read again from its start.
     fn read(&mut self, chunk: &mut Chunk) -> std::io::Result<()> {
         let mut last = vec![0; self.last.len()];
         self.file.seek(SeekFrom::Start(self.offset - last.len() as u64))?;
@@ -108,11 +112,12 @@ impl Open {
             chunk.is_restart = true;
             self.file.rewind()?;
         }
-        self.offset +=
-            (&self.file).take(MAX_READ_BYTES as u64).read_to_end(&mut chunk.bytes)? as u64;
-        self.last.extend_from_slice(
-            &chunk.bytes[chunk.bytes.len().saturating_sub(COMPARED_SUFFIX_BYTES)..],
-        );
+
+        let count = (&self.file).take(MAX_READ_BYTES as u64).read_to_end(&mut chunk.bytes)?;
+        self.offset += count as u64;
+
+        let suffix_start = chunk.bytes.len().saturating_sub(COMPARED_SUFFIX_BYTES);
+        self.last.extend_from_slice(&chunk.bytes[suffix_start..]);
         self.last.drain(..self.last.len().saturating_sub(COMPARED_SUFFIX_BYTES));
         Ok(())
     }
@@ -120,8 +125,8 @@ impl Open {
 
 /// The number by which the system knows a file; 0 where it has none.
 #[cfg(unix)]
-fn identity(found: &Metadata) -> u64 {
-    std::os::unix::fs::MetadataExt::ino(found)
+fn identity(metadata: &Metadata) -> u64 {
+    std::os::unix::fs::MetadataExt::ino(metadata)
 }
 
 #[cfg(not(unix))]
@@ -129,7 +134,7 @@ const fn identity(_: &Metadata) -> u64 {
     0
 }
 
-fn pipe(path: &str) -> Source {
+fn spawn_pipe_reader(path: &str) -> Source {
     const PIECE: usize = 1 << 16;
     // The bound makes a fast writer wait.
     let (sender, receiver) = sync_channel(MAX_READ_BYTES / PIECE);
@@ -137,7 +142,7 @@ fn pipe(path: &str) -> Source {
 
     thread::spawn(move || {
         // Opening a named pipe waits for its writer.
-        let mut from: Box<dyn Read> = if path == "-" {
+        let mut source: Box<dyn Read> = if path == "-" {
             Box::new(stdin().lock())
         } else {
             let Ok(file) = File::open(path) else { return };
@@ -145,9 +150,11 @@ fn pipe(path: &str) -> Source {
         };
 
         let mut piece = vec![0; PIECE];
-        while let Ok(count @ 1..) = from.read(&mut piece)
-            && sender.send(piece[..count].to_vec()).is_ok()
-        {}
+        while let Ok(count @ 1..) = source.read(&mut piece) {
+            if sender.send(piece[..count].to_vec()).is_err() {
+                break;
+            }
+        }
     });
     Source::Pipe(receiver)
 }

@@ -20,33 +20,33 @@ const MAX_LEADERS: usize = 12;
 pub(super) const MAX_FILES: usize = 20;
 
 pub(super) fn report(log: &OpenLog, args: &Show) -> String {
-    let language = args.language.of;
-    let all = &log.clusters;
+    let language = args.language.value;
+    let clusters = &log.clusters;
     let mut lines = Vec::new();
-    let is_guessed = all.iter().any(|it| it.is_guessed());
+    let is_guessed = clusters.iter().any(|trace| trace.is_guessed());
     if is_guessed {
         lines.push(say!(language, "log-guessed").to_owned());
     }
-    if all.len() > 1 {
+    if clusters.len() > 1 {
         lines.push(overview(log, language) + "\n");
     }
 
-    let mut shown: Vec<usize> = (0..all.len()).collect();
+    let mut shown: Vec<usize> = (0..clusters.len()).collect();
     if !args.verbose {
-        shown.sort_by_key(|position| priority(&all[*position]));
+        shown.sort_by_key(|position| priority(&clusters[*position]));
         shown.truncate(MAX_CLUSTERS);
         shown.sort_unstable();
     }
 
-    for trace in shown.iter().map(|place| &all[*place]) {
-        if all.len() > 1 {
+    for trace in shown.iter().map(|position| &clusters[*position]) {
+        if clusters.len() > 1 {
             let name = trace.name().unwrap_or(say!(language, "log-cluster-unnamed"));
             lines.push(format!("== {}", say!(language, "log-cluster", name = name)));
         }
         lines.push(cluster(trace, args));
     }
-    if shown.len() < all.len() {
-        lines.push(say!(language, "log-clusters-omitted", count = all.len() - shown.len()));
+    if shown.len() < clusters.len() {
+        lines.push(say!(language, "log-clusters-omitted", count = clusters.len() - shown.len()));
     }
 
     if is_guessed {
@@ -59,10 +59,10 @@ pub(super) fn report(log: &OpenLog, args: &Show) -> String {
 
 /// The counts of a log's clusters: all, those with a violation, and those without a leader.
 fn overview(log: &OpenLog, language: Language) -> String {
-    let all = &log.clusters;
-    let count = all.len();
-    let broken = all.iter().filter(|trace| !trace.broken().is_empty()).count();
-    let without_leader = all.iter().filter(|trace| trace.status() == Status::NoLeader);
+    let clusters = &log.clusters;
+    let count = clusters.len();
+    let broken = clusters.iter().filter(|trace| !trace.broken().is_empty()).count();
+    let without_leader = clusters.iter().filter(|trace| trace.status() == Status::NoLeader);
     let leaderless = without_leader.clone().count();
     let mut sentences = vec![say!(
         language,
@@ -78,7 +78,7 @@ fn overview(log: &OpenLog, language: Language) -> String {
         sentences.push(say!(language, "log-summary-leaderless", names = names));
     }
 
-    let unknown = all.iter().filter(|trace| trace.status() == Status::Unknown).count();
+    let unknown = clusters.iter().filter(|trace| trace.status() == Status::Unknown).count();
     if unknown > 0 {
         sentences.push(say!(language, "log-summary-unknown", count = unknown));
     }
@@ -96,7 +96,7 @@ fn priority(trace: &Trace) -> [bool; 4] {
 /// The patterns that were guessed, and the options that confirm or correct them.
 fn guessed_patterns(trace: &Trace, language: Language) -> String {
     let mut lines: Vec<String> =
-        trace.guessed_patterns().iter().map(|it| format!("  {it}")).collect();
+        trace.guessed_patterns().iter().map(|pattern| format!("  {pattern}")).collect();
     if !lines.is_empty() {
         lines.insert(0, say!(language, "log-guessed-patterns").to_owned());
     }
@@ -105,10 +105,10 @@ fn guessed_patterns(trace: &Trace, language: Language) -> String {
 }
 
 /// The refusal of a log without Raft events, with a tested pattern if there is one.
-pub(super) fn nothing(log: &OpenLog, args: &Show) -> String {
+pub(super) fn no_events_error(log: &OpenLog, args: &Show) -> String {
     let mut lines = vec![format!("{}: no Raft events found", args.log.join(" "))];
     if log.trace.has_only_headings() {
-        lines.push(say!(args.language.of, "log-only-headings").to_owned());
+        lines.push(say!(args.language.value, "log-only-headings").to_owned());
     }
     lines.extend(hint(&log.trace, args));
     lines.extend(footer(log, args));
@@ -118,7 +118,7 @@ pub(super) fn nothing(log: &OpenLog, args: &Show) -> String {
 /// The closest line that was not understood, and the command that reads it.
 fn hint(trace: &Trace, args: &Show) -> Vec<String> {
     let Some((line, pattern)) = trace.nearest() else { return Vec::new() };
-    let language = args.language.of;
+    let language = args.language.value;
     let text: String = trace.line(line).trim().chars().take(260).collect();
     let mut lines =
         vec![say!(language, "log-nearest", place = place(trace, line, language), text = text)];
@@ -142,7 +142,7 @@ fn shell_quoted(word: &str) -> String {
 
 /// The skipped files, the guesses about the whole log, and the parser's statistics.
 fn footer(log: &OpenLog, args: &Show) -> Vec<String> {
-    let language = args.language.of;
+    let language = args.language.value;
     let counts = log.trace.counts();
     let mut lines =
         file_notes(&log.trace, if args.verbose { usize::MAX } else { MAX_FILES }, language);
@@ -164,7 +164,7 @@ fn footer(log: &OpenLog, args: &Show) -> Vec<String> {
 }
 
 fn cluster(trace: &Trace, args: &Show) -> String {
-    let language = args.language.of;
+    let language = args.language.value;
     let diagnosis = if args.verbose {
         Diagnosis::complete(trace, language)
     } else {
@@ -186,9 +186,9 @@ fn cluster(trace: &Trace, args: &Show) -> String {
     }
     blocks.extend(claims.into_iter().map(|suspect| claim(trace, suspect, language)));
 
-    blocks.extend(diagnosis.periods.iter().map(|it| period(it, language)));
+    blocks.extend(diagnosis.periods.iter().map(|span| period(span, language)));
     blocks.extend(diagnosis.omitted);
-    blocks.extend(diagnosis.symptoms.iter().map(|it| period(it, language)));
+    blocks.extend(diagnosis.symptoms.iter().map(|span| period(span, language)));
     if !trace.leaders().is_empty() {
         blocks.push(leaders(trace, args));
     }
@@ -196,8 +196,10 @@ fn cluster(trace: &Trace, args: &Show) -> String {
 }
 
 fn verdict(trace: &Trace, language: Language) -> String {
-    let names =
-        trace.broken().iter().map(|it| language.part("property", it.violation.property.id(), 0));
+    let names = trace
+        .broken()
+        .iter()
+        .map(|broken| language.part("property", broken.violation.property.id(), 0));
     let mut lines = Vec::new();
     if !trace.broken().is_empty() {
         lines.push(say!(
@@ -217,8 +219,8 @@ fn verdict(trace: &Trace, language: Language) -> String {
     join(lines)
 }
 
-fn quoted(it: &Quoted) -> String {
-    format!("  {}\n      {}: {}", it.sentence, it.place, it.text)
+fn quoted(quote: &Quoted) -> String {
+    format!("  {}\n      {}: {}", quote.sentence, quote.place, quote.text)
 }
 
 /// A violation or a warning, with its lines.
@@ -227,23 +229,24 @@ pub(super) fn claim(trace: &Trace, suspect: &Suspect, language: Language) -> Str
     let sign = if claim.assumptions.is_empty() { '✗' } else { '?' };
     let mut lines = vec![format!("{sign} {}", claim.title), claim.sentence];
     lines.extend(claim.lines.iter().map(quoted));
-    let cause = if claim.assumptions.is_empty() { suspect.broken.cause } else { None };
-    lines.extend(cause.map(|it| {
-        format!(
-            "→ {} {} ({})",
-            say!(language, "log-cause"),
-            language.part("cause", it.id(), 0),
-            it.section()
-        )
-    }));
-    lines.extend(claim.assumptions.iter().map(|it| format!("→ {it}")));
+
+    if claim.assumptions.is_empty()
+        && let Some(cause) = suspect.broken.cause
+    {
+        let label = say!(language, "log-cause");
+        let text = language.part("cause", cause.id(), 0);
+        lines.push(format!("→ {label} {text} ({})", cause.section()));
+    }
+    for assumption in &claim.assumptions {
+        lines.push(format!("→ {assumption}"));
+    }
     lines.join("\n")
 }
 
 pub(super) fn period(period: &Period, language: Language) -> String {
     let mut lines = vec![period.title.clone()];
     lines.extend(period.findings.iter().map(quoted));
-    lines.extend(period.notes.iter().map(|it| format!("  {it}")));
+    lines.extend(period.notes.iter().map(|note| format!("  {note}")));
     if let Some((name, title)) = &period.lesson {
         lines.push(format!("  {} (lesson/{name})", say!(language, "outage-lesson", title = title)));
     }
@@ -252,7 +255,7 @@ pub(super) fn period(period: &Period, language: Language) -> String {
 
 /// The first and the last leaders, and a count of the others by server.
 fn leaders(trace: &Trace, args: &Show) -> String {
-    let language = args.language.of;
+    let language = args.language.value;
     let all = trace.leaders();
     let mut lines = vec![say!(language, "log-leaders").to_owned()];
     if args.verbose || all.len() <= MAX_LEADERS {
@@ -260,29 +263,36 @@ fn leaders(trace: &Trace, args: &Show) -> String {
         return lines.join("\n  ");
     }
 
-    let first = MAX_LEADERS / 3;
-    let last = all.len() - MAX_LEADERS / 3;
+    let omitted_from = MAX_LEADERS / 3;
+    let omitted_to = all.len() - MAX_LEADERS / 3;
     let mut counts: Sorted<&str, usize> = Sorted::new();
-    for it in &all[first..last] {
-        *counts.entry(&it.server, || 0) += 1;
+    for leader in &all[omitted_from..omitted_to] {
+        *counts.entry(&leader.server, || 0) += 1;
     }
     let servers: Vec<String> =
         counts.iter().take(MAX_LEADERS).map(|(name, count)| format!("{name} ×{count}")).collect();
     let servers = servers.join(comma(language));
 
-    lines.extend(all[..first].iter().map(|leader| leadership(trace, leader, language)));
-    lines.push(say!(language, "log-leaders-omitted", count = last - first, servers = servers));
-    lines.extend(all[last..].iter().map(|leader| leadership(trace, leader, language)));
+    lines.extend(all[..omitted_from].iter().map(|leader| leadership(trace, leader, language)));
+    lines.push(say!(
+        language,
+        "log-leaders-omitted",
+        count = omitted_to - omitted_from,
+        servers = servers
+    ));
+    lines.extend(all[omitted_to..].iter().map(|leader| leadership(trace, leader, language)));
     lines.join("\n  ")
 }
 
-/// The time at which a server began to lead, and that it did.
-pub(super) fn leadership(trace: &Trace, leads: &Leadership, language: Language) -> String {
-    let Leadership { term, server, record } = leads;
+/// The line about a new leader: the time, the server and the term.
+pub(super) fn leadership(trace: &Trace, leader: &Leadership, language: Language) -> String {
+    let Leadership { term, server, record } = leader;
     let server = with_member_names(trace, &noun(server, language));
     let text = match term {
         Some(term) => say!(language, "tells.leads", server = server, term = term),
         None => say!(language, "log-led", server = server),
     };
-    format!("{}  {text}", when(trace, trace.moment(*record).map_or(0, |it| it.line), language))
+
+    let line = trace.moment(*record).map_or(0, |moment| moment.line);
+    format!("{}  {text}", when(trace, line, language))
 }

@@ -5,23 +5,23 @@
 //! to stand where the run's leader stands.
 
 use super::deliver::dry_run;
-use super::found::RunState;
+use super::run_state::RunState;
 use super::spec::{Body, Id, Message, SERVERS, Server};
 use super::translate::Behaviour;
 
 impl Behaviour {
-    /// The leader's new entries and its commit index.
-    pub(super) fn lead(&mut self, i: Id, found: &RunState) {
-        while let Some(entry) = found.log.get(self.spec.servers[i].log.len()) {
+    /// Takes the steps that give the leader `i` its new entries and its commit index.
+    pub(super) fn catch_up_leader(&mut self, i: Id, run_state: &RunState) {
+        while let Some(entry) = run_state.log.get(self.spec.servers[i].log.len()) {
             // A heartbeat without entries can only be sent before there is a next one.
-            self.heartbeats(i);
+            self.send_heartbeats(i);
             self.spec.client_request(i, entry.value);
         }
 
-        if self.spec.servers[i].highest_commit < found.commit {
-            self.heartbeats(i);
+        if self.spec.servers[i].highest_commit < run_state.commit {
+            self.send_heartbeats(i);
             for j in (0..SERVERS).filter(|j| *j != i) {
-                let best = self.acknowledged(i, j).filter(|it| *it <= found.commit).max();
+                let best = self.acknowledged(i, j).filter(|index| *index <= run_state.commit).max();
                 let best = best.unwrap_or_default();
                 if self.spec.servers[i].matched[j] != best {
                     self.acknowledge(i, j, best);
@@ -31,25 +31,25 @@ impl Behaviour {
         }
     }
 
-    fn heartbeats(&mut self, i: Id) {
+    fn send_heartbeats(&mut self, i: Id) {
         for j in (0..SERVERS).filter(|j| *j != i) {
             self.spec.append_entries(i, j);
         }
     }
 
     /// The messages from `j` to `i` in the term of `i`.
-    pub(super) fn answers(&self, i: Id, j: Id) -> impl Iterator<Item = Message> {
+    pub(super) fn inbox(&self, i: Id, j: Id) -> impl Iterator<Item = Message> {
         let term = self.spec.servers[i].term;
         self.spec
             .messages
             .iter()
-            .filter(move |it| (it.from, it.to, it.term) == (j, i, term))
+            .filter(move |message| (message.from, message.to, message.term) == (j, i, term))
             .copied()
     }
 
     /// The indexes that `j` has acknowledged to the leader `i`.
     fn acknowledged(&self, i: Id, j: Id) -> impl Iterator<Item = usize> {
-        self.answers(i, j).filter_map(|it| match it.body {
+        self.inbox(i, j).filter_map(|message| match message.body {
             Body::Success { matched } => Some(matched),
             Body::RequestVote { .. }
             | Body::Vote { .. }
@@ -61,14 +61,14 @@ impl Behaviour {
     /// The leader `i` receives the acknowledgement of this index, again if it had it.
     fn acknowledge(&mut self, i: Id, j: Id, matched: usize) {
         let answer = Body::Success { matched };
-        let answer = self.answers(i, j).find(|it| it.body == answer);
+        let answer = self.inbox(i, j).find(|message| message.body == answer);
         if let Some(answer) = answer {
             self.spec.receive_whole(answer);
         }
     }
 
-    /// True if the follower `j` has acknowledged exactly this index now. It receives an earlier request
-    /// again for it, if that changes nothing else.
+    /// Makes the follower `j` acknowledge exactly this index, by receiving an earlier request again. False if no
+    /// request does that without changing the follower.
     fn provoke_acknowledgement(&mut self, i: Id, j: Id, matched: usize) -> bool {
         let server = &self.spec.servers[j];
         let term = self.spec.servers[i].term;
@@ -82,29 +82,31 @@ impl Behaviour {
         true
     }
 
-    /// True if `nextIndex[i][j]` is `next` now: answers of `j` bring it there, where they can.
-    pub(super) fn set_next(&mut self, i: Id, j: Id, next: usize) -> bool {
+    /// Brings `nextIndex[i][j]` to `next`, by letting `i` receive responses of `j` again. False if none leads there.
+    pub(super) fn try_set_next_index(&mut self, i: Id, j: Id, next: usize) -> bool {
         let current = self.spec.servers[i].next[j];
         if current == next {
             return true;
         }
 
-        let exact = self.acknowledged(i, j).any(|it| it + 1 == next);
-        if exact || self.provoke_acknowledgement(i, j, next - 1) {
+        let was_acknowledged = self.acknowledged(i, j).any(|index| index + 1 == next);
+        if was_acknowledged || self.provoke_acknowledgement(i, j, next - 1) {
             self.acknowledge(i, j, next - 1);
             return true;
         }
 
-        let Some(failure) = self.answers(i, j).find(|it| it.body == Body::Failure) else {
+        // Each rejection lowers `nextIndex` by one, so it must start above `next`.
+        let Some(failure) = self.inbox(i, j).find(|message| message.body == Body::Failure) else {
             return false;
         };
         if current < next {
-            let Some(above) = self.acknowledged(i, j).filter(|it| next <= *it).min() else {
+            let Some(above) = self.acknowledged(i, j).filter(|index| *index >= next).min() else {
                 return false;
             };
             self.acknowledge(i, j, above);
         }
-        while next < self.spec.servers[i].next[j] {
+
+        while self.spec.servers[i].next[j] > next {
             self.spec.receive_whole(failure);
         }
         true

@@ -7,8 +7,8 @@
 
 mod deliver;
 mod followers;
-mod found;
 mod module;
+mod run_state;
 mod spec;
 mod translate;
 
@@ -18,7 +18,7 @@ use scenario::Scenario;
 
 /// The module for TLC.
 pub(crate) fn behaviour(scenario: &Scenario) -> Outcome<String> {
-    if scenario.script.acts.iter().any(|it| sim::internal::Edit::of(&it.act).is_some()) {
+    if scenario.script.acts.iter().any(|timed| sim::internal::Edit::of(&timed.act).is_some()) {
         return Err(
             "raft.tla has no step for an edit: remove the edit lines to export this run".into()
         );

@@ -113,7 +113,7 @@ pub(super) fn text(scenario: &Scenario, steps: &[Step]) -> String {
 /// The steps with the duplications that they need, and without messages that nobody receives.
 fn lines(steps: &[Step]) -> Vec<String> {
     let mut lines = Vec::new();
-    // The messages that must be in the bag after the step.
+    // The steps are read backwards. These are the messages that later steps receive.
     let mut needed: BTreeSet<Message> = BTreeSet::new();
     for step in steps.iter().rev() {
         match step {
@@ -135,6 +135,7 @@ fn lines(steps: &[Step]) -> Vec<String> {
                 }
                 let fields = fields(message);
                 lines.push(format!("[do |-> \"Receive\", m |-> {fields}]"));
+                // A message that leaves the bag, and is received again later, must be duplicated first.
                 let is_needed = !needed.insert(*message);
                 if is_needed && *received != Received::Stays {
                     lines.push(format!("[do |-> \"DuplicateMessage\", m |-> {fields}]"));
@@ -216,6 +217,6 @@ fn fields(message: &Message) -> String {
     )
 }
 
-const fn tla_bool(is: bool) -> &'static str {
-    if is { "TRUE" } else { "FALSE" }
+const fn tla_bool(value: bool) -> &'static str {
+    if value { "TRUE" } else { "FALSE" }
 }

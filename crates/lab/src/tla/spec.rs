@@ -103,7 +103,10 @@ impl Server {
     }
 
     pub(super) fn term_at(&self, index: usize) -> u64 {
-        index.checked_sub(1).and_then(|place| self.log.get(place)).map_or(0, |entry| entry.term)
+        index
+            .checked_sub(1)
+            .and_then(|position| self.log.get(position))
+            .map_or(0, |entry| entry.term)
     }
 
     fn set_commit_index(&mut self, index: usize) {
@@ -126,7 +129,7 @@ impl Server {
                 let ours = (self.term_at(self.log.len()), self.log.len());
                 let granted = term == self.term
                     && ours <= (last_term, last_index)
-                    && self.voted_for.is_none_or(|it| it == from);
+                    && self.voted_for.is_none_or(|candidate| candidate == from);
                 if granted {
                     self.voted_for = Some(from);
                 }
@@ -150,11 +153,12 @@ impl Server {
                     return Received::Stays;
                 }
 
-                let agrees = previous == 0
-                    || previous <= self.log.len() && self.term_at(previous) == previous_term;
-                if !agrees {
+                let log_ok = previous == 0
+                    || (previous <= self.log.len() && self.term_at(previous) == previous_term);
+                if !log_ok {
                     return respond(message, self.term, Body::Failure);
                 }
+
                 if let Some(entry) = entry {
                     if self.log.len() == previous {
                         self.log.push(entry);
@@ -247,9 +251,11 @@ impl Spec {
 
     pub(super) fn advance_commit_index(&mut self, i: Id) {
         let server = &mut self.servers[i];
+
+        // With three servers, the leader and its best follower are a majority.
         let others = (0..SERVERS).filter(|j| *j != i);
         let agreed = others.map(|j| server.matched[j]).max().unwrap_or(0).min(server.log.len());
-        if 0 < agreed && server.term_at(agreed) == server.term {
+        if agreed > 0 && server.term_at(agreed) == server.term {
             server.set_commit_index(agreed);
         }
         self.steps.push(Step::AdvanceCommitIndex(i));

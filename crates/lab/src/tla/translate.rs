@@ -1,6 +1,6 @@
 //! The steps of raft.tla for each record of a run.
 
-use super::found::{Reader, RunState, index, place};
+use super::run_state::{Reader, RunState, index, spec_id};
 use super::spec::{Body, Id, SERVERS, Spec, State, Step};
 use crate::Outcome;
 use scenario::{Language, Scenario};
@@ -14,7 +14,7 @@ pub(super) fn steps(scenario: &Scenario) -> Outcome<Vec<Step>> {
     while run.step(&scenario.script, scenario.end).is_some() {
         let world = run.world();
         let record = world.record();
-        behaviour.follow(record, world).map_err(|why| {
+        behaviour.translate_record(record, world).map_err(|why| {
             let text = scenario::headline(record, Language::ENGLISH);
             format!("record {} ({text}) is not a step of raft.tla: {why}", record.number)
         })?;
@@ -22,6 +22,7 @@ pub(super) fn steps(scenario: &Scenario) -> Outcome<Vec<Step>> {
     Ok(behaviour.spec.steps)
 }
 
+/// The specification, as it follows a run.
 pub(super) struct Behaviour {
     pub(super) spec: Spec,
     reader: Reader,
@@ -30,13 +31,14 @@ pub(super) struct Behaviour {
 }
 
 impl Behaviour {
-    fn follow(&mut self, record: &Record, world: &World) -> Outcome {
-        let kinds = record.followed.sent.iter().map(|it| it.kind);
-        if let Some(kind) = kinds.into_iter().find(|kind| !is_known(*kind)) {
+    /// Takes the steps for one record, and checks that each server that acted then agrees with the run.
+    fn translate_record(&mut self, record: &Record, world: &World) -> Outcome {
+        let mut kinds = record.followed.sent.iter().map(|flight| flight.kind);
+        if let Some(kind) = kinds.find(|kind| !is_in_spec(*kind)) {
             return Err(format!("it has no {} message", kind.id()));
         }
 
-        let mut acted: Vec<Id> = record.followed.server.map(place).into_iter().collect();
+        let mut acted: Vec<Id> = record.followed.server.map(spec_id).into_iter().collect();
         // An action can stop several servers at once.
         for (i, server) in world.servers().iter().enumerate().take(SERVERS) {
             let is_down = server.standing() == RoleKind::Down;
@@ -47,9 +49,9 @@ impl Behaviour {
         }
 
         for i in acted {
-            let found = self.reader.found(world, i)?;
-            self.server(i, &found, record, world)?;
-            if let Some(difference) = found.difference(&self.spec.servers[i]) {
+            let run_state = self.reader.read(world, i)?;
+            self.step_server(i, &run_state, record, world)?;
+            if let Some(difference) = run_state.difference(&self.spec.servers[i]) {
                 return Err(difference);
             }
             let server = Box::new(self.spec.servers[i].clone());
@@ -58,12 +60,18 @@ impl Behaviour {
         Ok(())
     }
 
-    /// The steps of one server.
-    fn server(&mut self, i: Id, found: &RunState, record: &Record, world: &World) -> Outcome {
-        if world.servers().get(i).is_some_and(|it| it.standing() == RoleKind::Down) {
-            if self.spec.servers[i].log.len() > found.log.len()
-                || self.spec.servers[i].term != found.term
-                || self.spec.servers[i].voted_for != found.voted_for
+    /// Takes the steps of one server in a record.
+    fn step_server(
+        &mut self,
+        i: Id,
+        run_state: &RunState,
+        record: &Record,
+        world: &World,
+    ) -> Outcome {
+        if world.servers().get(i).is_some_and(|server| server.standing() == RoleKind::Down) {
+            if self.spec.servers[i].log.len() > run_state.log.len()
+                || self.spec.servers[i].term != run_state.term
+                || self.spec.servers[i].voted_for != run_state.voted_for
             {
                 return Err("its servers lose nothing in a crash, and here the disk did not have \
                     everything yet"
@@ -73,25 +81,28 @@ impl Behaviour {
             return Ok(());
         }
 
-        if let (Action::Event(Event::Deliver(_)), Some(message)) =
-            (&record.action, &record.followed.message)
+        if let Action::Event(Event::Deliver(_)) = record.action
+            && let Some(message) = &record.followed.message
         {
-            self.deliver(i, found, message)?;
+            self.deliver(i, run_state, message)?;
         }
 
-        if self.spec.servers[i].term < found.term {
+        // In the specification, a candidate votes for itself by a message.
+        if self.spec.servers[i].term < run_state.term {
             self.spec.timeout(i);
             self.spec.request_vote(i, i);
-            let own = self.answers(i, i).find(|it| matches!(it.body, Body::RequestVote { .. }));
-            if let Some(own) = own {
-                self.spec.receive_whole(own);
+            let request =
+                self.inbox(i, i).find(|message| matches!(message.body, Body::RequestVote { .. }));
+            if let Some(request) = request {
+                self.spec.receive_whole(request);
             }
         }
 
-        if found.state == State::Leader && self.spec.servers[i].state == State::Candidate {
-            let own = self.answers(i, i).find(|it| it.body == Body::Vote { granted: true });
-            if let Some(own) = own {
-                self.spec.receive_whole(own);
+        if run_state.state == State::Leader && self.spec.servers[i].state == State::Candidate {
+            let vote =
+                self.inbox(i, i).find(|message| message.body == Body::Vote { granted: true });
+            if let Some(vote) = vote {
+                self.spec.receive_whole(vote);
             }
             if self.spec.servers[i].granted.len() <= SERVERS / 2 {
                 return Err("there it has no majority yet".to_owned());
@@ -100,19 +111,19 @@ impl Behaviour {
         }
 
         if self.spec.servers[i].state == State::Leader {
-            self.lead(i, found);
+            self.catch_up_leader(i, run_state);
         }
         self.send(i, record, world);
         Ok(())
     }
 
-    /// The messages that `i` sent in this record.
+    /// Takes the steps that send the messages of `i` in this record.
     fn send(&mut self, i: Id, record: &Record, world: &World) {
         for flight in &record.followed.sent {
-            let Some(sent) = world.messages().find(|it| it.id == flight.id) else {
+            let Some(sent) = world.messages().find(|message| message.id == flight.id) else {
                 continue;
             };
-            let j = place(sent.id.to);
+            let j = spec_id(sent.id.to);
             if flight.kind == MessageKind::VoteRequest {
                 self.spec.request_vote(i, j);
             }
@@ -122,7 +133,7 @@ impl Behaviour {
                 continue;
             };
             let previous = index(previous.index);
-            let is_next_set = self.set_next(i, j, previous + 1);
+            let is_next_set = self.try_set_next_index(i, j, previous + 1);
             if is_next_set {
                 self.spec.append_entries(i, j);
             }
@@ -131,7 +142,11 @@ impl Behaviour {
             // follows on what was acknowledged. One step earlier it has the entry that the follower
             // has, or soon will have.
             let is_exact = is_next_set && self.spec.servers[i].log.len() == previous;
-            if entries.is_empty() && 0 < previous && !is_exact && self.set_next(i, j, previous) {
+            if entries.is_empty()
+                && previous > 0
+                && !is_exact
+                && self.try_set_next_index(i, j, previous)
+            {
                 self.spec.append_entries(i, j);
             }
         }
@@ -139,7 +154,7 @@ impl Behaviour {
 }
 
 /// True if raft.tla has this kind of message.
-const fn is_known(kind: MessageKind) -> bool {
+const fn is_in_spec(kind: MessageKind) -> bool {
     matches!(
         kind,
         MessageKind::VoteRequest

@@ -1,0 +1,38 @@
+//! Showing the page in the user's browser.
+
+use crate::{Outcome, print};
+use std::env;
+use std::ffi::OsStr;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+/// The preferred port of the page.
+const PORT: u16 = 8080;
+
+/// Serves the built page on this machine until the program is ended, and opens the run in it.
+pub(crate) fn serve_and_open(folder: &Path, fragment: &str) -> Outcome {
+    let (listener, port) = static_host::listen(PORT)?;
+    let address = format!("http://127.0.0.1:{port}/#{fragment}");
+
+    print(&format!("{address}\n"))?;
+    note!("serving the page; press Ctrl-C to stop");
+    open(&address);
+
+    static_host::serve(&listener, folder);
+    Ok(())
+}
+
+/// Opens an address or a file in the default browser, or else asks the user to.
+pub(crate) fn open(address: impl AsRef<OsStr>) {
+    let (program, options): (&str, &[&str]) = match env::consts::OS {
+        "macos" => ("open", &[]),
+        "windows" => ("rundll32", &["url.dll,FileProtocolHandler"]),
+        _ => ("xdg-open", &[]),
+    };
+
+    let mut command = Command::new(program);
+    command.args(options).arg(address).stdout(Stdio::null()).stderr(Stdio::null());
+    if let Err(error) = command.spawn() {
+        note!("{program}: {error}; open the address yourself");
+    }
+}

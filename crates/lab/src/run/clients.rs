@@ -1,0 +1,96 @@
+//! The rows of the summary about what the clients saw.
+
+use explore::history::{self, Verdict};
+use scenario::internal::Circumstances;
+use scenario::{Language, described};
+use sim::{
+    ClientOperation, Command, Outcome, Property, ReadBy, RequestLife, RequestStatus, Response,
+    World,
+};
+use std::collections::BTreeMap;
+
+/// The number of steps after which the search for an explanation of the clients' history ends.
+const MAX_LINEARIZABILITY_STEPS: usize = 30_000;
+
+/// The judgement of what clients saw, without a look into the servers.
+pub(super) fn linearizability_text(world: &World, language: Language) -> String {
+    match history::judge_all(world, MAX_LINEARIZABILITY_STEPS) {
+        Verdict::Linearizable if has_query(world) => {
+            "history of the keys is linearizable; that of the journal was not checked".to_owned()
+        }
+        Verdict::Linearizable if has_local_read(world) => {
+            "history is linearizable; local reads were not checked".to_owned()
+        }
+        Verdict::Linearizable => "history is linearizable".to_owned(),
+        Verdict::Impossible(request) => {
+            let mut text =
+                format!("history is not linearizable: see the reply to request {request}");
+            for number in history::contradiction(world, MAX_LINEARIZABILITY_STEPS) {
+                if let Some(conflicting) = find_request(world, number) {
+                    text += &format!("\n{}", request_line(conflicting));
+                }
+            }
+
+            let record = find_request(world, request).map_or(u64::MAX, |request| request.records.1);
+            match Circumstances::of(world, record).cause(Property::ReadsAreCurrent, language) {
+                Some(cause) => format!("{text}\n{:<14} {cause}", ""),
+                None => text,
+            }
+        }
+        Verdict::Undecided => {
+            "history was not checked: it reads a prefix of keys, or exceeds the search limit"
+                .to_owned()
+        }
+    }
+}
+
+fn find_request(world: &World, number: u64) -> Option<&RequestLife> {
+    world.ended_from(0).chain(world.pending()).find(|request| request.id.0 == number)
+}
+
+fn has_local_read(world: &World) -> bool {
+    world
+        .ended_from(0)
+        .any(|request| matches!(request.wish, ClientOperation::Read(_, ReadBy::Local)))
+}
+
+fn has_query(world: &World) -> bool {
+    let mut requests = world.ended_from(0);
+    requests.any(|request| matches!(request.wish, ClientOperation::Command(Command::Query { .. })))
+}
+
+/// A request as its client saw it: `  request 2  put x 2  801.2ms to 812.5ms`.
+fn request_line(request: &RequestLife) -> String {
+    let operation = described::asks(&request.wish);
+    let start = request.asked_at;
+    let RequestStatus::Settled { at, outcome } = &request.life else {
+        return format!("{:<14} request {}  {operation}  from {start}", "", request.id.0);
+    };
+
+    let answer = if let Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } =
+        outcome
+        && let Response::Value(value) = response
+    {
+        value.as_ref().map_or(": no value".to_owned(), |value| format!(": {value}"))
+    } else {
+        String::new()
+    };
+    format!("{:<14} request {}  {operation}  {start} to {at}{answer}", "", request.id.0)
+}
+
+/// The number of requests with each outcome: `3 acknowledged, 1 unknown`.
+pub(super) fn outcome_counts(world: &World) -> String {
+    let ended = world.ended_from(0).filter_map(|request| match &request.life {
+        RequestStatus::Settled { outcome, .. } => Some(described::ended(outcome)),
+        RequestStatus::Pending | RequestStatus::Watching(_) => None,
+    });
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for end in ended.chain(world.pending().map(|_| "pending")) {
+        *counts.entry(end).or_default() += 1;
+    }
+
+    if counts.is_empty() {
+        return "none".to_owned();
+    }
+    counts.iter().map(|(end, count)| format!("{count} {end}")).collect::<Vec<_>>().join(", ")
+}
