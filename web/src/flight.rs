@@ -13,7 +13,7 @@ const LIFE_MS: u32 = 600;
 
 /// Leaves a circle in the place of each server on the stage, which flies when the ring is there.
 pub(crate) fn take_off() {
-    if ports::prefers_stillness() {
+    if ports::prefers_reduced_motion() {
         return;
     }
     let flyers: Vec<HtmlElement> = (0..Plan::MAX_COLUMNS).map_while(flyer).collect();

@@ -76,7 +76,7 @@ impl Component for Front {
         let mut shell = Shell::new(ctx.link().callback(FrontMsg::Frame), on_key.into());
         let mut start = kept.unwrap_or_else(|| {
             let mut start = Start::new(language, theme);
-            if ports::prefers_stillness() {
+            if ports::prefers_reduced_motion() {
                 start.update(Msg::Pause);
             } else if let Some((ms, now)) = ports::painted() {
                 start.update(Msg::Tick(ms));

@@ -18,7 +18,7 @@ pub(crate) fn route() -> Route {
         fragment: &ports::address().1,
         query: &ports::query(),
         is_framed: ports::is_embedded(),
-        has_run: single_file::has_contents() || ports::has_kept(),
+        has_run: single_file::has_contents() || ports::has_history_state(),
     })
 }
 

@@ -41,7 +41,7 @@ pub struct Page {
     pub headline: Option<Rc<Headline>>,
     /// The ways in which the run has left Raft, for the stage.
     pub modifications: Option<String>,
-    /// The facts that the panels draw beside the frame.
+    /// The rest of what the panels draw.
     pub facts: Rc<PanelDetails>,
     /// The card of the selection, or else the leader's.
     pub card: Option<Rc<CardView>>,
@@ -142,15 +142,20 @@ impl Page {
 
         // The drawer and a lesson share the place of the second run.
         let has_room = is_wide && !(frame.lesson.is_some() && frame.drawer.is_some());
-        let other =
+        let compared =
             if has_room { store.of_other(|other| ComparedRun::of(other, viewers)) } else { None };
 
-        let telling = Narration::of(store, &frame);
-        let annotations = telling.as_ref().map(|it| StageDetails::of(store, &it.scene));
+        let narration = Narration::of(store, &frame);
+        let stage_details = match &narration {
+            Some(narration) => StageDetails::of(store, &narration.scene),
+            None => StageDetails::default(),
+        };
+        let pending = if store.play.is_manual() { Some(Rc::new(Pending::of(store))) } else { None };
         let has_losses = !frame.is_log && store.timeline().recent().any(internal::is_loss);
+
         Self {
             headline,
-            modifications: if telling.is_some() { stage_modifications(store) } else { None },
+            modifications: if narration.is_some() { stage_modifications(store) } else { None },
             facts: Rc::new(PanelDetails::of(store)),
             can_redo: store.can_redo(),
             lists_recoveries: frame.menu.is_some() && store.selected.is_recovery_open,
@@ -159,25 +164,28 @@ impl Page {
             story: tools.story,
             overwritten_requests: overwritten_requests(store, &frame.client),
             annex: Rc::new(Annex::of(store)),
-            telling,
-            annotations: annotations.unwrap_or_default(),
+            telling: narration,
+            annotations: stage_details,
             screen: store.screen(),
-            compared: other.unwrap_or_default(),
+            compared: compared.unwrap_or_default(),
             card: tools.card,
-            pending: store.play.is_manual().then(|| Rc::new(Pending::of(store))),
+            pending,
             pinned: Pinned::of(store).map(Rc::new),
             table: Table::of(store, &frame.logs),
             entry: store.entry,
             asks_figure_8: store.embedded.is_none()
-                && store.play.lesson().is_some_and(|it| it.name == Some(FIGURE_8)),
+                && store.play.lesson().is_some_and(|lesson| lesson.name == Some(FIGURE_8)),
             has_initial_logs: !store.timeline().world().settings().start.is_empty(),
-            note: store.note.clone().map(|it| (it, Motion::of(store).clock)),
+            note: store.note.clone().map(|text| (text, Motion::of(store).clock)),
             draft: tools.draft,
             sites: tools.sites,
             trials: tools.trials,
             has_overview: has_overview(store),
             has_task: store.attempt().is_some(),
-            can_start_again: store.embedded.as_ref().is_some_and(|it| it.acted_at.is_some()),
+            can_start_again: store
+                .embedded
+                .as_ref()
+                .is_some_and(|embedded| embedded.acted_at.is_some()),
             has_no_run: store.embed_error().is_some(),
             presents_lab: store.staging.presents_lab && frame.lesson.is_some(),
             note_lines: note_lines(store),
@@ -187,7 +195,7 @@ impl Page {
             editor: tools.editor,
             asked: tools.answers,
             sharing: tools.sharing,
-            is_violated: store.open_trace().is_some_and(|it| !it.broken().is_empty()),
+            is_violated: store.open_trace().is_some_and(|trace| !trace.broken().is_empty()),
             frame: Rc::new(frame),
         }
     }
@@ -237,8 +245,9 @@ impl ComparedRun {
 fn has_overview(store: &Store) -> bool {
     let can_scroll =
         store.window.from > Time::ZERO || store.play.known_end().0 > store.window.length.0 / 10 * 9;
-    let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
-    can_scroll || has_notes || 1 < store.timeline().branches().len() || store.play.log().is_some()
+    let has_notes = store.play.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty());
+    let has_branches = store.timeline().branches().len() > 1;
+    can_scroll || has_notes || has_branches || store.play.log().is_some()
 }
 
 /// The ways in which the run has left Raft, with the latest edit, for which the stage has no story.
@@ -246,7 +255,7 @@ fn stage_modifications(store: &Store) -> Option<String> {
     let world = store.timeline().world();
     let list = modifications(world, store.language)?;
     Some(match internal::edits(world).last() {
-        Some(past) => format!("{list} · {}", edit_label(past)),
+        Some(edit) => format!("{list} · {}", edit_label(edit)),
         None => list,
     })
 }
@@ -259,7 +268,8 @@ fn note_lines(store: &Store) -> Option<usize> {
 
     let lesson = store.play.lesson()?;
     let scenario = &lesson.scenario;
-    if store.screen() == Screen::Lab && store.story.pace.is_none() {
+    let is_walkthrough = store.story.pace.is_some();
+    if store.screen() == Screen::Lab && !is_walkthrough {
         return None;
     }
 
@@ -268,7 +278,7 @@ fn note_lines(store: &Store) -> Option<usize> {
     if is_answer || lesson.question_at(lesson.place).is_some() || lesson.goal().is_some() {
         return None;
     }
-    if store.story.pace.is_some() || !scenario.teaching.is_empty() {
+    if is_walkthrough || !scenario.teaching.is_empty() {
         return Some(USUAL_LINES);
     }
 

@@ -31,7 +31,7 @@ pub(crate) fn open(element: &Element, replace: Callback<OpenScreen>) -> Box<dyn 
 fn store_for_lab(play: Playback, code: UserCode) -> Box<Store> {
     let (_, fragment) = ports::address();
     let address = ports::share_address();
-    let kept = ports::kept_visit().filter(|visit| visit.fragment == fragment);
+    let kept = ports::saved_visit().filter(|visit| visit.fragment == fragment);
     let play = kept.and_then(|visit| play.with_branches_of(&visit)).unwrap_or(play);
     let language = downloads::language();
     let theme = ports::theme();

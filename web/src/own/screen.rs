@@ -122,7 +122,7 @@ impl Component for Own {
             OwnMsg::Input(msg) => return self.handle(ctx, msg),
             OwnMsg::Frame(now) => {
                 let elapsed = self.shell.elapsed(now);
-                let ms = if ports::prefers_stillness() { 60_000.0 } else { elapsed };
+                let ms = if ports::prefers_reduced_motion() { 60_000.0 } else { elapsed };
                 return self.handle(ctx, Msg::Tick(ms));
             }
             OwnMsg::Preferences(language, theme) => {

@@ -1,6 +1,6 @@
 //! The browser's side of the store's effects: history, storage, files and focus.
 
-use super::app::{AGAIN_MS, App, FOCUS_TRIES};
+use super::app::{ADDRESS_RETRY_MS, App, FOCUS_TRIES};
 use super::events::AppMsg;
 use crate::panel::{MENU, client, drawer, lesson};
 use crate::ports;
@@ -45,20 +45,20 @@ impl App {
             Request::Remember(..) if self.page.frame.embed.is_some() => {}
             Request::Remember(language, theme) => ports::remember(language, theme),
             Request::Keep(_) if self.is_embedded => {}
-            Request::Keep(_) => self.stored.keep_learned(&mut self.store),
+            Request::Keep(_) => self.stored.save_learned(&mut self.store),
             // The tools have performed these.
             Request::Search(_) | Request::SaveLog => {}
             Request::Save(name, text) => ports::save(&name, &text, "text/plain"),
             Request::Step => {
-                self.follow = None;
+                self.address_timer = None;
                 if let Some(before) = before {
                     let kept = ports::replace_visit(before);
                     if !(ports::push_visit(&self.store.visit()) && kept) {
-                        self.follow_in(ctx, AGAIN_MS);
+                        self.schedule_address_update(ctx, ADDRESS_RETRY_MS);
                     }
                 }
             }
-            Request::Follow => self.follow_in(ctx, FOLLOW_MS),
+            Request::Follow => self.schedule_address_update(ctx, FOLLOW_MS),
             Request::Copy(text) => {
                 let link = ctx.link().clone();
                 let copied = text.clone();
@@ -73,22 +73,22 @@ impl App {
 
     /// Updates the address, and tries again later if the browser refuses.
     pub(super) fn update_address(&mut self, ctx: &Context<Self>) {
-        self.follow = None;
+        self.address_timer = None;
         if self.is_embedded {
             return;
         }
 
-        self.stored.keep_run(&self.store, false);
+        self.stored.save_run(&self.store, false);
         if !ports::replace_visit(&self.store.visit()) {
-            self.follow_in(ctx, AGAIN_MS);
+            self.schedule_address_update(ctx, ADDRESS_RETRY_MS);
         }
     }
 
     /// Updates the address after this many milliseconds.
-    pub(super) fn follow_in(&mut self, ctx: &Context<Self>, ms: u32) {
+    pub(super) fn schedule_address_update(&mut self, ctx: &Context<Self>, ms: u32) {
         let link = ctx.link().clone();
         let follow = move || link.send_message(AppMsg::UpdateAddress);
-        self.follow = Some(Timeout::new(ms, follow));
+        self.address_timer = Some(Timeout::new(ms, follow));
     }
 
     /// The focus goes there as soon as it can: now, or once it is drawn and no dialog covers it.
@@ -97,7 +97,7 @@ impl App {
         if !element.is_some_and(|it| ports::focus(&it)) && 0 < tries {
             let link = ctx.link().clone();
             let again = move || link.send_message(AppMsg::Focus(name, tries - 1));
-            self.focus = Some(Timeout::new(FOCUS_MS, again));
+            self.focus_timer = Some(Timeout::new(FOCUS_MS, again));
         }
     }
 }

@@ -34,7 +34,8 @@ impl App {
     /// Handles an intent that may start playing. A reader who prefers reduced motion sees its end at once.
     fn play_or_skip(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
         let mut redraws = self.handle(ctx, intent);
-        if self.store.is_moving() && !self.store.is_on_its_way() && ports::prefers_stillness() {
+        if self.store.is_moving() && !self.store.is_on_its_way() && ports::prefers_reduced_motion()
+        {
             redraws |= self.handle(ctx, Intent::Figure(FigureMsg::Skip));
         }
         redraws

@@ -17,7 +17,7 @@ impl App {
         let effects = self.store.dispatch(Msg::Tick(elapsed));
         self.page_age += elapsed;
         if effects.is_empty() && self.is_page_recent() {
-            self.move_things();
+            self.animate();
             return false;
         }
 

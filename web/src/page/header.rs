@@ -53,7 +53,7 @@ impl Drawing for Header {
         } = self;
         let offered = if *is_foreign { view::user_code::TOOLS } else { Tool::ALL };
         let send = |msg: Msg| on_click(dispatch, msg);
-        let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_stillness()));
+        let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
         let opens_log = *tool == Some(Tool::Log);
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
         let button_class = classes!("plain", "tool", "open-log", opens_log.then_some("is-open"));

@@ -38,11 +38,11 @@ struct Answer<'a> {
 /// A message from the page around this one.
 pub(crate) enum FromHost {
     /// The port for the conversation.
-    Met(MessagePort),
+    Connected(MessagePort),
     /// A query.
-    Asked(Asked),
+    Query(Asked),
     /// A request that operates a figure.
-    Operated(TaskRequest),
+    Task(TaskRequest),
 }
 
 /// The page around this one.
@@ -72,7 +72,7 @@ impl Host {
             if let (true, true, Ok(port)) =
                 (is_greeting, from == parent.clone().map(JsValue::from), port)
             {
-                met.emit(FromHost::Met(port));
+                met.emit(FromHost::Connected(port));
             }
         };
         let greeted = Listener::new(ports::window().into(), "message", on_message);
@@ -84,9 +84,9 @@ impl Host {
         let hears = Closure::new(move |event: MessageEvent| {
             // Other messages than queries are ignored.
             if let Ok(asked) = serde_wasm_bindgen::from_value::<Asked>(event.data()) {
-                notify.emit(FromHost::Asked(asked));
+                notify.emit(FromHost::Query(asked));
             } else if let Some(request) = task_request(&event.data()) {
-                notify.emit(FromHost::Operated(request));
+                notify.emit(FromHost::Task(request));
             }
         });
         let teller = Teller::default();
@@ -102,7 +102,7 @@ impl Host {
     }
 
     /// Accepts a port, and closes an earlier one.
-    pub(super) fn meet(&mut self, port: MessagePort, store: &Store, frame: &Frame) {
+    pub(super) fn connect(&mut self, port: MessagePort, store: &Store, frame: &Frame) {
         port.set_onmessage(Some(self.hears.as_ref().unchecked_ref()));
         if let Some(old) = self.port.replace(port) {
             old.close();
@@ -138,7 +138,7 @@ impl Host {
     }
 
     /// Reports the current height, if it changed.
-    pub(super) fn grow(&mut self, height: f64) {
+    pub(super) fn report_height(&mut self, height: f64) {
         if height != self.height {
             self.height = height;
             self.say(&Told::Resize { height });

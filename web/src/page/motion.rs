@@ -2,7 +2,7 @@
 //! moved by its own handle.
 
 use crate::panel::cluster::{self, Drawn};
-use crate::panel::handle::Handles;
+use crate::panel::handle::{Handle, Handles};
 use crate::panel::{scrubber, shape, timeline};
 use crate::ports;
 use sim::{MessageId, Sorted};
@@ -12,20 +12,20 @@ use view::internal::drawing::{MessageDrawing, timer_offset};
 use view::words::Language;
 use web_sys::Element;
 
-/// Moves things.
+/// Positions the moving parts through their DOM handles.
 pub(crate) struct Mover {
     playground: Element,
     handles: Handles,
     messages: Sorted<MessageId, Drawn>,
 }
 
-/// All that decides where things are.
+/// The positions and scales of one animation frame.
 pub(crate) struct Scene<'a> {
     pub(crate) motion: &'a Motion,
     pub(crate) ring: &'a Ring,
     pub(crate) scale: Scale,
-    /// The line of time within another page.
-    pub(crate) line: Option<Scale>,
+    /// The scale of an embed's scrubber.
+    pub(crate) scrubber: Option<Scale>,
     pub(crate) lanes: Lanes,
     pub(crate) selected: Option<MessageId>,
     pub(crate) is_playing: bool,
@@ -39,7 +39,7 @@ impl Mover {
         Self { playground, handles, messages: Sorted::new() }
     }
 
-    /// Puts everything where it belongs.
+    /// Draws one animation frame.
     pub(crate) fn show(&mut self, scene: &Scene) {
         self.place_messages(scene);
         self.show_timers(scene);
@@ -48,21 +48,23 @@ impl Mover {
 
     /// Notes that the page was redrawn, so that elements may be new.
     pub(crate) fn redrawn(&mut self) {
-        self.handles.forget_lost();
+        self.handles.forget_disconnected();
         // The drawings of the timers and the veil have these attributes too, so Yew may have set them.
         self.handles.forget_values(&["stroke-dashoffset", "width"]);
-        self.messages.retain(|_, drawn| drawn.is_there());
+        self.messages.retain(|_, drawn| drawn.is_connected());
     }
 
     fn place_messages(&mut self, scene: &Scene) {
         let Some(layer) = ports::element(&self.playground, cluster::MESSAGES) else { return };
+
         self.messages.retain(|id, drawn| {
-            let moves = scene.motion.messages.iter().any(|moving| moving.id == *id);
-            if !moves {
+            let is_in_flight = scene.motion.messages.iter().any(|moving| moving.id == *id);
+            if !is_in_flight {
                 drawn.remove();
             }
-            moves
+            is_in_flight
         });
+
         for moving in &scene.motion.messages {
             let Some(drawing) = MessageDrawing::of(moving, scene.ring) else { continue };
             let drawn =
@@ -81,10 +83,12 @@ impl Mover {
         }
     }
 
+    /// Moves everything that shows the current time: the overview's cursor, the playhead, the scrubber,
+    /// the veil over the future, and the clock.
     fn show_time(&mut self, scene: &Scene) {
         let motion = scene.motion;
-        let at = scene.scale.x(motion.now);
-        let x = at.clamp(scene.scale.left, scene.scale.right());
+        let unclamped_x = scene.scale.x(motion.now);
+        let x = unclamped_x.clamp(scene.scale.left, scene.scale.right());
 
         if let Some(now) = self.handles.of(timeline::NOW) {
             let x = scene.lanes.x(motion.now).px().to_string();
@@ -93,27 +97,19 @@ impl Mover {
         }
 
         if let Some(playhead) = self.handles.of(timeline::PLAYHEAD) {
-            // A reader who panned away does not see it.
-            playhead.set("class", if at == x { "playhead" } else { "playhead is-away" }.to_owned());
-            playhead.set("transform", translate(Point::new(x, 0.0)));
-            // While the run plays, a screen reader would be told more than it can say.
-            if !scene.is_playing || !playhead.says("aria-valuenow") {
-                playhead.set("aria-valuenow", (motion.now.0 / 1_000).to_string());
-                playhead.set("aria-valuetext", motion.clock.clone());
-            }
+            // The playhead is hidden if the reader has panned away from it.
+            let class = if x == unclamped_x { "playhead" } else { "playhead is-away" };
+            playhead.set("class", class.to_owned());
+            move_slider(playhead, x, scene);
         }
 
-        if let Some(line) = scene.line {
-            let x = line.x(motion.now).clamp(line.left, line.right());
+        if let Some(scale) = scene.scrubber {
+            let x = scale.x(motion.now).clamp(scale.left, scale.right());
             if let Some(knob) = self.handles.of(scrubber::KNOB) {
-                knob.set("transform", translate(Point::new(x, 0.0)));
-                if !scene.is_playing || !knob.says("aria-valuenow") {
-                    knob.set("aria-valuenow", (motion.now.0 / 1_000).to_string());
-                    knob.set("aria-valuetext", motion.clock.clone());
-                }
+                move_slider(knob, x, scene);
             }
-            if let Some(done) = self.handles.of(scrubber::DONE) {
-                done.set("width", (x - line.left).px().to_string());
+            if let Some(played_part) = self.handles.of(scrubber::DONE) {
+                played_part.set("width", (x - scale.left).px().to_string());
             }
         }
 
@@ -124,5 +120,16 @@ impl Mover {
         if let Some(clock) = self.handles.of(timeline::CLOCK) {
             clock.text(&motion.clock);
         }
+    }
+}
+
+/// Moves the thumb of a time slider to `x`, and updates the value that screen readers announce.
+fn move_slider(thumb: &mut Handle, x: f64, scene: &Scene) {
+    thumb.set("transform", translate(Point::new(x, 0.0)));
+
+    // While the run plays, a screen reader could not keep up.
+    if !scene.is_playing || !thumb.has_attribute("aria-valuenow") {
+        thumb.set("aria-valuenow", (scene.motion.now.0 / 1_000).to_string());
+        thumb.set("aria-valuetext", scene.motion.clock.clone());
     }
 }

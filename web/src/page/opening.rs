@@ -8,11 +8,11 @@ use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::visit::Visit;
 
-/// The visit that belongs to this address: a recent run, or the one in this entry of the browser's
-/// history. A link wins over what was kept beside another.
+/// The saved visit that belongs to this address: a recent run, or the one in this entry of the browser's
+/// history. An entry's visit is ignored if it was saved under another address.
 pub(super) fn visit_at(fragment: &str) -> Option<Visit> {
     if !is_recent_run(fragment) || ports::is_embedded() {
-        return ports::kept_visit().filter(|visit| visit.fragment == fragment);
+        return ports::saved_visit().filter(|visit| visit.fragment == fragment);
     }
 
     let mut runs = ports::recent_runs().into_iter();
@@ -35,7 +35,7 @@ pub(super) fn is_recent_run(fragment: &str) -> bool {
     fragment.split('/').next() == Some(ports::CONTINUE)
 }
 
-/// The run of an address without a visit. Without a last run, a new cluster opens.
+/// The fragment to open if there is no saved visit. A missing recent run gives a new cluster.
 pub(super) fn run_at(fragment: &str) -> &str {
     if is_recent_run(fragment) { "" } else { fragment }
 }
@@ -43,7 +43,7 @@ pub(super) fn run_at(fragment: &str) -> &str {
 /// True if the lessons must be there before the lab opens at the present address.
 pub(crate) fn needs_lessons() -> bool {
     let (_, fragment) = ports::address();
-    ports::has_kept() || is_recent_run(&fragment) || names_lesson(&fragment)
+    ports::has_history_state() || is_recent_run(&fragment) || names_lesson(&fragment)
 }
 
 /// True if a run is a lesson of the course, or a share link into one.
@@ -56,7 +56,7 @@ pub(super) fn names_lesson(run: &str) -> bool {
     }
 }
 
-/// Opens what the address, the history or the file names.
+/// Creates the store, with the run from the address, the browser's history or the log in this file.
 pub(super) fn store(is_embedded: bool) -> Store {
     let (_, fragment) = ports::address();
     let address = ports::share_address();
@@ -64,8 +64,8 @@ pub(super) fn store(is_embedded: bool) -> Store {
     let embed = Embed::of(&ports::query());
 
     // A visit says all that its link does, so the run is played only once.
-    let kept = if is_embedded { None } else { visit_at(&fragment) };
-    let fragment = if kept.is_some() { "" } else { run_at(&fragment) };
+    let saved_visit = if is_embedded { None } else { visit_at(&fragment) };
+    let fragment = if saved_visit.is_some() { "" } else { run_at(&fragment) };
 
     let language = downloads::language();
     let tools = Toolbox::default();
@@ -79,7 +79,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
     if language != store.language() {
         store.dispatch(Msg::Speak(language));
     }
-    if let Some(visit) = kept {
+    if let Some(visit) = saved_visit {
         store.dispatch(Msg::Reload(Box::new(visit)));
     }
 
@@ -90,7 +90,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
         store.dispatch(Msg::Drawer(DrawerMsg::OpenLog(name, log.into_bytes())));
     }
 
-    if store.is_moving() && ports::prefers_stillness() {
+    if store.is_moving() && ports::prefers_reduced_motion() {
         store.hold_still();
     }
     store

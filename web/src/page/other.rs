@@ -28,16 +28,18 @@ impl App {
     }
 
     /// Finds the elements of the other run after they were drawn.
-    pub(super) fn find_other(&mut self, playground: &Element) {
+    pub(super) fn attach_compared_mover(&mut self, playground: &Element) {
         let place =
             self.page.compared.frame.as_ref().and_then(|_| ports::element(playground, OTHER));
-        self.second = place.map(|place| self.second.take().unwrap_or_else(|| Mover::new(place)));
-        self.second.iter_mut().for_each(Mover::redrawn);
+        self.compared_mover =
+            place.map(|place| self.compared_mover.take().unwrap_or_else(|| Mover::new(place)));
+        self.compared_mover.iter_mut().for_each(Mover::redrawn);
     }
 
     /// Moves what moves in the other run.
-    pub(super) fn move_other(&mut self) {
-        let (Some(second), Some(other)) = (&mut self.second, &self.page.compared.frame) else {
+    pub(super) fn animate_compared_run(&mut self) {
+        let (Some(second), Some(other)) = (&mut self.compared_mover, &self.page.compared.frame)
+        else {
             return;
         };
         let Some(motion) = self.store.of_other(Motion::of) else { return };
@@ -51,7 +53,7 @@ impl App {
                 self.sizes.stage,
             ),
             scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
-            line: None,
+            scrubber: None,
             lanes: Lanes::of(1, timeline.overview.to, self.sizes.overview),
             selected: None,
             is_playing: timeline.is_playing,

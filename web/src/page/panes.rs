@@ -116,7 +116,7 @@ impl Watch {
     }
 
     /// True if the watched panels are still those of the page.
-    pub(crate) fn is_whole(&self) -> bool {
+    pub(crate) fn is_current(&self) -> bool {
         self.elements.iter().all(|element| element.is_connected())
     }
 }

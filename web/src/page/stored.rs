@@ -16,15 +16,15 @@ pub(super) struct Stored {
 }
 
 impl Stored {
-    /// The state for a store that has just been opened.
+    /// Loads the reader's progress, and saves the run that has just been opened if it holds the user's work.
     pub(super) fn load_and_save_run(store: &Store) -> Self {
         let mut stored = Self { learned: ports::learned(), ..Self::default() };
-        stored.keep_run(store, false);
+        stored.save_run(store, false);
         stored
     }
 
     /// Stores the shown run if it holds the user's work. Undoing all of that removes it again.
-    pub(super) fn keep_run(&mut self, store: &Store, is_undo: bool) {
+    pub(super) fn save_run(&mut self, store: &Store, is_undo: bool) {
         let mut runs = ports::recent_runs();
         if self.keeper.follow(store, is_undo, &mut runs, js_sys::Date::now() as u64) {
             ports::keep_recent_runs(&runs);
@@ -35,8 +35,8 @@ impl Stored {
     }
 
     /// Merges the progress and the lessons of this tab with those that are stored now.
-    pub(super) fn keep_learned(&mut self, store: &mut Store) {
-        ports::keep_learned(store.merge_learned(&self.learned, &ports::learned()));
+    pub(super) fn save_learned(&mut self, store: &mut Store) {
+        ports::save_learned(store.merge_learned(&self.learned, &ports::learned()));
         // A change that could not be stored is then still this tab's own.
         self.learned = ports::learned();
     }

@@ -28,7 +28,7 @@ fn missing(msg: &AppMsg) -> Option<Texts> {
     match msg {
         AppMsg::Intent(Intent::Msg(Msg::Speak(it))) => language(*it),
         AppMsg::Intent(Intent::Msg(Msg::Fragment(run)))
-        | AppMsg::Host(FromHost::Asked(Asked { ask: Question::Open, with: run, .. })) => {
+        | AppMsg::Host(FromHost::Query(Asked { ask: Question::Open, with: run, .. })) => {
             lessons(run)
         }
         AppMsg::Intent(Intent::Msg(Msg::Return(visit) | Msg::Reload(visit)))
@@ -36,7 +36,7 @@ fn missing(msg: &AppMsg) -> Option<Texts> {
         {
             Some(Texts::Lessons)
         }
-        AppMsg::Host(FromHost::Asked(Asked { ask: Question::Set, with, .. })) => {
+        AppMsg::Host(FromHost::Query(Asked { ask: Question::Set, with, .. })) => {
             language(words::of_codes([with.to_ascii_lowercase().strip_prefix("lang=")?.trim()])?)
         }
         _ => None,
@@ -48,7 +48,7 @@ impl App {
     pub(super) fn admit(&mut self, ctx: &Context<Self>, msg: AppMsg) -> Option<AppMsg> {
         let texts = missing(&msg);
         let waiting = &mut self.waiting;
-        let is_query = matches!(msg, AppMsg::Host(FromHost::Asked(_) | FromHost::Operated(_)));
+        let is_query = matches!(msg, AppMsg::Host(FromHost::Query(_) | FromHost::Task(_)));
         if texts.is_none() && (!is_query || waiting.messages.is_empty()) {
             return Some(msg);
         }
@@ -71,7 +71,7 @@ impl App {
     pub(super) fn resume(&mut self, ctx: &Context<Self>, has_arrived: bool) {
         let mut messages = core::mem::take(&mut self.waiting).messages.into_iter();
         let failed = (!has_arrived).then(|| messages.next()).flatten();
-        if let (Some(AppMsg::Host(FromHost::Asked(asked))), Some(host)) = (failed, &self.host) {
+        if let (Some(AppMsg::Host(FromHost::Query(asked))), Some(host)) = (failed, &self.host) {
             host.answer(asked.id, Err(say!(self.store.language(), "download-failed")));
         }
         ctx.link().send_message_batch(messages.collect());

@@ -49,12 +49,12 @@ impl Handle {
     }
 
     /// True if this attribute has been set.
-    pub(crate) fn says(&self, name: &str) -> bool {
+    pub(crate) fn has_attribute(&self, name: &str) -> bool {
         self.said.iter().any(|(said, _)| *said == name)
     }
 
     /// True if the element is still in the document.
-    pub(crate) fn is_there(&self) -> bool {
+    pub(crate) fn is_connected(&self) -> bool {
         self.element.is_connected()
     }
 
@@ -92,14 +92,14 @@ impl Handles {
 
     /// Forgets the last values of these attributes, so that they are set again.
     pub(crate) fn forget_values(&mut self, attributes: &[&str]) {
-        self.by_name.retain(|_, handle| !attributes.iter().any(|name| handle.says(name)));
+        self.by_name.retain(|_, handle| !attributes.iter().any(|name| handle.has_attribute(name)));
     }
 
     /// Forgets the elements that are no longer in the document, or have become others.
-    pub(crate) fn forget_lost(&mut self) {
+    pub(crate) fn forget_disconnected(&mut self) {
         let is_it = |handle: &Handle, name: &str| {
             handle.element.get_attribute(NAME).is_some_and(|said| said == name)
         };
-        self.by_name.retain(|name, handle| handle.is_there() && is_it(handle, name));
+        self.by_name.retain(|name, handle| handle.is_connected() && is_it(handle, name));
     }
 }

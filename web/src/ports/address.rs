@@ -44,13 +44,13 @@ pub(crate) fn is_embedded() -> bool {
 }
 
 /// The visit kept in this entry of the browser's history, if this page put it there.
-pub(crate) fn kept_visit() -> Option<Visit> {
+pub(crate) fn saved_visit() -> Option<Visit> {
     let state = window().history().and_then(|history| history.state()).ok()?;
     serde_wasm_bindgen::from_value(state).ok()
 }
 
 /// True if this entry of the browser's history holds anything.
-pub(crate) fn has_kept() -> bool {
+pub(crate) fn has_history_state() -> bool {
     window().history().and_then(|history| history.state()).is_ok_and(|state| state.is_object())
 }
 
@@ -86,7 +86,7 @@ pub(crate) fn replace_fragment(fragment: &str) {
 }
 
 fn is_kept(visit: &Visit) -> bool {
-    kept_visit().as_ref() == Some(visit)
+    saved_visit().as_ref() == Some(visit)
 }
 
 fn url_of(visit: &Visit) -> String {

@@ -122,7 +122,7 @@ pub(crate) fn has_room() -> bool {
 }
 
 /// True if the user prefers reduced motion.
-pub(crate) fn prefers_stillness() -> bool {
+pub(crate) fn prefers_reduced_motion() -> bool {
     media_matches("(prefers-reduced-motion: reduce)")
 }
 

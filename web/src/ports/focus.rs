@@ -70,7 +70,7 @@ pub(crate) enum Choosing {
 
 /// Removes the lines of Why that have no room from the order of focus. They are in a hidden column
 /// beside the list.
-pub(crate) fn skip_what_is_out_of_sight(playground: &Element) {
+pub(crate) fn untab_hidden_lines(playground: &Element) {
     let Ok(Some(list)) = playground.query_selector(".why ol") else { return };
     let right = list.get_bounding_client_rect().right();
     let lines = list.children();

@@ -72,7 +72,7 @@ pub(crate) fn learned() -> Learned {
 }
 
 /// Keeps both for the next visit.
-pub(crate) fn keep_learned(learned: &Learned) {
+pub(crate) fn save_learned(learned: &Learned) {
     if let Ok(value) = serde_wasm_bindgen::to_value(learned) {
         keep_json(LEARNED, &value);
     }

@@ -201,7 +201,7 @@ impl Lesson {
     }
 
     /// The lesson's run; and if `script` has left it, that too, as the branch that is shown.
-    pub(crate) fn with(&self, script: &Script, moment: Reached) -> Timeline {
+    pub(crate) fn timeline_with(&self, script: &Script, moment: Reached) -> Timeline {
         let own = &self.scenario.script;
         let alone = || Timeline::new(own.clone());
         if script == own {

@@ -6,7 +6,7 @@ use sim::{Act, BranchId, Time, Timeline};
 
 /// The actions that the user can undo.
 #[derive(Clone, Debug, Default)]
-pub struct Deeds {
+pub struct UndoStack {
     count: usize,
     /// The actions that were done together, each with its record.
     together: Vec<Vec<(u64, Act)>>,
@@ -17,7 +17,7 @@ pub struct Deeds {
 /// The count of actions with the opening of an answer, and the branch, time and record of its question.
 pub(crate) type Question = (usize, usize, u64, u64);
 
-impl Deeds {
+impl UndoStack {
     /// For the browser's history.
     pub(crate) fn keep(&self) -> SavedActions {
         let written = |acts: &Vec<(u64, Act)>| {
@@ -38,7 +38,7 @@ impl Deeds {
     }
 
     /// Records actions that were done together, and are undone together.
-    pub(crate) fn done(&mut self, acts: Vec<(u64, Act)>) {
+    pub(crate) fn push(&mut self, acts: Vec<(u64, Act)>) {
         self.count += 1;
         if 1 < acts.len() {
             self.together.push(acts);
@@ -57,8 +57,8 @@ impl Deeds {
         Some((BranchId(branch), Time(time), record))
     }
 
-    /// One is taken back.
-    pub(crate) fn undone(&mut self) {
+    /// Removes the last entry, which has been undone.
+    pub(crate) fn pop(&mut self) {
         self.questions.pop_if(|it| it.0 == self.count);
         self.count = self.count.saturating_sub(1);
     }

@@ -18,30 +18,32 @@ impl Playback {
     pub fn act(&mut self, acts: impl IntoIterator<Item = Act>) -> Done {
         self.leave_passage();
 
-        let mut done = Vec::new();
+        let mut performed = Vec::new();
         let mut refused = None;
         for act in acts {
-            // Later actions of the user stay, as a branch with this setting.
+            // A changed setting keeps the later actions of the script; any other action replaces them.
             let is_step = self.is_manual() || switches_manual(&act).is_some();
-            let acted = if matches!(ActKind::of(&act), ActKind::Setting(_)) && !is_step {
+            let result = if matches!(ActKind::of(&act), ActKind::Setting(_)) && !is_step {
                 self.timeline.change(act.clone())
             } else {
                 self.timeline.act(act.clone())
             };
 
-            match acted {
+            match result {
                 Ok(()) => {
-                    done.push((self.timeline.record(), act));
-                    refused = self.act_in_both().err().or(refused);
+                    performed.push((self.timeline.record(), act));
+                    if let Err(refusal) = self.repeat_in_compared_run() {
+                        refused = Some(refusal);
+                    }
                     self.finish_step();
                 }
-                Err(why) => refused = Some(why),
+                Err(refusal) => refused = Some(refusal),
             }
         }
 
-        let count = done.len();
+        let count = performed.len();
         if count > 0 {
-            self.own.done(done);
+            self.undo_stack.push(performed);
         }
         Done { count, refused }
     }
@@ -49,7 +51,7 @@ impl Playback {
     /// The actions that [`Playback::take_back`] would undo.
     #[must_use]
     pub fn last_acts(&self) -> Option<Vec<Act>> {
-        self.own.last(&self.timeline).map(|(_, acts)| acts)
+        self.undo_stack.last(&self.timeline).map(|(_, acts)| acts)
     }
 
     /// Undoes the last actions of the user. True if there were any.
@@ -58,16 +60,19 @@ impl Playback {
     /// There are too many branches; then nothing changed.
     pub fn take_back(&mut self) -> Result<bool, NotActed> {
         self.leave_passage();
-        if let Some((branch, time, record)) = self.own.question() {
+
+        if let Some((branch, time, record)) = self.undo_stack.question() {
+            // The answer to a question about the logs is a branch, so Undo returns to where it was asked.
             self.switch(branch);
             self.timeline.seek_moment(time, record);
-        } else if let Some((from, acts)) = self.own.last(&self.timeline) {
+        } else if let Some((from, acts)) = self.undo_stack.last(&self.timeline) {
             self.timeline.take_back(from)?;
-            self.undo_in_both(acts.len());
+            self.undo_in_compared_run(acts.len());
         } else {
             return Ok(false);
         }
-        self.own.undone();
+
+        self.undo_stack.pop();
         Ok(true)
     }
 }

@@ -100,7 +100,7 @@ impl Playback {
             return false;
         }
         self.leave_passage();
-        self.own.asked(question);
+        self.undo_stack.asked(question);
         self.swap_notes(Lesson::of(scenario.clone(), 0));
         for other in (0..self.home.0).map(BranchId) {
             if self.shelved.get(&other).is_none() {

@@ -7,7 +7,7 @@ use scenario::link::ShareLink;
 use scenario::{Run, Scenario};
 use sim::{Script, Time, Timeline};
 
-/// The seed of the cluster that greets: S1 wins its first election, in term 1.
+/// The seed of the default cluster: S1 wins its first election, in term 1.
 pub const GREETING_SEED: u64 = 7;
 
 /// A run that is about to be shown.
@@ -94,22 +94,27 @@ impl Opening {
         if !scenario.program.is_empty() {
             return Self { remark: Some(Remark::HoldsProgram), ..Self::greeting(GREETING_SEED) };
         }
+
         let timeline = Timeline::new(scenario.script.clone());
         let start = if scenario.notes.is_empty() { StartAt::Plays } else { StartAt::AtNote(note) };
         Self { lesson: Lesson::of(scenario, 0), ..Self::starting_at(timeline, start) }
     }
 
+    /// The run of a share link, with the lesson that it names or the notes that it carries.
     fn link(link: ShareLink) -> Self {
-        let lesson = link.lesson.as_ref().and_then(|reading| {
-            let place = reading.note as usize;
-            Lesson::open(&reading.name, place)
-                .or_else(|| Lesson::written(&reading.text, &link.script, place))
-        });
-        let gone = if lesson.is_none() { link.lesson.as_ref() } else { None };
-        let remark = gone.map(|reading| Remark::LessonGone(reading.name.clone()));
+        let mut lesson = None;
+        let mut remark = None;
+        if let Some(reading) = &link.lesson {
+            let note = reading.note as usize;
+            lesson = Lesson::open(&reading.name, note)
+                .or_else(|| Lesson::written(&reading.text, &link.script, note));
+            if lesson.is_none() {
+                remark = Some(Remark::LessonGone(reading.name.clone()));
+            }
+        }
 
         let timeline = match &lesson {
-            Some(lesson) => lesson.with(&link.script, link.moment),
+            Some(lesson) => lesson.timeline_with(&link.script, link.moment),
             None => Timeline::new(link.script.clone()),
         };
         Self { lesson, remark, ..Self::starting_at(timeline, StartAt::AtLink(Box::new(link))) }
@@ -126,15 +131,17 @@ impl Playback {
     pub fn open(opening: impl Into<Opening>) -> Opened {
         let Opening { timeline, lesson, start, remark } = opening.into();
         let mut playback = Self { lesson, ..Self::of(timeline) };
-        let compared = playback.begin_comparison();
+        let comparison_remark = playback.begin_comparison();
         let plays = matches!(start, StartAt::Plays);
-        let arrived = match start {
+
+        let seek_remark = match start {
             StartAt::Plays => None,
             StartAt::At(time) => playback.start_seek(time),
             StartAt::AtLink(link) => playback.start_seek_to_link(*link),
             StartAt::AtNote(note) => playback.go_to_note(note),
         };
+
         playback.keep_pair();
-        Opened { playback, plays, remark: remark.or(arrived).or(compared) }
+        Opened { playback, plays, remark: remark.or(seek_remark).or(comparison_remark) }
     }
 }

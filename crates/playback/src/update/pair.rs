@@ -133,7 +133,7 @@ impl Playback {
 
     /// After an action: does it in the other run too. Before the moment from which both differ, they
     /// differ from now on.
-    pub(crate) fn act_in_both(&mut self) -> Result<(), NotActed> {
+    pub(crate) fn repeat_in_compared_run(&mut self) -> Result<(), NotActed> {
         let Some(pair) = &self.pair else { return Ok(()) };
         let begins = pair.comparison.from.unwrap_or(Time::ZERO);
         if self.timeline.now() < begins {
@@ -160,7 +160,7 @@ impl Playback {
     }
 
     /// After `count` actions were undone: undoes them in the other run too, unless it was not there yet.
-    pub(crate) fn undo_in_both(&mut self, count: usize) {
+    pub(crate) fn undo_in_compared_run(&mut self, count: usize) {
         let Some(pair) = &self.pair else { return };
         let begins = pair.comparison.from.unwrap_or(Time::ZERO);
         if self.timeline.now() < begins || self.timeline.take_back_beside(count).is_err() {

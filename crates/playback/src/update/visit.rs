@@ -4,7 +4,7 @@
 use crate::playback::Playback;
 use crate::state::lesson::{Lesson, SavedProgress};
 use crate::state::pair::SavedPair;
-use crate::state::undo::{Deeds, SavedActions};
+use crate::state::undo::{SavedActions, UndoStack};
 use scenario::link::{self, Reached, ShareLink};
 use scenario::{Pin, Scenario};
 use serde::{Deserialize, Serialize};
@@ -257,7 +257,7 @@ impl Playback {
             written: written.map(|lesson| (lesson.words(), lesson.place)),
             selected: None,
             is_on_stage: false,
-            own: self.own.keep(),
+            own: self.undo_stack.keep(),
             pair: self.kept_pair(),
             is_foreign: self.timeline.world().settings().own.is_some(),
             home: self.home.0,
@@ -335,7 +335,7 @@ impl Playback {
     #[must_use]
     pub fn reloaded(visit: &Visit) -> Option<Self> {
         let mut playback = Self::returned(visit)?;
-        playback.own = Deeds::kept(&visit.own, playback.timeline.world().all());
+        playback.undo_stack = UndoStack::kept(&visit.own, playback.timeline.world().all());
         Some(playback)
     }
 

@@ -19,13 +19,13 @@ impl Opened {
     const LOOKED_THROUGH: usize = 64;
 
     /// Opens the request in the list, or closes it.
-    pub(crate) fn turn(opened: &mut Option<Self>, id: RequestId) {
+    pub(crate) fn toggle(opened: &mut Option<Self>, id: RequestId) {
         let is_open = opened.as_ref().is_some_and(|opened| opened.id == id);
         *opened = (!is_open).then_some(Self { id, counted: None, spent: None });
     }
 
     /// Counts the cost of the request once it has ended. This replays records, so it is done once.
-    pub(crate) fn count(&mut self, timeline: &Timeline) {
+    pub(crate) fn update_cost(&mut self, timeline: &Timeline) {
         let world = timeline.world();
         let latest = world.ended_from(world.ended().saturating_sub(Self::LOOKED_THROUGH));
         for request in latest.filter(|request| request.id == self.id) {

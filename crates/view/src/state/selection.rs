@@ -64,7 +64,7 @@ impl Selected {
     }
 
     /// Selects this. A second click opens its menu.
-    pub(crate) fn select_again(&mut self, selection: Selection) {
+    pub(crate) fn select_or_open_menu(&mut self, selection: Selection) {
         let again = self.what == Some(selection);
         self.select(selection);
         self.is_menu_open = again;
@@ -89,7 +89,7 @@ impl Selected {
     }
 
     /// Clears the selection of a message that has arrived, was lost, or is not sent yet.
-    pub(crate) fn forget_what_is_gone(&mut self, world: &World) {
+    pub(crate) fn deselect_missing_message(&mut self, world: &World) {
         if let Some(id) = self.message()
             && !world.messages().any(|flight| flight.id == id)
         {

@@ -66,7 +66,7 @@ impl Store {
     }
 
     /// Performs the composed actions. The selection stays open if none was possible.
-    pub(crate) fn make_composed(&mut self, acts: Vec<Act>) {
+    pub(crate) fn perform_composed(&mut self, acts: Vec<Act>) {
         if self.act_all(acts) {
             self.end_composing();
             if self.selected.is_recovery_open {

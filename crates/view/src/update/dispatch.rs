@@ -66,6 +66,7 @@ impl Store {
             Some(intent) => self.apply(intent),
             None => Vec::new(),
         };
+
         if self.screen() != screen {
             effects.push(Effect::Screen(self.screen()));
         }
@@ -90,10 +91,11 @@ impl Store {
             intent = self.press_link(one, other).into();
         }
 
-        let is_refused = self.embedded.as_ref().is_some_and(|it| !it.embed.accepts(&intent));
+        let is_refused =
+            self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.accepts(&intent));
         let needs_run = !matches!(intent, Intent::Msg(Msg::Fragment(_) | Msg::Option(..)));
         let has_no_run = self.embed_error().is_some();
-        if is_refused || needs_run && has_no_run {
+        if is_refused || (needs_run && has_no_run) {
             return None;
         }
 
@@ -111,7 +113,7 @@ impl Store {
     /// Runs the handler, and updates everything that depends on its result.
     fn apply(&mut self, intent: Intent) -> Vec<Effect> {
         let Class { kind, edits_draft, is_background, .. } = intent.class();
-        let undo_checkpoint = self.before(&intent);
+        let undo_checkpoint = self.checkpoint(&intent);
         let old_revision = self.past.revision;
         let old_position = self.paused_position();
         let old_moment = self.shown_moment();
@@ -120,11 +122,10 @@ impl Store {
         let focus = focus_after(&intent);
         let draft = self.draft_at_risk(&intent);
         let is_step = is_step(&intent);
-
         let elapsed = if let Intent::Msg(Msg::Tick(ms)) = intent { ms } else { 0.0 };
 
         let mut requests = Vec::new();
-        // Whatever the user asks for ends a hold, and cancels a long seek.
+        // Any message from the user ends a hold, and cancels a long seek.
         self.player.is_held &= is_background;
         let cancelled_seek = if is_background { false } else { self.play.stop() };
         if cancelled_seek && intent == Msg::PlayOrPause.into() {
@@ -145,14 +146,14 @@ impl Store {
 
         let is_navigation = kind == Kind::Address;
         if self.play.log().is_none() {
-            self.follow_run(self.past.revision == old_revision && !is_navigation);
+            self.update_run_dependents(self.past.revision == old_revision && !is_navigation);
         }
-        self.follow_stage();
-        self.follow_health(elapsed, is_background);
+        self.leave_stage_if_needed();
+        self.update_health(elapsed, is_background);
         // Panning looks elsewhere on purpose; the window comes back when the moment moves.
         if self.shown_moment() != old_moment {
             self.window_shows_now();
-            self.follow_notes();
+            self.update_embed_note();
         }
 
         // The question about a log entry is about one event. It closes at another, unless this message has just asked it.
@@ -164,11 +165,11 @@ impl Store {
         }
         let has_paused_elsewhere = position.is_some() && position != old_position;
         if self.past.revision != old_revision || has_paused_elsewhere {
-            self.note_link();
+            self.update_embed_link();
         }
 
         let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
-        if let Some(step) = undo_checkpoint.and_then(|checkpoint| self.record(checkpoint)) {
+        if let Some(step) = undo_checkpoint.and_then(|checkpoint| self.record_change(checkpoint)) {
             effects.push(step);
         } else if has_paused_elsewhere || edits_draft {
             // The address is updated, without a new step in the history.
@@ -190,7 +191,7 @@ impl Store {
     }
 
     /// Updates what depends on the run: the run beside it, expectations, goals and explanations.
-    fn follow_run(&mut self, is_same_run: bool) {
+    fn update_run_dependents(&mut self, is_same_run: bool) {
         if self.play.unshelve_notes() {
             self.layout.tab = None;
             self.show_notes();
@@ -200,14 +201,14 @@ impl Store {
         }
 
         self.follow_timeout();
-        self.selected.forget_what_is_gone(self.play.timeline().world());
+        self.selected.deselect_missing_message(self.play.timeline().world());
         if self.attempt().is_none() && self.play.reaches_goal() {
             self.player.pause();
         }
 
         self.update_explanation(is_same_run);
         if let Some(opened) = &mut self.opened {
-            opened.count(self.play.timeline());
+            opened.update_cost(self.play.timeline());
         }
     }
 
@@ -234,7 +235,7 @@ impl Store {
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),
             Intent::LogWidth(width) => self.layout.log_width = Some(width),
-            Intent::ShrinkLogs(does) => self.layout.shrinks_logs = does,
+            Intent::ShrinkLogs(is_on) => self.layout.shrinks_logs = is_on,
             Intent::ShareFromStart(_) | Intent::ShareInLab(_) => {
                 requests.extend(self.delegate(ToolId::Share, intent))
             }
@@ -252,7 +253,7 @@ impl Store {
             Intent::Recoveries(id) => self.open_recoveries(id),
             Intent::Redo => self.redo(),
             Intent::Story(_) => requests.extend(self.delegate(ToolId::Story, intent)),
-            Intent::ShowLosses(does) => self.layout.shows_losses = does,
+            Intent::ShowLosses(is_on) => self.layout.shows_losses = is_on,
             Intent::RestoreDraft | Intent::FollowLine(_) | Intent::PresentDraft => {
                 requests.extend(self.delegate(ToolId::Scenario, intent))
             }
@@ -285,7 +286,7 @@ impl Store {
             Msg::Pan(share) => self.window.pan(share, self.play.known_end()),
             Msg::Center(at) => self.window.centre_on(at),
             Msg::Act(act) => self.choose_action(act),
-            Msg::ActAll(acts) => self.make_composed(acts),
+            Msg::ActAll(acts) => self.perform_composed(acts),
             Msg::Select(id) => self.selected.select(Selection::Server(id)),
             Msg::Menu(of) => self.open_menu(of),
             Msg::SelectMessage(id) => self.select_message(id),
@@ -298,8 +299,8 @@ impl Store {
             Msg::Type(text) => self.console.type_in(text),
             Msg::Target(target) => self.console.target = target,
             Msg::ReadBy(by) => self.console.reads = by,
-            Msg::Send => self.send(),
-            Msg::OpenRequest(id) => Opened::turn(&mut self.opened, id),
+            Msg::Send => self.send_console_command(),
+            Msg::OpenRequest(id) => Opened::toggle(&mut self.opened, id),
             Msg::ScrollLogs(from) => self.layout.logs_from = from,
             Msg::OpenLesson(name) => self.open_lesson(name),
             Msg::NextNote => self.next_note(),
@@ -383,17 +384,17 @@ impl Store {
     fn select_message(&mut self, id: MessageId) {
         // While the run plays, the message would arrive before anyone has read its fields.
         self.player.pause();
-        self.selected.select_again(Selection::Message(id));
+        self.selected.select_or_open_menu(Selection::Message(id));
     }
 
-    fn send(&mut self) {
+    fn send_console_command(&mut self) {
         if let Some(act) = self.console.act() {
             self.act(act);
         }
     }
 
     fn show_console(&mut self) {
-        // The drawer has its place.
+        // The drawer would cover the Client panel.
         self.drawer.tool = None;
         self.show_panel(Tab::Client);
     }
@@ -402,6 +403,7 @@ impl Store {
         self.player.pause();
         self.dialogs.open(opening);
         self.share.reset();
+
         if opening == Opening::Share
             && let Err(error) = self.link()
         {

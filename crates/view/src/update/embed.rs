@@ -95,11 +95,11 @@ impl Store {
             self.player.pause();
         }
         self.window_shows_now();
-        self.note_link();
+        self.update_embed_link();
     }
 
     /// Lets the note of an embed follow its time, unless the reader has a question or a goal before them.
-    pub(crate) fn follow_notes(&mut self) {
+    pub(crate) fn update_embed_note(&mut self) {
         let has_goal = self.play.lesson().is_some_and(|lesson| lesson.goal().is_some());
         let is_asked = has_goal || self.play.open_question().is_some();
         if self.embedded.is_some() && !is_asked && !self.play.is_on_its_way() {
@@ -120,9 +120,9 @@ impl Store {
         if is_empty || !embed.has_controls {
             let end = *embed.end.get_or_insert(end);
             self.seek(end.max(self.play.now()));
-            self.follow_notes();
+            self.update_embed_note();
             self.window_shows_now();
-            self.note_link();
+            self.update_embed_link();
         }
     }
 
@@ -138,7 +138,7 @@ impl Store {
             Panel::Cluster | Panel::Timeline | Panel::Tab(_) => None,
         });
         self.plan_stage();
-        self.follow_stage();
+        self.leave_stage_if_needed();
     }
 
     /// The time at which the run shows its outcome.
@@ -241,7 +241,7 @@ impl Store {
     }
 
     /// Updates the link to the full playground.
-    pub(crate) fn note_link(&mut self) {
+    pub(crate) fn update_embed_link(&mut self) {
         if self.embedded.is_none() {
             return;
         }

@@ -6,7 +6,7 @@ use playback::internal::Health;
 
 impl Store {
     /// Updates the sentence. It lags only while the run plays and the user does nothing.
-    pub(super) fn follow_health(&mut self, elapsed_ms: f64, is_background: bool) {
+    pub(super) fn update_health(&mut self, elapsed_ms: f64, is_background: bool) {
         let held = self.held_health.take();
         if !self.is_moving() || self.play.log().is_some() {
             return;

@@ -58,7 +58,7 @@ enum Cause {
 
 impl Store {
     /// The state before this message; none if it only moves in time or looks.
-    pub(crate) fn before(&self, intent: &Intent) -> Option<Before> {
+    pub(crate) fn checkpoint(&self, intent: &Intent) -> Option<Before> {
         #[allow(
             clippy::wildcard_enum_match_arm,
             reason = "`Intent::class` has the exhaustive match"
@@ -89,7 +89,7 @@ impl Store {
     }
 
     /// Records what a message has done: a change for Undo, and a step for the browser's history.
-    pub(crate) fn record(&mut self, before: Before) -> Option<Effect> {
+    pub(crate) fn record_change(&mut self, before: Before) -> Option<Effect> {
         let Before { mut change, revision, views, tool, has_edited_table, cause } = before;
         let now = self.play.visit();
         let has_left_table = has_edited_table && self.editor.is_none();

@@ -86,7 +86,7 @@ impl Store {
     }
 
     /// Goes to the lab when something is open that only that has.
-    pub(crate) fn follow_stage(&mut self) {
+    pub(crate) fn leave_stage_if_needed(&mut self) {
         let needs_lab = self.drawer.tool.is_some()
             || self.composing.is_some()
             || self.note.is_some()

@@ -60,8 +60,8 @@ impl Drawn {
     }
 
     /// True if it is still in the document. A page in another language has another layer.
-    pub(crate) fn is_there(&self) -> bool {
-        self.group.is_there()
+    pub(crate) fn is_connected(&self) -> bool {
+        self.group.is_connected()
     }
 
     /// Takes it away.

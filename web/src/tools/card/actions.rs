@@ -31,6 +31,7 @@ pub(super) fn action(item: &Item, hint: &str, dispatch: &Dispatch) -> Html {
         None if key.is_empty() => hint.to_owned(),
         None => format!("{} [{key}]", if hint.is_empty() { label } else { hint }),
     };
+
     html! {
         <button
             {class}

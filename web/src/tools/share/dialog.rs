@@ -147,7 +147,7 @@ fn link(props: &Props, form: &UseStateHandle<LinkForm>) -> Html {
 
 /// The story that a recipient is offered.
 fn walkthrough(language: Language, dispatch: &Dispatch) -> Html {
-    let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_stillness()));
+    let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
     let edit = Intent::Story(StoryMsg::TurnIntoNotes);
     html! {
         <div class="share-story">

@@ -14,28 +14,30 @@ impl MenuBuilder<'_> {
     pub(super) fn main_server_actions(&self, server: &Server) -> Vec<Item> {
         let language = self.store.language;
         let id = server.node().id();
-        let crash = if server.standing() == RoleKind::Down {
+
+        let crash_or_restart = if server.standing() == RoleKind::Down {
             self.row("r", ServerAct::Restart(id))
         } else {
-            self.harm("c", ServerAct::Crash(id))
+            self.destructive_row("c", ServerAct::Crash(id))
         };
         let (timer, label) = if server.standing() == RoleKind::Leader {
             (Timer::Heartbeat, say!(language, "card-heartbeat"))
         } else {
             (Timer::Election, say!(language, "card-time-out"))
         };
-        let freeze = if server.is_frozen() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
+        let freeze_or_resume =
+            if server.is_frozen() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
 
-        let mut actions = crash.items;
+        let mut actions = crash_or_restart.items;
         actions.push(self.item(label.to_owned(), "t", ServerAct::timeout(id, timer)));
         actions.extend(self.isolate(id).items);
-        actions.extend(self.row("z", freeze).items);
+        actions.extend(self.row("z", freeze_or_resume).items);
         actions
     }
 
     pub(super) fn main_message_actions(&self, id: MessageId) -> Vec<Item> {
         let delay = say!(self.store.language, "menu.delay").to_owned();
-        let mut actions = self.harm("x", MessageAct::Drop(id)).items;
+        let mut actions = self.destructive_row("x", MessageAct::Drop(id)).items;
         actions.extend(self.row("G", MessageAct::Deliver(id)).items);
         actions.push(self.item(delay, "P", MessageAct::Delay(id, Span::ms(50))));
         actions.extend(self.row("D", MessageAct::Duplicate(id)).items);
@@ -49,24 +51,23 @@ impl MenuBuilder<'_> {
         let mut actions = if world.is_cut(one, other) && world.is_cut(other, one) {
             self.row("h", LinkAct::Mend(both)).items
         } else {
-            self.harm("B", LinkAct::Cut(both)).items
+            self.destructive_row("B", LinkAct::Cut(both)).items
         };
 
         for (from, to, key) in [(one, other, "("), (other, one, ")")] {
             let direction = LinkSelector::one(from, to);
-            actions.push(if world.is_cut(from, to) {
-                self.item(
-                    say!(language, "card-restore-to", server = to),
-                    key,
-                    LinkAct::Mend(direction),
-                )
+            let (label, act) = if world.is_cut(from, to) {
+                (say!(language, "card-restore-to", server = to), LinkAct::Mend(direction))
             } else {
-                self.item(say!(language, "card-cut-to", server = to), key, LinkAct::Cut(direction))
-            });
+                (say!(language, "card-cut-to", server = to), LinkAct::Cut(direction))
+            };
+            actions.push(self.item(label, key, act));
         }
 
-        if let Some(loss) = Setting::ALL.iter().find(|it| it.name == "network loss") {
+        if let Some(loss) = Setting::ALL.iter().find(|setting| setting.name == "network loss") {
+            // A share is in millionths, so this is 50%.
             let act = LinkAct::Turn(both, (loss, Amount::Share(500_000)));
+
             actions.push(self.item(say!(language, "card-loss").to_owned(), "", act));
         }
         actions

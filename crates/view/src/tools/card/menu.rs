@@ -88,7 +88,7 @@ impl MenuBuilder<'_> {
         }
     }
 
-    pub(super) fn harm(&self, key: &'static str, act: impl Into<Act>) -> Row {
+    pub(super) fn destructive_row(&self, key: &'static str, act: impl Into<Act>) -> Row {
         let mut row = self.row(key, act);
         for item in &mut row.items {
             item.is_harm = true;
@@ -174,7 +174,10 @@ impl MenuBuilder<'_> {
         let mut rows = if is_down {
             vec![self.row("r", ServerAct::Restart(id))]
         } else {
-            vec![self.harm("c", ServerAct::Crash(id)), self.harm("C", ServerAct::CrashTorn(id))]
+            vec![
+                self.destructive_row("c", ServerAct::Crash(id)),
+                self.destructive_row("C", ServerAct::CrashTorn(id)),
+            ]
         };
         rows.push(if server.is_frozen() {
             self.row("z", ServerAct::Resume(id))
@@ -182,7 +185,7 @@ impl MenuBuilder<'_> {
             self.row("z", ServerAct::Pause(id))
         });
         rows.push(self.isolate(id));
-        rows.push(self.harm("W", ServerAct::Wipe(id)));
+        rows.push(self.destructive_row("W", ServerAct::Wipe(id)));
         let hint = say!(language, "several-means").to_owned();
         rows.push(compose("g", say!(language, "several"), hint, Composed::Several));
         let state = self.part("standing", role.id(), 0);
@@ -259,7 +262,8 @@ impl MenuBuilder<'_> {
 
     /// The row that opens the list of recoveries, which gives the reason for each one that is not possible.
     fn recovery(&self, server: NodeId) -> Row {
-        let mut row = self.harm("", Recovery { server, style: RecoveryStyle::Etcd }.act());
+        let mut row =
+            self.destructive_row("", Recovery { server, style: RecoveryStyle::Etcd }.act());
         for it in &mut row.items {
             it.refusal = None;
         }
@@ -309,7 +313,7 @@ impl MenuBuilder<'_> {
         };
         let states = DiskState::ALL.into_iter().map(state).collect();
         let last = server.disk().durable().log.last_index().max(Index(1));
-        let mut corrupt = self.harm("X", DiskAct::Corrupt(id, last));
+        let mut corrupt = self.destructive_row("X", DiskAct::Corrupt(id, last));
         corrupt.hint = say!(self.store.language, "menu-index", index = last);
         vec![self.choice("state", String::new(), states), corrupt]
     }
@@ -378,7 +382,7 @@ impl MenuBuilder<'_> {
                 self.section(
                     "message",
                     vec![
-                        self.harm("x", MessageAct::Drop(id)),
+                        self.destructive_row("x", MessageAct::Drop(id)),
                         self.row("D", MessageAct::Duplicate(id)),
                         self.choice("delay", String::new(), DELAYS.map(delay).into()),
                         self.row("G", MessageAct::Deliver(id)),
