@@ -36,12 +36,12 @@ struct Layers {
 }
 
 /// The picture with its one button.
-pub(crate) fn scene(view: &Scene, annotations: &StageDetails, notify: &Callback<Press>) -> Html {
+pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Press>) -> Html {
     let stage = &view.stage;
     let mut all = Layers::default();
     let mut is_crowned = false;
     let mut has_fallen = false;
-    for mark in marks(view, annotations) {
+    for mark in marks(view, details) {
         match mark {
             StageMark::Lane(it, texts) => all.lanes.push(lane(view, it, texts)),
             StageMark::Light(leader, borders) => all.lights.push(light(stage, leader, borders)),
@@ -87,9 +87,9 @@ pub(crate) fn scene(view: &Scene, annotations: &StageDetails, notify: &Callback<
         stage.first.map(|_| "has-indexes"),
         view.has_wide_entries().then_some("has-wide-entries"),
         stage.plan.has_joint.then_some("has-joint"),
-        annotations.clusters.as_ref().map(|_| "has-clusters"),
-        annotations.hides_candidate_lane.then_some("has-two-lanes"),
-        (!annotations.commit_indexes.is_empty()).then_some("has-legend"),
+        details.clusters.as_ref().map(|_| "has-clusters"),
+        details.hides_candidate_lane.then_some("has-two-lanes"),
+        (!details.commit_indexes.is_empty()).then_some("has-legend"),
         is_crowned.then_some("is-crowned")
     );
     html! {

@@ -33,7 +33,7 @@ pub(crate) struct Step {
     pub(crate) goal: Option<[String; 2]>,
     /// The picture; none if the lesson does not fit the stage.
     pub(crate) scene: Option<Scene>,
-    pub(crate) annotations: StageDetails,
+    pub(crate) stage_details: StageDetails,
     pub(crate) pinned: Option<Pinned>,
     /// The ways in which the run has left Raft so far.
     pub(crate) modifications: Option<String>,
@@ -92,8 +92,8 @@ impl Lesson {
             note: view.note.clone(),
             question: Question::of(view, &store),
             goal: goal.map(|it| [&it.text, &it.reason].map(|text| text.read(language).to_owned())),
-            scene: page.telling.map(|telling| still(telling.scene)),
-            annotations: page.annotations,
+            scene: page.narration.map(|narration| still(narration.scene)),
+            stage_details: page.stage_details,
             pinned: page.pinned.as_deref().cloned(),
             modifications: page.modifications,
         })

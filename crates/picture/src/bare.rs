@@ -26,11 +26,11 @@ pub struct BareStage {
 impl BareStage {
     /// Draws a scene at this width.
     #[must_use]
-    pub fn new(scene: &Scene, annotations: &StageDetails, width: f64) -> Self {
+    pub fn new(scene: &Scene, details: &StageDetails, width: f64) -> Self {
         let palette = Palette::of(Theme::Light);
         let mut pen = Pen::new(palette, scene.language);
         pen.down(PADDING);
-        draw_bare(&mut pen, scene, annotations, width);
+        draw_bare(&mut pen, scene, details, width);
         let height = (pen.height() + PADDING).ceil();
         Self { drawing: pen.into_text(), width, height }
     }

@@ -19,13 +19,13 @@ pub(crate) const TIMERS: &str = "timers";
 pub(crate) fn draw(
     pen: &mut Pen,
     frame: &Frame,
-    facts: &PanelDetails,
+    details: &PanelDetails,
     motion: &Motion,
     width: f64,
 ) {
-    let ring = ring(frame, facts, width);
+    let ring = ring(frame, details, width);
     let RingDrawing { network, servers } =
-        RingDrawing::of(&frame.cluster, facts, &ring, &motion.timers, frame.language);
+        RingDrawing::of(&frame.cluster, details, &ring, &motion.timers, frame.language);
 
     pen.part("cluster");
     pen.open_panel("cluster", 0.0, Size { width, height: HEIGHT });
@@ -39,7 +39,7 @@ pub(crate) fn draw(
     pen.part(TIMERS);
     pen.part(FLIGHTS);
     if !motion.messages.is_empty() {
-        pen.shape(&receivers(&motion.messages, &frame.cluster, facts, &ring, frame.language));
+        pen.shape(&receivers(&motion.messages, &frame.cluster, details, &ring, frame.language));
     }
     for drawing in motion.messages.iter().filter_map(|it| MessageDrawing::of(it, &ring)) {
         pen.shape(&message(drawing));
@@ -49,9 +49,9 @@ pub(crate) fn draw(
 }
 
 /// The places of the servers.
-pub(crate) fn ring(frame: &Frame, facts: &PanelDetails, width: f64) -> Ring {
+pub(crate) fn ring(frame: &Frame, details: &PanelDetails, width: f64) -> Ring {
     let servers = frame.cluster.servers.iter().map(|server| server.id).collect();
-    Ring::with_sites(servers, &facts.sites.settings, Size { width, height: HEIGHT })
+    Ring::with_sites(servers, &details.sites.settings, Size { width, height: HEIGHT })
 }
 
 fn message(MessageDrawing { kind, term, transform, rotation, is_lost }: MessageDrawing) -> Shape {

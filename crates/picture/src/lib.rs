@@ -195,7 +195,7 @@ impl Picture {
     ) -> Pen {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let language = frame.language;
-        let facts = &PanelDetails::of(store);
+        let details = &PanelDetails::of(store);
         let mut pinned = Pinned::of(store).unwrap_or_default();
         let mut pen = Pen::new(Palette::of(self.theme), language);
 
@@ -206,7 +206,7 @@ impl Picture {
         for panel in &self.panels {
             match panel {
                 Panel::Cluster if stage.is_some() => {}
-                Panel::Cluster => cluster::draw(&mut pen, frame, facts, motion, width),
+                Panel::Cluster => cluster::draw(&mut pen, frame, details, motion, width),
                 Panel::Tab(Tab::Logs) => {
                     // The table shows the pinned variables for which it has columns.
                     let (table, logs) = &table.filled(store);
@@ -215,15 +215,15 @@ impl Picture {
                     let drawing = LogsDrawing {
                         logs,
                         table,
-                        facts,
+                        details,
                         pinned: &variables,
                         shows_progress: true,
                         language,
                     };
                     logs::draw(&mut pen, &drawing, width);
                 }
-                Panel::Tab(Tab::Roles) => roles::draw(&mut pen, frame, facts, width),
-                Panel::Timeline => timeline::draw(&mut pen, frame, facts, motion.now, width),
+                Panel::Tab(Tab::Roles) => roles::draw(&mut pen, frame, details, width),
+                Panel::Timeline => timeline::draw(&mut pen, frame, details, motion.now, width),
                 Panel::Tab(_) | Panel::Tool(_) => why(&mut pen, frame, width),
             }
         }

@@ -234,7 +234,7 @@ impl Scenes {
         let pen = Pen::new(Palette::of(self.picture.theme), frame.language);
         let mut looks = Vec::new();
         if let Some((room, staged)) = &stage {
-            for mark in marks(&staged.scene, &staged.annotations) {
+            for mark in marks(&staged.scene, &staged.details) {
                 if let StageMark::Flight(it, details) = mark {
                     looks.push((it.id, Look::of(&pen, it, &details, *room)));
                 }

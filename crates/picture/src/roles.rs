@@ -11,16 +11,16 @@ use view::internal::drawing::{Colour, Font, RolesDrawing, Shape};
 const HEIGHT: f64 = 200.0;
 const HEAD_HEIGHT: f64 = 20.0;
 
-pub(crate) fn draw(pen: &mut Pen, frame: &Frame, facts: &PanelDetails, width: f64) {
+pub(crate) fn draw(pen: &mut Pen, frame: &Frame, details: &PanelDetails, width: f64) {
     pen.part("majority");
     let corner = Point::new(width - Picture::MARGIN, pen.height() + 13.0);
     let font = Font::new(12.0).anchored(Anchor::End);
-    pen.shape(&Shape::text(&facts.majority, corner, font, Colour::Muted));
+    pen.shape(&Shape::text(&details.majority, corner, font, Colour::Muted));
     pen.down(HEAD_HEIGHT);
 
     let size = Size { width: width - 2.0 * Picture::MARGIN, height: HEIGHT };
     let RolesDrawing { view_box, transitions, boxes } =
-        RolesDrawing::of(&frame.roles, facts, size, frame.language);
+        RolesDrawing::of(&frame.roles, details, size, frame.language);
 
     pen.part("roles");
     pen.open_panel("roles", Picture::MARGIN, size);

@@ -13,7 +13,7 @@ const BAND: f64 = 14.0;
 /// The height that a few bands share, so that the messages between them can be told apart.
 const MIN_HEIGHT: f64 = 70.0;
 
-pub(crate) fn draw(pen: &mut Pen, frame: &Frame, facts: &PanelDetails, now: Time, width: f64) {
+pub(crate) fn draw(pen: &mut Pen, frame: &Frame, details: &PanelDetails, now: Time, width: f64) {
     let timeline = &frame.timeline;
     let bands = timeline.bands.len() + timeline.beside.as_ref().map_or(0, |run| run.bands.len());
     let size = Size {
@@ -21,7 +21,7 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, facts: &PanelDetails, now: Time
         height: (BAND * bands as f64).max(MIN_HEIGHT) + Tracks::MARKS + Tracks::AXIS + 6.0,
     };
     let TimelineDrawing { scale, tracks: _, axis, runs, veil, playhead, markers, console, steps } =
-        TimelineDrawing::of(timeline, frame.broken.as_ref(), facts, now, size);
+        TimelineDrawing::of(timeline, frame.broken.as_ref(), details, now, size);
 
     let mut shapes = vec![axis, runs, veil, playhead.at(Point::new(scale.x(now), 0.0))];
     shapes.extend(markers);

@@ -98,22 +98,22 @@ pub mod internal {
         pub use crate::drawing::*;
     }
 
+    pub use crate::frame::details::PanelDetails;
     pub use crate::frame::entries::CarriedEntry;
-    pub use crate::frame::facts::PanelDetails;
     pub use crate::frame::headline::Headline;
     pub use crate::frame::key_modes::Keystroke;
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
-    pub use crate::frame::sites::SiteFacts;
+    pub use crate::frame::sites::SiteDetails;
     pub use crate::frame::table::Table;
     pub use crate::geometry::sites::SiteBox;
     pub use crate::host::task::{ButtonView, TaskRequest, TaskView};
     pub use crate::page::{ComparedRun, Page, panels};
     pub use crate::route::{Location, Route};
     pub use crate::site::Section;
-    pub use crate::stage::annotations::StageDetails;
     pub use crate::stage::clients::{ClientCard, Clients};
     pub use crate::stage::clusters::Cluster;
+    pub use crate::stage::details::StageDetails;
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, ServerMark, StageMark, marks};
     pub use crate::stage::faults::ListedFaults;
     pub use crate::stage::links::{LinkLine, Links};

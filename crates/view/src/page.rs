@@ -1,6 +1,6 @@
 //! Everything that the lab shows at one moment, as one value.
 
-use crate::frame::facts::PanelDetails;
+use crate::frame::details::PanelDetails;
 use crate::frame::headline::Headline;
 use crate::frame::overwritten::overwritten_requests;
 use crate::frame::pending::Pending;
@@ -8,7 +8,7 @@ use crate::frame::pins::Pinned;
 use crate::frame::table::Table;
 use crate::frame::{Annex, Frame, Motion};
 use crate::stage::Narration;
-use crate::stage::annotations::StageDetails;
+use crate::stage::details::StageDetails;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
@@ -42,7 +42,7 @@ pub struct Page {
     /// The ways in which the run has left Raft, for the stage.
     pub modifications: Option<String>,
     /// The rest of what the panels draw.
-    pub facts: Rc<PanelDetails>,
+    pub panel_details: Rc<PanelDetails>,
     /// The card of the selection, or else the leader's.
     pub card: Option<Rc<CardView>>,
     /// True if a change can be redone.
@@ -58,9 +58,9 @@ pub struct Page {
     /// The listed requests whose entries were overwritten, each with the position of that event.
     pub overwritten_requests: Vec<(RequestId, usize)>,
     /// The stage, if it is shown in place of the panels.
-    pub telling: Option<Narration>,
+    pub narration: Option<Narration>,
     /// The rest of what the stage shows.
-    pub annotations: StageDetails,
+    pub stage_details: StageDetails,
     /// The screen of the lesson.
     pub screen: Screen,
     /// The second run of a comparison.
@@ -156,7 +156,7 @@ impl Page {
         Self {
             headline,
             modifications: if narration.is_some() { stage_modifications(store) } else { None },
-            facts: Rc::new(PanelDetails::of(store)),
+            panel_details: Rc::new(PanelDetails::of(store)),
             can_redo: store.can_redo(),
             lists_recoveries: frame.menu.is_some() && store.selected.is_recovery_open,
             shows_losses: has_losses.then_some(store.layout.shows_losses),
@@ -164,8 +164,8 @@ impl Page {
             story: tools.story,
             overwritten_requests: overwritten_requests(store, &frame.client),
             annex: Rc::new(Annex::of(store)),
-            telling: narration,
-            annotations: stage_details,
+            narration,
+            stage_details,
             screen: store.screen(),
             compared: compared.unwrap_or_default(),
             card: tools.card,
@@ -215,7 +215,7 @@ pub struct ComparedRun {
     /// The card of the selection, or else the leader's.
     pub card: Option<Rc<CardView>>,
     /// The rest of what the panels draw.
-    pub facts: Rc<PanelDetails>,
+    pub panel_details: Rc<PanelDetails>,
     /// The story, if it is shown and its code has arrived.
     pub story: Option<Rc<StoryView>>,
     /// The layout of the log table.
@@ -232,7 +232,7 @@ impl ComparedRun {
         Self {
             frame: Some(Rc::new(frame)),
             card: tools.card,
-            facts: Rc::new(PanelDetails::of(store)),
+            panel_details: Rc::new(PanelDetails::of(store)),
             story: tools.story,
             table,
             pinned: Pinned::of(store).map(Rc::new),

@@ -48,7 +48,7 @@ impl App {
             "embed",
             embed.is_readonly.then_some("is-readonly"),
             self.page.has_task.then_some("has-task"),
-            self.page.telling.is_some().then_some("has-stage")
+            self.page.narration.is_some().then_some("has-stage")
         );
         let raft = |place: u8| {
             let header = &frame.header;
@@ -75,7 +75,7 @@ impl App {
             dispatch: dispatch.clone(),
         };
         // The stage takes the place of the cluster and of the last event.
-        let stage = self.page.telling.as_ref();
+        let stage = self.page.narration.as_ref();
         let first = if stage.is_some() { None } else { first };
         // The log table shows the pins itself.
         let pins = if has_logs { None } else { self.page.pinned.as_ref() };
@@ -147,11 +147,11 @@ impl App {
         html! {
             <div class="front is-embedded">
                 <h2 {class} aria-live="polite">{ &narration.large }</h2>
-                if let Some(row) = &self.page.annotations.clients {
+                if let Some(row) = &self.page.stage_details.clients {
                     { clients(row, &narration.scene) }
                 }
-                { scene(&narration.scene, &self.page.annotations, &self.dispatch.reform(Intent::Press)) }
-                { faults(&self.page.annotations.faults) }
+                { scene(&narration.scene, &self.page.stage_details, &self.dispatch.reform(Intent::Press)) }
+                { faults(&self.page.stage_details.faults) }
             </div>
         }
     }

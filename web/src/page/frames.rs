@@ -31,7 +31,7 @@ impl App {
     /// True if only a little time has passed since the page was computed, without any event.
     fn is_page_recent(&self) -> bool {
         // The stage of a lesson has no handles: Yew moves its parts.
-        if !self.store.is_moving() || self.page.telling.is_some() {
+        if !self.store.is_moving() || self.page.narration.is_some() {
             return false;
         }
 

@@ -49,7 +49,7 @@ impl App {
             motion: &motion,
             ring: &Ring::with_sites(
                 servers,
-                &self.page.compared.facts.sites.settings,
+                &self.page.compared.panel_details.sites.settings,
                 self.sizes.stage,
             ),
             scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),

@@ -38,12 +38,12 @@ impl App {
             Panel::Tab(Tab::Roles) => {
                 let roles = Part::of(frame, |frame| &frame.roles);
                 let room = self.sizes.roles;
-                let facts = self.facts_of(frame);
+                let details = self.details_of(frame);
                 drawn(
                     "roles",
                     Roles {
                         roles,
-                        facts,
+                        details,
                         selected: selected_server(frame),
                         room,
                         language,
@@ -125,9 +125,13 @@ impl App {
         drawn("whys", why)
     }
 
-    fn facts_of(&self, frame: &Rc<Frame>) -> Rc<PanelDetails> {
+    fn details_of(&self, frame: &Rc<Frame>) -> Rc<PanelDetails> {
         let is_shown = Rc::ptr_eq(frame, &self.page.frame);
-        Rc::clone(if is_shown { &self.page.facts } else { &self.page.compared.facts })
+        Rc::clone(if is_shown {
+            &self.page.panel_details
+        } else {
+            &self.page.compared.panel_details
+        })
     }
 
     fn logs(&self, frame: &Rc<Frame>) -> Html {
@@ -161,7 +165,7 @@ impl App {
                 exception: self.page.annex.exception.clone(),
                 back_to_code: self.back_to_code.clone(),
                 is_log: frame.is_log,
-                facts: self.facts_of(frame),
+                details: self.details_of(frame),
                 language,
                 dispatch,
             },
@@ -193,7 +197,7 @@ impl App {
                 ring,
                 size,
                 is_log: frame.is_log,
-                facts: self.facts_of(frame),
+                details: self.details_of(frame),
                 has_both: self.page.compared.frame.is_some(),
                 has_legend: frame.embed.is_none(),
                 language,
@@ -283,7 +287,7 @@ impl App {
                 timeline={Part::of(frame, |frame| &frame.timeline)}
                 broken={Part::of(frame, |frame| &frame.broken)}
                 overview={Part::of(frame, |frame| &frame.timeline.overview)}
-                facts={Rc::clone(&self.page.facts)}
+                details={Rc::clone(&self.page.panel_details)}
                 now={self.store.playback().now()}
                 size={self.sizes.tracks}
                 strip={self.sizes.overview}

@@ -25,10 +25,10 @@ use yew::prelude::*;
 
 impl App {
     /// The page with a lesson on the stage.
-    fn staged(&self, telling: &Narration, lesson: &LessonView) -> Html {
+    fn staged(&self, narration: &Narration, lesson: &LessonView) -> Html {
         let language = self.page.frame.language;
         let dispatch = &self.dispatch;
-        let annotations = &self.page.annotations;
+        let stage_details = &self.page.stage_details;
         let edit_logs = Intent::Edit(Edit::OpenInitial);
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
@@ -45,15 +45,15 @@ impl App {
                 { self.stage_bar() }
                 <main>
                     <div class="front-play">
-                        if let Some(tabs) = &annotations.runs { { runs(tabs, language, dispatch) } }
-                        if let Some(row) = &annotations.clients { { clients(row, &telling.scene) } }
-                        { scene(&telling.scene, annotations, &dispatch.reform(Intent::Press)) }
-                        { faults(&annotations.faults) }
+                        if let Some(tabs) = &stage_details.runs { { runs(tabs, language, dispatch) } }
+                        if let Some(row) = &stage_details.clients { { clients(row, &narration.scene) } }
+                        { scene(&narration.scene, stage_details, &dispatch.reform(Intent::Press)) }
+                        { faults(&stage_details.faults) }
                         { self.below(lesson) }
                     </div>
                     <div class="telling">
                         <h1>
-                            if let Some(number) = telling.number {
+                            if let Some(number) = narration.number {
                                 <b>{ number.to_string() }</b>
                                 { " " }
                             }
@@ -66,10 +66,10 @@ impl App {
                                 { list }
                             </p>
                         }
-                        { self.text(telling, lesson) }
+                        { self.text(narration, lesson) }
                         { for self.page.pinned.as_ref().map(|it| pinned(it, language)) }
-                        if !telling.status.is_empty() {
-                            <p class="telling-status">{ &telling.status }</p>
+                        if !narration.status.is_empty() {
+                            <p class="telling-status">{ &narration.status }</p>
                         }
                         if lesson.is_last && self.page.asks_figure_8 {
                             { crate::panel::lesson::figure_8(language, dispatch) }
@@ -150,11 +150,11 @@ impl App {
     }
 
     /// The same with what may lie over it.
-    pub(super) fn stage_page(&self, telling: &Narration, lesson: &LessonView) -> Html {
+    pub(super) fn stage_page(&self, narration: &Narration, lesson: &LessonView) -> Html {
         let frame = &self.page.frame;
         let notice =
             notice("notice".to_owned(), frame.notice.as_ref(), frame.language, &self.dispatch);
-        html! { <>{ self.staged(telling, lesson) }{ notice }{ self.dialog() }</> }
+        html! { <>{ self.staged(narration, lesson) }{ notice }{ self.dialog() }</> }
     }
 
     /// The line below the picture.
@@ -181,9 +181,9 @@ impl App {
     }
 
     /// The text, which is the only live region.
-    fn text(&self, telling: &Narration, lesson: &LessonView) -> Html {
+    fn text(&self, narration: &Narration, lesson: &LessonView) -> Html {
         let language = self.page.frame.language;
-        let is_large = |word: &&Word| word.find(&telling.large, language).is_some();
+        let is_large = |word: &&Word| word.find(&narration.large, language).is_some();
         let (large, rest): (Vec<Word>, Vec<Word>) =
             self.page.annex.words.iter().partition(is_large);
         // A question follows its setup, which scrolls if both do not fit.
@@ -191,14 +191,14 @@ impl App {
         let setup = is_asking.then_some("is-setup");
         let tabindex = is_asking.then_some("0");
         // While a step plays, the text is about an earlier picture.
-        let described = if lesson.is_passing { None } else { Some(&telling.scene) };
+        let described = if lesson.is_passing { None } else { Some(&narration.scene) };
         let told = |text: &str, words: &[Word]| {
             let between = |plain: &str| with_servers(plain, described);
             with_glossary(&unbroken(text, language), words, language, &between)
         };
         let note = || {
             html! {
-                if let Some(asked) = telling.word {
+                if let Some(asked) = narration.word {
                     <p key={asked.id()} class={classes!("telling-word", setup)}>
                         { definition(asked, &format!("× {}", asked.forms(language).next().unwrap_or_default()), Reach::Tab, language) }
                         { colon(language) }
@@ -206,11 +206,11 @@ impl App {
                     </p>
                 } else {
                     <p
-                        key={telling.rest.clone()}
+                        key={narration.rest.clone()}
                         class={classes!("telling-rest", setup)}
                         {tabindex}
                     >
-                        { told(&telling.rest, &rest) }
+                        { told(&narration.rest, &rest) }
                     </p>
                 }
             }
@@ -225,16 +225,16 @@ impl App {
                 role="group"
                 aria-label={say!(language, "panel.lesson")}
             >
-                if !telling.above.is_empty() {
-                    <p key={telling.above.clone()} class="telling-above">
-                        { with_servers(&telling.above, described) }
+                if !narration.above.is_empty() {
+                    <p key={narration.above.clone()} class="telling-above">
+                        { with_servers(&narration.above, described) }
                     </p>
                 }
                 if is_asking {
                     { note() }
                 }
-                <h2 key={telling.large.clone()} class={telling.is_long().then_some("is-long")}>
-                    { told(&telling.large, &large) }
+                <h2 key={narration.large.clone()} class={narration.is_long().then_some("is-long")}>
+                    { told(&narration.large, &large) }
                 </h2>
                 if let Some(goal) = &lesson.goal {
                     <div class="goal">
@@ -247,10 +247,10 @@ impl App {
                     { self.answers(question) }
                 }
                 if !is_asking { { note() } }
-                if let Some(texts) = &self.page.annotations.violation {
-                    { violation(texts, &telling.scene) }
+                if let Some(texts) = &self.page.stage_details.violation {
+                    { violation(texts, &narration.scene) }
                 }
-                if let (Some(label), None) = (self.page.annotations.replay, self.page.walkthrough) {
+                if let (Some(label), None) = (self.page.stage_details.replay, self.page.walkthrough) {
                     <p>{ button("small", label, Msg::PlayAgain, &self.dispatch) }</p>
                 }
                 if lesson.is_left {

@@ -55,7 +55,7 @@ pub(crate) struct Cluster {
     pub(crate) size: Size,
     /// True if the cluster is known from a log: nothing can be done to it.
     pub(crate) is_log: bool,
-    pub(crate) facts: Rc<PanelDetails>,
+    pub(crate) details: Rc<PanelDetails>,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
     pub(crate) has_legend: bool,
@@ -73,7 +73,7 @@ impl Drawing for Cluster {
 
         // The timers are moved by their handles.
         let RingDrawing { network, servers } =
-            RingDrawing::of(cluster, &self.facts, ring, &[], *language);
+            RingDrawing::of(cluster, &self.details, ring, &[], *language);
         let servers = cluster.servers.iter().zip(servers).map(|(server, drawing)| {
             let dispatch = dispatch.clone();
             drawn(
@@ -82,7 +82,7 @@ impl Drawing for Cluster {
             )
         });
         let receivers =
-            receivers(&self.facts.paused_messages, cluster, &self.facts, ring, *language);
+            receivers(&self.details.paused_messages, cluster, &self.details, ring, *language);
         let targets = LinkTargets {
             ring: Rc::clone(ring),
             selected: cluster.selected,

@@ -46,7 +46,7 @@ pub(crate) struct Logs {
     pub(crate) exception: Option<String>,
     /// True if the run is an imported log, which says nothing about disks and peers.
     pub(crate) is_log: bool,
-    pub(crate) facts: Rc<PanelDetails>,
+    pub(crate) details: Rc<PanelDetails>,
     pub(crate) language: Language,
     pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Dispatch,
@@ -64,7 +64,7 @@ impl Drawing for Logs {
         let drawing = LogsDrawing {
             logs,
             table,
-            facts: &self.facts,
+            details: &self.details,
             pinned: variables,
             shows_progress: self.shows_progress || pins_progress,
             language: *language,

@@ -30,15 +30,15 @@ pub(crate) struct Roles {
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
     pub(crate) selected: Option<NodeId>,
-    pub(crate) facts: Rc<PanelDetails>,
+    pub(crate) details: Rc<PanelDetails>,
 }
 
 impl Drawing for Roles {
     fn draw(&self) -> Html {
-        let Self { roles, facts, selected, room, language, dispatch } = self;
+        let Self { roles, details, selected, room, language, dispatch } = self;
         let RolesDrawing { view_box, transitions, boxes } =
-            RolesDrawing::of(roles, facts, *room, *language);
-        let majority = &facts.majority;
+            RolesDrawing::of(roles, details, *room, *language);
+        let majority = &details.majority;
         html! {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">
@@ -57,7 +57,7 @@ impl Drawing for Roles {
                         aria-label={say!(language, "panel.roles")}
                     >
                         { for transitions.into_iter().enumerate().map(|(place, it)| transition(it, place == 0, dispatch)) }
-                        { for boxes.into_iter().map(|it| role_box(it, facts, *selected, dispatch)) }
+                        { for boxes.into_iter().map(|it| role_box(it, details, *selected, dispatch)) }
                     </svg>
                 </div>
             </section>
@@ -87,7 +87,7 @@ fn transition(transition: Transition, is_tab_stop: bool, dispatch: &Dispatch) ->
 
 fn role_box(
     RoleBox { servers, description, shape }: RoleBox,
-    facts: &PanelDetails,
+    details: &PanelDetails,
     selected: Option<NodeId>,
     dispatch: &Dispatch,
 ) -> Html {
@@ -105,7 +105,7 @@ fn role_box(
                 rx={(rect.height / 2.0 + 2.0).px().to_string()}
                 onclick={on_click(dispatch, Msg::Select(id))}
             >
-                <title>{ facts.name(id).map_or_else(|| id.to_string(), str::to_owned) }</title>
+                <title>{ details.name(id).map_or_else(|| id.to_string(), str::to_owned) }</title>
             </rect>
         }
     }));

@@ -40,7 +40,7 @@ pub(crate) struct Props {
     pub(crate) timeline: Part<TimelineView>,
     pub(crate) broken: Part<Option<BrokenView>>,
     pub(crate) overview: Part<frame::Overview>,
-    pub(crate) facts: Rc<PanelDetails>,
+    pub(crate) details: Rc<PanelDetails>,
     pub(crate) now: Time,
     pub(crate) size: Size,
     /// The size of the overview.
@@ -63,7 +63,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         timeline,
         broken,
         overview,
-        facts,
+        details,
         now,
         size,
         strip,
@@ -75,7 +75,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         dispatch,
     } = props;
 
-    let drawing = TimelineDrawing::of(timeline, broken.as_ref(), facts, *now, *size);
+    let drawing = TimelineDrawing::of(timeline, broken.as_ref(), details, *now, *size);
     let scale = drawing.scale;
     let width = size.width.max(1.0);
     let height = size.height.max(1.0);

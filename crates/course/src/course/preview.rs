@@ -22,7 +22,7 @@ pub(crate) fn of_lesson(lesson: &Lesson, corner: &str) -> Outcome<Vec<u8>> {
     for number in 1..=lesson.step_count() {
         let step = lesson.step(number, Language::ENGLISH)?;
         let is_modified = step.modifications.is_some();
-        steps.extend(step.scene.map(|scene| ((scene, step.annotations), is_modified)));
+        steps.extend(step.scene.map(|scene| ((scene, step.stage_details), is_modified)));
     }
     let detail = |step: &(Scene, StageDetails)| stage(step, f64::from(WIDE)).element("").len();
     let busiest = steps.iter().max_by_key(|(step, _)| detail(step));
@@ -54,8 +54,8 @@ pub(crate) fn of_playground() -> Outcome<Vec<u8>> {
     of_lesson(&Lesson::built_in("newer-leader")?, "")
 }
 
-fn stage((scene, annotations): &(Scene, StageDetails), width: f64) -> BareStage {
-    BareStage::new(scene, annotations, width)
+fn stage((scene, stage_details): &(Scene, StageDetails), width: f64) -> BareStage {
+    BareStage::new(scene, stage_details, width)
 }
 
 #[cfg(test)]

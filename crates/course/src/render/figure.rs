@@ -78,7 +78,7 @@ fn player(lesson: &Lesson, step: &Step, clip: &Range<Time>, picture: &Markup) ->
         return picture.clone();
     }
 
-    let is_second_run = step.annotations.runs.as_ref().is_some_and(|[_, second]| second.is_shown);
+    let is_second_run = step.stage_details.runs.as_ref().is_some_and(|[_, second]| second.is_shown);
     html! {
         raft-playground src={ (lesson.address) @if is_second_run { ";second-run" } } panels="stage"
             start=(clip.start.to_string()) end=(clip.end.to_string()) speed="fit" load="click" { (picture) }
@@ -87,10 +87,10 @@ fn player(lesson: &Lesson, step: &Step, clip: &Range<Time>, picture: &Markup) ->
 
 fn picture(step: &Step, scene: &Scene) -> Markup {
     let svg = |width: f32, class: &str| {
-        let stage = BareStage::new(scene, &step.annotations, f64::from(width));
+        let stage = BareStage::new(scene, &step.stage_details, f64::from(width));
         PreEscaped(stage.element(&format!("class=\"{class}\" aria-hidden=\"true\"")))
     };
-    let shown_run = step.annotations.runs.iter().flatten().find(|run| run.is_shown);
+    let shown_run = step.stage_details.runs.iter().flatten().find(|run| run.is_shown);
 
     html! {
         @if let Some(run) = shown_run { (run_name(run)) }
@@ -102,7 +102,7 @@ fn picture(step: &Step, scene: &Scene) -> Markup {
             (svg(NARROW, "narrow"))
         }
         @if let Some(pinned) = &step.pinned { (pins(pinned)) }
-        @if let Some([title, sentence]) = &step.annotations.violation {
+        @if let Some([title, sentence]) = &step.stage_details.violation {
             p.violation { b { (title) } " " (with_servers(sentence, Some(scene))) }
         }
     }
@@ -111,7 +111,7 @@ fn picture(step: &Step, scene: &Scene) -> Markup {
 /// The picture in words.
 fn description(step: &Step, scene: &Scene) -> String {
     let mut parts: Vec<String> = scene.stage.servers.iter().map(|it| scene.describe(it)).collect();
-    if let Some(clients) = &step.annotations.clients {
+    if let Some(clients) = &step.stage_details.clients {
         let colon = colon(scene.language);
         for card in &clients.cards {
             let name = &clients.name;

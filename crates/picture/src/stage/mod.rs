@@ -26,7 +26,7 @@ use view::store::Store;
 #[derive(Clone, Debug)]
 pub(crate) struct Staged {
     pub(crate) scene: Scene,
-    pub(crate) annotations: StageDetails,
+    pub(crate) details: StageDetails,
     pub(crate) sentence: String,
     /// True if a task stands below the picture. That is bold, so the sentence is not.
     pub(crate) has_task: bool,
@@ -36,7 +36,7 @@ impl Staged {
     pub(crate) fn of(store: &Store, plan: Plan) -> Self {
         let (scene, sentence) = captioned(store, plan);
         Self {
-            annotations: StageDetails::of_figure(store, &scene),
+            details: StageDetails::of_figure(store, &scene),
             scene,
             sentence,
             has_task: store.attempt().is_some(),
@@ -45,8 +45,8 @@ impl Staged {
 
     /// The places in a picture of this width, below its title and its sentence.
     pub(crate) fn room(&self, width: f64) -> Room {
-        let caption = em(room::layout(&self.annotations, width).caption_height());
-        Room::new(&self.scene, &self.annotations, width, Picture::TITLE + caption)
+        let caption = em(room::layout(&self.details, width).caption_height());
+        Room::new(&self.scene, &self.details, width, Picture::TITLE + caption)
     }
 }
 
@@ -55,13 +55,13 @@ pub(crate) fn draw(pen: &mut Pen, staged: &Staged, width: f64) {
     let room = staged.room(width);
     pen.part("sentence");
     caption(pen, staged, room);
-    draw_in(pen, &staged.scene, &staged.annotations, room);
+    draw_in(pen, &staged.scene, &staged.details, room);
 }
 
 /// Draws the stage alone.
-pub(crate) fn draw_bare(pen: &mut Pen, scene: &Scene, annotations: &StageDetails, width: f64) {
-    let room = Room::new(scene, annotations, width, pen.height());
-    draw_in(pen, scene, annotations, room);
+pub(crate) fn draw_bare(pen: &mut Pen, scene: &Scene, details: &StageDetails, width: f64) {
+    let room = Room::new(scene, details, width, pen.height());
+    draw_in(pen, scene, details, room);
 }
 
 /// Writes the sentence, as large as its room allows.
@@ -93,8 +93,8 @@ fn caption(pen: &mut Pen, staged: &Staged, room: Room) {
     }
 }
 
-fn draw_in(pen: &mut Pen, scene: &Scene, annotations: &StageDetails, room: Room) {
-    let all = marks(scene, annotations);
+fn draw_in(pen: &mut Pen, scene: &Scene, details: &StageDetails, room: Room) {
+    let all = marks(scene, details);
     // An animation stacks its parts in the order in which they first appear, so empty layers count too.
     for name in LAYERS {
         pen.part(name);
@@ -103,13 +103,13 @@ fn draw_in(pen: &mut Pen, scene: &Scene, annotations: &StageDetails, room: Room)
         }
     }
     pen.part("clients");
-    if let Some(row) = &annotations.clients {
+    if let Some(row) = &details.clients {
         clients::draw(pen, row, room);
     }
     pen.down(room.bottom() - pen.height());
 
-    if !annotations.faults.is_empty() {
-        let texts: Vec<String> = annotations.faults.iter().map(|it| it.text.clone()).collect();
+    if !details.faults.is_empty() {
+        let texts: Vec<String> = details.faults.iter().map(|it| it.text.clone()).collect();
         pen.part("faults");
         pen.down(6.0);
         crate::logs::small_print(pen, &texts, room.lane_width());

@@ -29,14 +29,14 @@ pub(crate) struct Room {
 
 impl Room {
     /// The room of a stage that begins at this height, with its clients.
-    pub(super) fn new(scene: &Scene, annotations: &StageDetails, width: f64, top: f64) -> Self {
-        let clients = if annotations.clients.is_some() { em(figure::CLIENTS_HEIGHT) } else { 0.0 };
+    pub(super) fn new(scene: &Scene, details: &StageDetails, width: f64, top: f64) -> Self {
+        let clients = if details.clients.is_some() { em(figure::CLIENTS_HEIGHT) } else { 0.0 };
         Self {
-            layout: layout(annotations, width),
+            layout: layout(details, width),
             width,
             top: top + clients,
             plan: scene.stage.plan,
-            has_clusters: annotations.clusters.is_some(),
+            has_clusters: details.clusters.is_some(),
             has_wide_entries: scene.has_wide_entries(),
         }
     }
@@ -122,9 +122,9 @@ impl Room {
     }
 }
 
-pub(super) fn layout(annotations: &StageDetails, width: f64) -> Layout {
+pub(super) fn layout(details: &StageDetails, width: f64) -> Layout {
     Layout {
         is_narrow: width <= f64::from(figure::BREAKPOINT),
-        has_two_lanes: annotations.hides_candidate_lane,
+        has_two_lanes: details.hides_candidate_lane,
     }
 }

@@ -104,7 +104,7 @@ const ANNOTATION_CHANGES: &[AnnotationChange] = &[
 fn each_mark_changes_the_picture() {
     let plain = Staged {
         scene: scene(),
-        annotations: StageDetails::default(),
+        details: StageDetails::default(),
         sentence: String::new(),
         has_task: false,
     };
@@ -116,7 +116,7 @@ fn each_mark_changes_the_picture() {
     }
     for (name, change) in ANNOTATION_CHANGES {
         let mut staged = plain.clone();
-        change(&mut staged.annotations);
+        change(&mut staged.details);
         all.push((name, staged));
     }
 
@@ -135,8 +135,8 @@ fn each_mark_changes_the_picture() {
 fn a_narrow_picture_names_the_followers_below_a_note_too() {
     let mut scene = scene();
     scene.stage.servers[0].note = "applied: x=1".to_owned();
-    let annotations = StageDetails { hides_candidate_lane: true, ..StageDetails::default() };
+    let details = StageDetails { hides_candidate_lane: true, ..StageDetails::default() };
     let mut pen = Pen::new(Palette::of(Theme::Light), Language::ENGLISH);
-    draw_bare(&mut pen, &scene, &annotations, 340.0);
+    draw_bare(&mut pen, &scene, &details, 340.0);
     assert!(pen.into_text().contains(">Follower<"));
 }

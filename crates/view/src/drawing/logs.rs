@@ -4,7 +4,7 @@ use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::facts::PanelDetails;
+use crate::frame::details::PanelDetails;
 use crate::frame::overwritten::OverwrittenCell;
 use crate::frame::pins::PinnedVariable;
 use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, SideColumn, TRACE_SIZE, Table};
@@ -111,7 +111,7 @@ pub struct LogsDrawing<'a> {
     /// The columns.
     pub table: &'a Table,
     /// The facts about the run.
-    pub facts: &'a PanelDetails,
+    pub details: &'a PanelDetails,
     /// The pinned variables.
     pub pinned: &'a [PinnedVariable],
     /// True if the leader's `nextIndex` and `matchIndex` are marked.
@@ -143,7 +143,7 @@ impl LogsDrawing<'_> {
     /// clusters have no such index in common.
     #[must_use]
     pub fn committed_columns(&self) -> usize {
-        if !self.facts.clusters.is_empty() {
+        if !self.details.clusters.is_empty() {
             return 0;
         }
 
@@ -173,7 +173,7 @@ impl LogsDrawing<'_> {
     }
 
     fn sign(&self, row: &LogRow) -> Shape {
-        if self.facts.gaps.role.contains(row.id) {
+        if self.details.gaps.role.contains(row.id) {
             let sign =
                 Shape::text("?", Point::new(0.0, 5.0), Font::new(15.0).bold(), Colour::Muted);
             return sign.titled(self.language.part("standing", "unknown", 0));
@@ -343,7 +343,7 @@ impl LogsDrawing<'_> {
 
     fn value(&self, position: usize, column: SideColumn) -> SideValue {
         let row = &self.logs.rows[position];
-        let gaps = self.facts.gaps;
+        let gaps = self.details.gaps;
         let mut value = SideValue { column, text: NONE.to_owned(), next: None, is_lost: false };
         match (column, &row.volatile) {
             (SideColumn::Pinned(variable, _), _) => {

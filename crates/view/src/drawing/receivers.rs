@@ -4,7 +4,7 @@ use super::mark::Mark;
 use super::message::MessageDrawing;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::facts::PanelDetails;
+use crate::frame::details::PanelDetails;
 use crate::frame::{Cluster, Moving};
 use crate::geometry::{Point, Ring};
 use scenario::{Language, say};
@@ -21,13 +21,13 @@ const BADGES: f64 = 7.0;
 pub fn receivers(
     messages: &[Moving],
     cluster: &Cluster,
-    facts: &PanelDetails,
+    details: &PanelDetails,
     ring: &Ring,
     language: Language,
 ) -> Shape {
     // The labels of faulty links matter more, and have the same room.
     let has_faults =
-        facts.network.is_some() || cluster.links.iter().any(|link| !link.label.is_empty());
+        details.network.is_some() || cluster.links.iter().any(|link| !link.label.is_empty());
     if has_faults || !ring.has_labels() {
         return Shape::group(Vec::new());
     }

@@ -7,7 +7,7 @@ use super::server::{ServerDrawing, ServerLayout};
 use super::shape::Shape;
 use super::sites::sites;
 use crate::frame::Cluster;
-use crate::frame::facts::PanelDetails;
+use crate::frame::details::PanelDetails;
 use crate::geometry::{Border, Ring, path};
 use crate::state::choice::Composed;
 use raft::{NodeId, NodeSet};
@@ -27,19 +27,19 @@ impl RingDrawing {
     #[must_use]
     pub fn of(
         cluster: &Cluster,
-        facts: &PanelDetails,
+        details: &PanelDetails,
         ring: &Ring,
         timers: &[(NodeId, f32)],
         language: Language,
     ) -> Self {
-        let mut network = sites(&facts.sites, ring, language);
-        network.extend(links(cluster, facts, ring));
+        let mut network = sites(&details.sites, ring, language);
+        network.extend(links(cluster, details, ring));
 
         // If no border can separate the clusters, each server gets the letter of its own.
         let mut lettered: &[NodeSet] = &[];
-        match ring.border(&facts.clusters) {
+        match ring.border(&details.clusters) {
             Some(border) => network.push(line(&border, Colour::Ink).marked(Mark::ClusterBorder)),
-            None => lettered = &facts.clusters,
+            None => lettered = &details.clusters,
         }
 
         // Without a border, each server outside the largest group is marked as cut off.
@@ -70,15 +70,15 @@ impl RingDrawing {
             });
             let group = lettered.iter().position(|group| group.contains(server.id));
             let timer = timers.iter().find(|(id, _)| *id == server.id).map_or(0.0, |it| it.1);
-            let cut_off_with = if facts.isolated.contains(server.id) {
+            let cut_off_with = if details.isolated.contains(server.id) {
                 Some(NodeSet::EMPTY)
             } else {
                 let group = minorities.iter().find(|group| group.contains(server.id));
                 group.map(|group| group.iter().filter(|id| *id != server.id).collect())
             };
             let cut_off_with =
-                cut_off_with.filter(|others| !is_shown_by_site(facts, server.id, *others));
-            ServerLayout { server, facts, ring, composed, group, cut_off_with, timer, language }
+                cut_off_with.filter(|others| !is_shown_by_site(details, server.id, *others));
+            ServerLayout { server, details, ring, composed, group, cut_off_with, timer, language }
                 .draw()
         });
         Self { network: Shape::group(network), servers: servers.collect() }
@@ -86,10 +86,10 @@ impl RingDrawing {
 }
 
 /// True if a server is cut off together with its whole site, whose lines show that.
-fn is_shown_by_site(facts: &PanelDetails, server: NodeId, others: NodeSet) -> bool {
-    facts.sites.settings.of(server).is_some_and(|site| {
+fn is_shown_by_site(details: &PanelDetails, server: NodeId, others: NodeSet) -> bool {
+    details.sites.settings.of(server).is_some_and(|site| {
         let is_whole = site.servers().iter().all(|id| id == server || others.contains(id));
-        is_whole && facts.sites.separations(site) > 0
+        is_whole && details.sites.separations(site) > 0
     })
 }
 

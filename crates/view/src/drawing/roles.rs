@@ -3,7 +3,7 @@
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::facts::PanelDetails;
+use crate::frame::details::PanelDetails;
 use crate::frame::{EdgeView, Roles};
 use crate::geometry::chips::{Chip, chips};
 use crate::geometry::diagram::{Arrow, layout, view_box};
@@ -61,7 +61,7 @@ pub struct RoleBox {
 impl RolesDrawing {
     /// Lays out the diagram in an area of this size.
     #[must_use]
-    pub fn of(roles: &Roles, facts: &PanelDetails, room: Size, language: Language) -> Self {
+    pub fn of(roles: &Roles, details: &PanelDetails, room: Size, language: Language) -> Self {
         let layout = layout(room, roles.occurs);
 
         let mut transitions = Vec::new();
@@ -75,7 +75,7 @@ impl RolesDrawing {
         let boxes = layout
             .boxes
             .iter()
-            .map(|stand| role_box(*stand, layout.name_size, roles, facts, language));
+            .map(|stand| role_box(*stand, layout.name_size, roles, details, language));
         let Rect { x, y, width, height } = view_box(layout.size, room);
         Self {
             view_box: format!("{} {} {} {}", x.px(), y.px(), width.px(), height.px()),
@@ -154,7 +154,7 @@ fn role_box(
     stand: Stand,
     font_size: f64,
     roles: &Roles,
-    facts: &PanelDetails,
+    details: &PanelDetails,
     language: Language,
 ) -> RoleBox {
     let Stand { standing: role, rect } = stand;
@@ -163,7 +163,7 @@ fn role_box(
     let mut shapes =
         vec![if is_down { outline.dashed(4.0, 4.0) } else { outline.fill(Colour::Empty) }];
 
-    let has_left = role == RoleKind::Learner && facts.has_left;
+    let has_left = role == RoleKind::Learner && details.has_left;
     let name = language.part("standing", if has_left { "no-member" } else { role.id() }, 0);
     let mut font = Font::new(font_size).bold();
     let mut at = Point::new(rect.x + rect.width / 2.0, rect.y + stand.name_height() - 4.0);
@@ -186,7 +186,7 @@ fn role_box(
     let mut names = Vec::new();
     let mut places = Vec::new();
     for (&(id, _, term), place) in servers.zip(chips(stand, name_width, &ids)) {
-        let name = facts.name(id).map_or_else(|| id.to_string(), str::to_owned);
+        let name = details.name(id).map_or_else(|| id.to_string(), str::to_owned);
         places.push((id, place.rect));
         shapes.push(chip(place, if is_down { Term(0) } else { term }, &name));
         names.push(name);

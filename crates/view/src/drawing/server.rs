@@ -6,7 +6,7 @@ use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::{Form, Shape};
-use crate::frame::facts::PanelDetails;
+use crate::frame::details::PanelDetails;
 use crate::frame::{Mark as Fault, ServerView};
 use crate::geometry::shapes::CROWN;
 use crate::geometry::{Point, Rect, Ring};
@@ -38,7 +38,7 @@ pub struct ServerDrawing {
 /// Everything on which the look of a server depends.
 pub(super) struct ServerLayout<'a> {
     pub(super) server: &'a ServerView,
-    pub(super) facts: &'a PanelDetails,
+    pub(super) details: &'a PanelDetails,
     pub(super) ring: &'a Ring,
     pub(super) composed: Option<(Composed, usize)>,
     /// The number of its group, if only a letter can show it.
@@ -66,13 +66,13 @@ impl ServerLayout<'_> {
         self.add_labels(&mut shapes, place);
         self.add_badges(&mut shapes);
 
-        let shape = Shape::group(shapes).titled(self.facts.name(id).unwrap_or_default());
+        let shape = Shape::group(shapes).titled(self.details.name(id).unwrap_or_default());
         ServerDrawing { id, place, description: self.description(), composed: self.composed, shape }
     }
 
     /// True if an imported log does not say what its role is now.
     fn is_unknown(&self) -> bool {
-        self.facts.gaps.role.contains(self.server.id)
+        self.details.gaps.role.contains(self.server.id)
     }
 
     /// Adds the outer circle, and the election timer on it.
@@ -173,7 +173,7 @@ impl ServerLayout<'_> {
             1.0
         };
         shapes.push(self.name(baseline, 15.0));
-        if !self.facts.gaps.term.contains(server.id) {
+        if !self.details.gaps.term.contains(server.id) {
             // The number has room even in clusters that ran for years.
             let term = server.term.0;
             let text = if term < 100 {

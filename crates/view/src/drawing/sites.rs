@@ -3,7 +3,7 @@
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::sites::SiteFacts;
+use crate::frame::sites::SiteDetails;
 use crate::geometry::sites::{HEADING, MAX_LABELLED, PADDING, SiteBox};
 use crate::geometry::{Anchor, Point, Ring, path};
 use scenario::{Language, say};
@@ -11,7 +11,7 @@ use sim::Sites;
 use sim::internal::ServerFault;
 
 /// The lines, the boxes over them, and the round trips over both.
-pub(super) fn sites(facts: &SiteFacts, ring: &Ring, language: Language) -> Vec<Shape> {
+pub(super) fn sites(details: &SiteDetails, ring: &Ring, language: Language) -> Vec<Shape> {
     let boxes = ring.boxes();
     let mut shapes = Vec::new();
     let mut labels = Vec::new();
@@ -19,7 +19,7 @@ pub(super) fn sites(facts: &SiteFacts, ring: &Ring, language: Language) -> Vec<S
         let from = boxes[one].exit(boxes[other].centre());
         let to = boxes[other].exit(boxes[one].centre());
         let line = Shape::path(path(&[from, to]));
-        shapes.push(if facts.separated.contains(&(one, other)) {
+        shapes.push(if details.separated.contains(&(one, other)) {
             line.stroke(Colour::Danger, 1.6).dashed(5.0, 5.0).marked(Mark::CutSiteLink)
         } else {
             line.stroke(Colour::Strong, 1.4).marked(Mark::SiteLink)
@@ -27,22 +27,22 @@ pub(super) fn sites(facts: &SiteFacts, ring: &Ring, language: Language) -> Vec<S
 
         // Among many sites, the middle of a line may lie behind a box. Its far end never does.
         let inset = (8.0 / from.distance(to).max(1.0)).min(0.5);
-        let share = match facts.selected {
+        let share = match details.selected {
             _ if boxes.len() <= MAX_LABELLED => 0.5,
             Some(selected) if selected == one => 1.0 - inset,
             Some(selected) if selected == other => inset,
             Some(_) | None => continue,
         };
-        labels.push(round_trip(facts, (one, other), language).at(from.toward(to, share)));
+        labels.push(round_trip(details, (one, other), language).at(from.toward(to, share)));
     }
 
-    shapes.extend(boxes.iter().map(|frame| site(facts, frame, language)));
+    shapes.extend(boxes.iter().map(|frame| site(details, frame, language)));
     shapes.extend(labels);
     shapes
 }
 
-fn round_trip(facts: &SiteFacts, (one, other): (usize, usize), language: Language) -> Shape {
-    let text = facts.settings.round_trip(one, other).to_string();
+fn round_trip(details: &SiteDetails, (one, other): (usize, usize), language: Language) -> Shape {
+    let text = details.settings.round_trip(one, other).to_string();
     let font = Font::new(12.0);
     let background = Shape::centred_rect(font.width(&text) + 8.0, 16.0, 4.0).fill(Colour::Panel);
     let title = say!(language, "site-round-trip", time = text);
@@ -51,16 +51,16 @@ fn round_trip(facts: &SiteFacts, (one, other): (usize, usize), language: Languag
 }
 
 /// A box with its name and its fault.
-fn site(facts: &SiteFacts, frame: &SiteBox, language: Language) -> Shape {
+fn site(details: &SiteDetails, frame: &SiteBox, language: Language) -> Shape {
     let SiteBox { site, rect } = *frame;
-    let fault = fault(facts, frame, language);
+    let fault = fault(details, frame, language);
 
     let outline = Shape::rect(rect, 10.0);
     let outline = match fault {
         Some(_) => outline.fill(Colour::Panel).stroke(Colour::Danger, 1.2).dashed(5.0, 4.0),
         None => outline.fill(Colour::Empty).stroke(Colour::Strong, 1.0),
     };
-    let is_selected = facts.selected == Some(site.position());
+    let is_selected = details.selected == Some(site.position());
     let mut shapes = vec![if is_selected { outline.stroke(Colour::Accent, 2.0) } else { outline }];
 
     // The outline shows a fault too, so its word gives way to the name.
@@ -81,13 +81,13 @@ fn site(facts: &SiteFacts, frame: &SiteBox, language: Language) -> Shape {
 
 /// The word for a site that has failed as a whole. Of two separated sites, the one with a majority has not.
 fn fault(
-    facts: &SiteFacts,
+    details: &SiteDetails,
     SiteBox { site, .. }: &SiteBox,
     language: Language,
 ) -> Option<&'static str> {
-    let is_alone = facts.separations(site) + 1 == facts.settings.len();
-    let is_minority = 2 * site.servers().len() <= facts.settings.servers().len();
-    match facts.failed.iter().find(|(failed, _)| failed == site) {
+    let is_alone = details.separations(site) + 1 == details.settings.len();
+    let is_minority = 2 * site.servers().len() <= details.settings.servers().len();
+    match details.failed.iter().find(|(failed, _)| failed == site) {
         Some((_, ServerFault::Frozen)) => Some(say!(language, "frozen")),
         Some(_) => Some(say!(language, "site-down")),
         None if is_alone && is_minority => Some(say!(language, "cut-off")),

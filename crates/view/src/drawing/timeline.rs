@@ -4,7 +4,7 @@ use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::facts::PanelDetails;
+use crate::frame::details::PanelDetails;
 use crate::frame::{
     Band, BrokenView, Concern, FlightView, MarkerKind, MarkerView, StepView, TimelineView,
 };
@@ -52,13 +52,13 @@ impl TimelineDrawing {
     pub fn of(
         timeline: &TimelineView,
         violation: Option<&BrokenView>,
-        facts: &PanelDetails,
+        details: &PanelDetails,
         now: Time,
         size: Size,
     ) -> Self {
         let scale = Scale::of(timeline.from, timeline.to, size.width);
         let (mut tracks, other_tracks) = tracks_of(timeline, size.height);
-        let measured = if other_tracks.is_none() { facts.measured.as_ref() } else { None };
+        let measured = if other_tracks.is_none() { details.measured.as_ref() } else { None };
         if measured.is_some() {
             let lower = Tracks::of(tracks.count, size.height - BRACKET_HEIGHT);
             tracks = Tracks { top: lower.top + BRACKET_HEIGHT, step: lower.step, ..tracks };
@@ -72,12 +72,12 @@ impl TimelineDrawing {
                 runs.extend([plot.divergence(first), other.divergence(first)]);
             }
             let run = Shape::group(vec![
-                other.bands(&beside.bands, facts),
+                other.bands(&beside.bands, details),
                 other.flights(&beside.flights),
             ]);
             runs.push(run.opacity(0.85).marked(Mark::OtherRun));
         }
-        runs.extend([plot.bands(&timeline.bands, facts), plot.flights(&timeline.flights)]);
+        runs.extend([plot.bands(&timeline.bands, details), plot.flights(&timeline.flights)]);
 
         let mut steps = plot.steps(violation.map_or(&[], |violation| &violation.steps));
         if let Some((period, label)) = measured {
@@ -85,7 +85,7 @@ impl TimelineDrawing {
         }
 
         let veil = plot.area_after(now, tracks.above(), tracks.below() - tracks.above());
-        let printed = facts.console.chunk_by(|one, next| one.record == next.record);
+        let printed = details.console.chunk_by(|one, next| one.record == next.record);
         Self {
             scale,
             tracks,
@@ -198,9 +198,9 @@ impl Plot {
         Shape::group(shapes)
     }
 
-    fn bands(&self, bands: &[Band], facts: &PanelDetails) -> Shape {
+    fn bands(&self, bands: &[Band], details: &PanelDetails) -> Shape {
         let bands = bands.iter().enumerate().map(|(row, band)| {
-            self.band(row, band).titled(facts.name(band.id).unwrap_or_default())
+            self.band(row, band).titled(details.name(band.id).unwrap_or_default())
         });
         Shape::group(bands.collect()).marked(Mark::Bands)
     }

@@ -9,7 +9,7 @@ use sim::{Site, Sites};
 
 /// The sites at one moment. The default is a cluster without any.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct SiteFacts {
+pub struct SiteDetails {
     /// Their names, servers and round trips.
     pub settings: Sites,
     /// Those whose servers are all down, or all frozen.
@@ -20,7 +20,7 @@ pub struct SiteFacts {
     pub selected: Option<usize>,
 }
 
-impl SiteFacts {
+impl SiteDetails {
     pub(super) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let settings = world.settings().sites;

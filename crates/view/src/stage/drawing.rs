@@ -3,9 +3,9 @@
 //! The page and the SVG export match these enums in full, so a new mark does not compile until both draw it.
 //! Controls, such as the button, are not marks: only the page has them.
 
-use super::annotations::StageDetails;
 use super::cluster::{Actor, Ring};
 use super::clusters::Cluster;
+use super::details::StageDetails;
 use super::flights::Flight;
 use super::lane::Lane;
 use super::links::LinkLine;
@@ -124,22 +124,22 @@ pub enum EntryMark {
 
 /// The marks of a scene, from the back to the front.
 #[must_use]
-pub fn marks<'a>(scene: &'a Scene, annotations: &'a StageDetails) -> Vec<StageMark<'a>> {
+pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let text = |line| language.say_of(line, &[("needed", &stage.needed), ("all", &stage.voters)]);
-    let clusters = annotations.clusters.as_deref().unwrap_or_default();
+    let clusters = details.clusters.as_deref().unwrap_or_default();
     let mut all = Vec::new();
     for (lane, line) in [
         (Lane::Leader, key!("scene.role-leader")),
         (Lane::Candidate, key!("scene.role-candidate")),
         (Lane::Follower, key!("scene.role-follower")),
     ] {
-        if lane != Lane::Candidate || !annotations.hides_candidate_lane {
+        if lane != Lane::Candidate || !details.hides_candidate_lane {
             all.push(StageMark::Lane(Some(lane), parts(&text(line))));
         }
     }
-    all.push(StageMark::Lane(None, log_heading(scene, annotations)));
+    all.push(StageMark::Lane(None, log_heading(scene, details)));
     for leader in stage.leaders() {
         let border = |cut: usize| cut as f32 * 100.0 / stage.plan.columns as f32;
         let starts = clusters.iter().skip(1).filter(|it| !it.is_site).map(|it| it.columns.start);
@@ -148,7 +148,7 @@ pub fn marks<'a>(scene: &'a Scene, annotations: &'a StageDetails) -> Vec<StageMa
         let right = borders.filter(|cut| leader.place() < *cut).min().map_or(100.0, border);
         all.push(StageMark::Light(leader, [left, right]));
     }
-    if !annotations.hides_candidate_lane {
+    if !details.hides_candidate_lane {
         for (arrow, line) in [
             (Arrow::Wins, wins(scene).0),
             (Arrow::Campaigns, key!("scene.edge-stands")),
@@ -161,7 +161,7 @@ pub fn marks<'a>(scene: &'a Scene, annotations: &'a StageDetails) -> Vec<StageMa
             ));
         }
     }
-    for link in &annotations.links.lines {
+    for link in &details.links.lines {
         all.push(StageMark::Link(link));
     }
     for it in &stage.flights {
@@ -178,7 +178,7 @@ pub fn marks<'a>(scene: &'a Scene, annotations: &'a StageDetails) -> Vec<StageMa
         all.push(indexes(scene, first));
     }
     for it in &stage.servers {
-        all.push(StageMark::Server(it, server(scene, annotations, it)));
+        all.push(StageMark::Server(it, server(scene, details, it)));
     }
     if !scene.hint.is_empty() {
         all.push(StageMark::Throne(&scene.hint, true));
@@ -188,7 +188,7 @@ pub fn marks<'a>(scene: &'a Scene, annotations: &'a StageDetails) -> Vec<StageMa
     for it in &scene.members {
         all.push(StageMark::Members(it));
     }
-    if let Some(legend) = &annotations.links.legend {
+    if let Some(legend) = &details.links.legend {
         let is_right = stage.leader().is_none_or(|it| 2 * it.place() < stage.plan.columns);
         all.push(StageMark::LinkLegend(legend, is_right));
     }
@@ -199,12 +199,12 @@ pub fn marks<'a>(scene: &'a Scene, annotations: &'a StageDetails) -> Vec<StageMa
 }
 
 /// The name of the logs, which says if they are shortened, and the line below it.
-fn log_heading(scene: &Scene, annotations: &StageDetails) -> [String; 2] {
+fn log_heading(scene: &Scene, details: &StageDetails) -> [String; 2] {
     let [mut name, mut caption] = parts(say!(scene.language, "scene.logs"));
-    if annotations.is_shortened {
+    if details.is_shortened {
         name = say!(scene.language, "scene.logs-last", count = scene.stage.plan.rows);
     }
-    if !annotations.commit_indexes.is_empty() {
+    if !details.commit_indexes.is_empty() {
         say!(scene.language, "scene.logs-dashed").clone_into(&mut caption);
     }
     [name, caption]
@@ -250,11 +250,7 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     all
 }
 
-fn server<'a>(
-    scene: &Scene,
-    annotations: &'a StageDetails,
-    actor: &'a Actor,
-) -> Vec<ServerMark<'a>> {
+fn server<'a>(scene: &Scene, details: &'a StageDetails, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let mut all = Vec::new();
@@ -294,13 +290,13 @@ fn server<'a>(
         all.push(ServerMark::Ring(ring));
     }
 
-    let listed = annotations.faults.iter().find(|it| it.server == actor.id);
+    let listed = details.faults.iter().find(|it| it.server == actor.id);
     let note = listed.map_or(&actor.note, |it| &it.label);
     if !note.is_empty() {
         all.push(ServerMark::Note(note));
     }
 
-    let commit_index = annotations.commit_indexes.get(actor.place());
+    let commit_index = details.commit_indexes.get(actor.place());
     for it in &actor.log {
         let is_committed = commit_index.map_or(it.is_safe, |known| it.index <= *known);
         all.push(ServerMark::Entry(it, entry(scene, it, is_committed)));

@@ -5,10 +5,10 @@
 //! text of a lesson. Those types are released, so newer values are in `StageDetails`. All places are shares of the picture, so that it fits every size without being
 //! measured.
 
-pub(crate) mod annotations;
 pub(crate) mod clients;
 mod cluster;
 pub(crate) mod clusters;
+pub(crate) mod details;
 pub(crate) mod drawing;
 pub(crate) mod faults;
 mod flights;

@@ -2,9 +2,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use crate::support::seek;
 use raft::NodeId;
 use scenario::Language;
-use sim::Time;
 use view::choice::{MenuOf, Theme};
 use view::frame::Frame;
 use view::intent::Intent;
@@ -13,14 +13,11 @@ use view::msg::Msg;
 use view::store::Store;
 
 /// A leader, a follower, a crashed, a frozen and a learning server, and messages in flight.
-fn open(language: Language) -> Store {
+fn faulty_cluster(language: Language) -> Store {
     let fragment = "scenario/raft-scenario 1\nservers 5\nat 0us timeout S1\nat 100ms add S6 learner\n\
         at 400ms crash S3\nat 400ms pause S4\nat 400ms cut S1<->S5\nat 500ms put stock 15\n";
     let mut store = Store::open("", fragment, language, Theme::Light);
-    store.dispatch(Msg::Seek(Time::ms(503)));
-    while store.is_on_its_way() {
-        store.dispatch(Msg::Tick(0.0));
-    }
+    seek(&mut store, 503);
     store
 }
 
@@ -54,7 +51,7 @@ fn offered(store: &mut Store) -> Vec<Msg> {
 #[test]
 fn each_action_of_a_menu_is_in_the_card() {
     for &language in Language::ALL {
-        let store = open(language);
+        let store = faulty_cluster(language);
         let world = store.timeline().world();
         let mut selections: Vec<Msg> = world.all().iter().map(Msg::Select).collect();
         selections.push(Msg::SelectMessage(world.messages().next().unwrap().id));
@@ -62,7 +59,7 @@ fn each_action_of_a_menu_is_in_the_card() {
         assert_eq!(selections.len(), 8);
 
         for selection in selections {
-            let mut store = open(language);
+            let mut store = faulty_cluster(language);
             store.dispatch(selection);
             let offered = offered(&mut store);
 

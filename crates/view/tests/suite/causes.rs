@@ -1,6 +1,6 @@
 //! The cause that the sentence names, judged by repairing only that.
 
-use crate::forecast::{Truth, random_cluster, truth};
+use crate::support::clusters::{Truth, random_cluster, truth};
 use crate::support::{at_end, headline};
 use sim::{Link, World};
 use view::internal::Page;

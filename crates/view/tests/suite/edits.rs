@@ -1,6 +1,6 @@
 //! Edits in the card, and the panels and verdicts after one.
 
-use crate::support::open_any as open;
+use crate::support::{open_any, seek};
 use explore::internal::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
 use playback::internal::Narrator;
 use raft::{Index, LogPosition, NodeId, Term};
@@ -18,11 +18,8 @@ const DENIED: &str = "manual on; step timeout S1; step timeout S3; step deliver 
     step deliver S3->S2";
 
 fn at(lines: &str, ms: u64) -> Store {
-    let mut store = open(&format!("raft-scenario 1\nservers 3\n{}", lines.replace("; ", "\n")));
-    store.dispatch(Msg::Seek(Time::ms(ms)));
-    while store.is_on_its_way() {
-        store.dispatch(Msg::Tick(0.0));
-    }
+    let mut store = open_any(&format!("raft-scenario 1\nservers 3\n{}", lines.replace("; ", "\n")));
+    seek(&mut store, ms);
     store
 }
 
@@ -63,7 +60,7 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     ] {
         assert!(shown.contains("voteGranted: false → true"), "{shown}");
     }
-    let shared = open(&store.shared_link().unwrap());
+    let shared = open_any(&store.shared_link().unwrap());
     assert_eq!(edits(shared.timeline().world()), edits(store.timeline().world()));
 
     store.dispatch(Msg::Undo);
@@ -126,7 +123,7 @@ fn the_sentence_says_that_servers_disagree_about_the_members() {
 #[test]
 fn an_expected_violation_without_a_time_survives_a_link() {
     let lines = format!("{DENIED}; note A denial.; expect finally election-safety breaks");
-    let text = scenario::print(&open(&at(&lines, 5).link().unwrap()).scenario());
+    let text = scenario::print(&open_any(&at(&lines, 5).link().unwrap()).scenario());
     assert!(text.contains("expect finally election-safety breaks"), "{text}");
 }
 
@@ -134,7 +131,7 @@ fn an_expected_violation_without_a_time_survives_a_link() {
 fn a_disagreement_does_not_hide_that_nobody_has_a_quorum() {
     let text = "raft-scenario 1\nservers 5\nat 0us timeout S1\nat 300ms edit S2 members S1 S2 S3 S4\n\
         at 400ms crash S3\nat 400ms crash S4\nat 400ms crash S5\nend 2s";
-    let mut store = open(text);
+    let mut store = open_any(text);
     store.dispatch(Msg::Seek(Time::ms(1_000)));
     let headline = format!("{:?}", Page::of(&mut store, true).headline);
     assert!(headline.contains("No quorum") && headline.contains("Forced recovery"), "{headline}");
@@ -151,10 +148,13 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
         assert!(story.iter().any(|it| it == sentence), "{story:?}");
     }
 
-    let mut lesson = open(&scenario::print(&store.scenario()));
-    let annotations = Page::of(&mut lesson, true).annotations;
-    assert!(format!("{annotations:?}").contains("This follows from the edit"), "{annotations:?}");
-    assert_eq!(annotations.replay, Some("Replay without the edit"));
+    let mut lesson = open_any(&scenario::print(&store.scenario()));
+    let stage_details = Page::of(&mut lesson, true).stage_details;
+    assert!(
+        format!("{stage_details:?}").contains("This follows from the edit"),
+        "{stage_details:?}"
+    );
+    assert_eq!(stage_details.replay, Some("Replay without the edit"));
 
     let modifications = Page::of(&mut lesson, true).modifications.unwrap();
     assert_eq!(modifications, "1 edit · S2→S3 voteGranted: false → true");
@@ -166,7 +166,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     assert_eq!(lesson.timeline().world().broken(), []);
 
     lesson.dispatch(Msg::Undo);
-    assert_eq!(Page::of(&mut lesson, true).annotations, annotations);
+    assert_eq!(Page::of(&mut lesson, true).stage_details, stage_details);
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn task(store: &Store) -> TaskView {
 }
 
 fn caption(store: &mut Store) -> String {
-    Page::of(store, false).telling.expect("a stage").large
+    Page::of(store, false).narration.expect("a stage").large
 }
 
 /// The winning sequences of up to four clicks, as letters.
@@ -199,7 +199,7 @@ fn a_fitted_span_takes_two_to_twelve_seconds() {
 #[test]
 fn a_stage_suggests_no_conflict_for_an_entry_that_paxos_relabels() {
     let mut store = embed("panels=stage", "lesson/short-log-leads;step.4");
-    let stage = Page::of(&mut store, false).telling.unwrap().scene.stage;
+    let stage = Page::of(&mut store, false).narration.unwrap().scene.stage;
     let leader = stage.leader().unwrap();
     let entries = stage.servers.iter().flat_map(|server| &server.log);
     let relabelled: Vec<_> = entries
@@ -223,7 +223,7 @@ fn the_stage_shows_a_lease_exactly_while_it_serves_reads() {
         let mut store = embed(&format!("panels=stage&start={ms}ms"), &run);
         let is_served =
             scenario::holds("request 1 acknowledged", store.timeline().world()).unwrap();
-        let stage = Page::of(&mut store, false).telling.unwrap().scene.stage;
+        let stage = Page::of(&mut store, false).narration.unwrap().scene.stage;
         assert_eq!(stage.servers[0].note.contains("lease"), is_served, "{ms}");
         seen.push(is_served);
     }
@@ -245,6 +245,6 @@ fn the_reply_to_the_first_click_is_shown() {
     let mut store = embed("", &text("stale-read"));
     press(&mut store, 1).unwrap();
     rest(&mut store);
-    let cards = Page::of(&mut store, false).annotations.clients.unwrap().cards;
+    let cards = Page::of(&mut store, false).stage_details.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[1].request.contains("x = 9"), "{cards:?}");
 }

@@ -12,7 +12,7 @@ use view::msg::{Copied, DrawerMsg, Msg};
 use view::store::{Request, Store};
 use view::words::Language;
 
-fn open() -> Store {
+fn open_greeting() -> Store {
     open_any("")
 }
 
@@ -51,7 +51,7 @@ fn search(store: &mut Store, task: Task) -> FoundView {
 
 #[test]
 fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
-    let mut store = open();
+    let mut store = open_greeting();
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
     let task = asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
     assert_eq!(view(&store).off.len(), 1);
@@ -76,7 +76,7 @@ fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
 #[ignore = "slow"]
 fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
     for rule in ["confirms-leadership", "lease-ends-with-transfer", "has-entries", "steps-back"] {
-        let mut store = open();
+        let mut store = open_greeting();
         let rule = Rule::ALL.iter().copied().find(|it| it.id() == rule);
         let task =
             asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
@@ -97,7 +97,7 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
 
 #[test]
 fn a_search_ends_and_news_of_an_old_one_change_nothing() {
-    let mut store = open();
+    let mut store = open_greeting();
     store.dispatch(Msg::Drawer(DrawerMsg::Find(None)));
     assert!(view(&store).off.is_empty(), "all rules are on: there is nothing to search for");
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
@@ -116,7 +116,7 @@ fn a_search_ends_and_news_of_an_old_one_change_nothing() {
 
 #[test]
 fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment() {
-    let mut store = open();
+    let mut store = open_greeting();
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log");
     let first =
         asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");

@@ -252,7 +252,7 @@ fn every_sentence_is_true_of_its_state() {
     assert!(12 <= kinds.len() || !scale::is_full(), "{kinds:?}");
 }
 
-fn open(text: &str, ms: u64) -> Store {
+fn open_at(text: &str, ms: u64) -> Store {
     let text = format!("raft-scenario 1\n{text}");
     let mut store = open_any(&text);
     store.dispatch(Msg::Seek(Time::ms(ms)));
@@ -304,7 +304,7 @@ fn without_a_forecast_each_stuck_cluster_says_why_and_offers_its_repairs() {
             "Heal the network",
         ),
     ] {
-        let store = open(&format!("{FIVE}{faults}\nend 2s"), 1_000);
+        let store = open_at(&format!("{FIVE}{faults}\nend 2s"), 1_000);
         let shown = StateReport::of_facts(&Health::of(store.timeline().world()), ENGLISH);
         let labels: Vec<String> = shown.repairs.iter().map(|it| it.label(ENGLISH)).collect();
         assert_eq!((shown.sentence.as_str(), labels.join(", ").as_str()), (sentence, repairs));
@@ -321,7 +321,7 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
             "Cause: network loss 99%. Other faults: S1 is down.",
         ),
     ] {
-        let shown = headline(&mut open(&format!("{FIVE}{faults}\nend 6s"), 5_000));
+        let shown = headline(&mut open_at(&format!("{FIVE}{faults}\nend 6s"), 5_000));
         assert!(shown.sentence.ends_with(" no write commits."), "{shown:?}");
         let second_line = format!("{other} Next 3 s: no new write commits.");
         assert!(shown.other.ends_with(&second_line), "{shown:?}");
@@ -331,7 +331,7 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
 #[test]
 fn a_cluster_that_is_about_to_elect_is_not_called_stuck() {
     let isolated = format!("{FIVE}at 400ms cut S5<->all\nat 5s crash S1\nend 6s");
-    let shown = headline(&mut open(&isolated, 5_010));
+    let shown = headline(&mut open_at(&isolated, 5_010));
     assert_eq!(shown.sentence, "No leader yet, so no write commits for now.");
     assert!(shown.other.starts_with("S1 is down."), "{shown:?}");
     assert!(shown.other.ends_with("Writes can commit within 1 s."), "{shown:?}");
@@ -346,7 +346,7 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
         ("at 400ms crash S2\nat 400ms crash S3\nat 400ms cut S1<->S4", true),
         ("at 400ms cut S1<->S4", false),
     ] {
-        let mut store = open(&format!("{FIVE}{faults}\nend 2s"), 450);
+        let mut store = open_at(&format!("{FIVE}{faults}\nend 2s"), 450);
         let page = Page::of(&mut store, false);
         assert_eq!(page.frame.cluster.servers[0].cut_off, is_cut_off, "{faults}");
     }
@@ -354,7 +354,7 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
 
 #[test]
 fn a_timer_that_changed_nothing_is_no_event() {
-    let mut store = open(&format!("{FIVE}at 400ms crash S2\nat 500ms pause S3\nend 2s"), 0);
+    let mut store = open_at(&format!("{FIVE}at 400ms crash S2\nat 500ms pause S3\nend 2s"), 0);
     for record in 1..300 {
         store.dispatch(Msg::SeekRecord(record));
         let page = Page::of(&mut store, false);
@@ -364,7 +364,7 @@ fn a_timer_that_changed_nothing_is_no_event() {
 
 #[test]
 fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
-    let mut store = open(&format!("{FIVE}end 2s"), 500);
+    let mut store = open_at(&format!("{FIVE}end 2s"), 500);
     let start = |store: &mut Store| Page::of(store, false).frame.timeline.from;
     store.dispatch(Msg::Act(set_manual(true).expect("a setting")));
     assert_eq!(start(&mut store), Time::ZERO);
@@ -374,7 +374,7 @@ fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
 
 #[test]
 fn the_judge_rejects_a_sentence_of_another_state() {
-    let store = open(&format!("{FIVE}end 2s"), 1_000);
+    let store = open_at(&format!("{FIVE}end 2s"), 1_000);
     for sentence in [
         "S2 leads term 1, and 5 of 5 servers are up.",
         "S1 leads term 1, and 4 of 5 servers are up.",
@@ -406,7 +406,7 @@ fn a_pending_request_says_where_its_entry_is() {
             "waits until S1 knows that it is current",
         ),
     ] {
-        let store = open(&format!("{FIVE}{faults}\nend 2s"), 500);
+        let store = open_at(&format!("{FIVE}{faults}\nend 2s"), 500);
         let world = store.timeline().world();
         let request = world.pending().next().expect("a pending request");
         assert_eq!(Wait::of(world, request).phrase(ENGLISH), reason);
@@ -453,7 +453,7 @@ fn while_a_run_plays_a_sentence_is_true_or_is_replaced_in_the_next_frame() {
 
 #[test]
 fn an_action_or_an_election_replaces_the_sentence_at_once() {
-    let mut store = open(&format!("{FIVE}end 2s"), 400);
+    let mut store = open_at(&format!("{FIVE}end 2s"), 400);
     store.dispatch(Msg::PlayOrPause);
     store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(1).expect("a server")).into()));
     assert!(headline(&mut store).sentence.starts_with("No leader yet"));
@@ -465,7 +465,7 @@ fn an_action_or_an_election_replaces_the_sentence_at_once() {
 
 #[test]
 fn the_numbers_of_an_unstable_cluster_hold_still() {
-    let mut store = open(&format!("{FIVE}at 500ms cut all->S5\nend 9s"), 2_000);
+    let mut store = open_at(&format!("{FIVE}at 500ms cut all->S5\nend 9s"), 2_000);
     store.dispatch(Msg::PlayOrPause);
     let first = headline(&mut store);
     assert!(store.is_moving() && first.other.contains("of 20 writes fail"), "{first:?}");
@@ -479,7 +479,7 @@ fn the_numbers_of_an_unstable_cluster_hold_still() {
 
 #[test]
 fn lost_messages_do_not_push_decisions_out_of_why() {
-    let mut store = open(
+    let mut store = open_at(
         &format!("{FIVE}at 400ms crash S3\nat 400ms partition S1 S2\nat 410ms put x 5\nend 9s"),
         700,
     );
@@ -496,11 +496,11 @@ fn lost_messages_do_not_push_decisions_out_of_why() {
 fn the_reason_names_a_crash_once_and_a_second_leader_after_a_violation() {
     let three = "servers 3\nat 0us timeout S1\n";
     let full = format!("{three}at 500ms crash S2\nat 600ms disk S3 full");
-    assert_eq!(headline(&mut open(&full, 2_000)).other.matches("S2 is down").count(), 1);
+    assert_eq!(headline(&mut open_at(&full, 2_000)).other.matches("S2 is down").count(), 1);
 
     let split = format!(
         "{three}at 500ms partition S1 | S2 S3\nat 600ms edit S1 members S1\nat 700ms put x 1 to S1"
     );
-    let shown = headline(&mut open(&split, 2_000));
+    let shown = headline(&mut open_at(&split, 2_000));
     assert!(shown.is_violation && shown.other.contains("older term: S1."), "{shown:?}");
 }

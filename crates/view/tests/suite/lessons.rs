@@ -1,7 +1,7 @@
 //! Lessons that ask, and the course.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use crate::support::open_any as open;
+use crate::support::open_any;
 use raft::NodeId;
 use sim::ServerAct;
 use view::choice::Opening;
@@ -43,7 +43,7 @@ fn next(store: &mut Store) {
 fn the_run_shows_who_was_right_whatever_the_answer() {
     for lesson_of_all in scenario::lessons::ALL {
         let name = lesson_of_all.name;
-        let mut store = open(&format!("lesson/{name}"));
+        let mut store = open_any(&format!("lesson/{name}"));
         for _ in 1..lesson(&store).of {
             let question = lesson(&store).question.filter(|question| question.is_open);
             let Some(question) = question else {
@@ -84,7 +84,7 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
 #[test]
 fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let at_question = || {
-        let mut store = open("lesson/up-to-date-log");
+        let mut store = open_any("lesson/up-to-date-log");
         next(&mut store);
         store
     };
@@ -100,7 +100,7 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     next(&mut passed);
     assert_eq!(lesson(&passed).question, None, "who passes is not judged");
     assert_eq!(lesson(&passed).place, 3);
-    let phrases = open("lesson/why-consensus");
+    let phrases = open_any("lesson/why-consensus");
     let mut phrases = phrases;
     next(&mut phrases);
     let second = keys::message("2", &Situation::of(&phrases));
@@ -109,7 +109,7 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
 
 #[test]
 fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
-    let mut store = open("lesson/majorities");
+    let mut store = open_any("lesson/majorities");
     let last = lesson(&store).of;
     for _ in 1..last {
         next(&mut store);
@@ -142,7 +142,7 @@ fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
 
 #[test]
 fn the_course_knows_what_was_read_and_goes_on_there() {
-    let mut store = open("");
+    let mut store = open_any("");
     let begin = course(&mut store);
     assert!(begin.next.is_some_and(|next| next.place == 0 && next.row.number == 1));
     assert_eq!(
@@ -169,7 +169,7 @@ const OWN: &str = "raft-scenario 1\ntitle Mine\nat 1s\nnote A.\nat 2s\nnote B.\n
 
 #[test]
 fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
-    let mut store = open("");
+    let mut store = open_any("");
     store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
     assert!(Frame::of(&store).drawer.is_some(), "the editor opens");
     store.dispatch(Msg::Drawer(DrawerMsg::Write(OWN.to_owned(), String::new())));
@@ -179,7 +179,7 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
         Some(learned)
     });
     // The browser gives it back at the next visit.
-    let mut later = open("").with_learned(kept.expect("it is kept"));
+    let mut later = open_any("").with_learned(kept.expect("it is kept"));
     assert_eq!(course(&mut later).own, [("Mine".to_owned(), 0)]);
     later.dispatch(Msg::Lesson(LessonAsk::OpenOwn(0)));
     assert_eq!(lesson(&later).note, "A.");
@@ -196,13 +196,13 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
 fn a_link_keeps_questions_and_goals_of_the_readers_own_lesson() {
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nseed 7\nat 500ms\nask Who leads?\nright leader\n\
                 wrong S2 S3\nat 600ms add S4\nat 900ms\ngoal Stop S4.\nwhen S4 is down\nthen So.\n";
-    let mut store = open(text);
+    let mut store = open_any(text);
     let question = lesson(&store).question.expect("a question");
     let labels: Vec<_> = question.answers.iter().map(|answer| &*answer.label).collect();
     assert!(labels.contains(&"S1") && labels.len() == 3, "{labels:?}");
     next(&mut store);
     let link = store.link().expect("a link");
-    let opened = open(&link);
+    let opened = open_any(&link);
     assert_eq!(lesson(&opened).goal.expect("the goal is in the link").text, "Stop S4.");
 }
 
@@ -215,7 +215,7 @@ fn copied_text(store: &mut Store) -> String {
 #[test]
 fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
     let typed = format!("{OWN}# To do: a question.\n");
-    let mut store = open("");
+    let mut store = open_any("");
     for draft in [format!("{typed}at noon"), typed.clone()] {
         store.dispatch(Msg::Drawer(DrawerMsg::Write(draft.clone(), String::new())));
         assert_eq!(copied_text(&mut store), draft);
@@ -223,7 +223,7 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
     let requests = store.dispatch(Msg::Drawer(DrawerMsg::Run));
     let kept =
         |it| if let Effect::Request(Request::Keep(learned)) = it { Some(learned) } else { None };
-    let mut later = open("").with_learned(requests.into_iter().find_map(kept).unwrap());
+    let mut later = open_any("").with_learned(requests.into_iter().find_map(kept).unwrap());
     later.dispatch(Msg::Lesson(LessonAsk::OpenOwn(0)));
     assert_eq!(copied_text(&mut later), typed);
 }
@@ -231,11 +231,11 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
 #[test]
 fn a_scenario_with_its_own_server_is_refused_and_its_text_stays() {
     let text = format!("{OWN}program\nserver({{}})\n");
-    let mut store = open("");
+    let mut store = open_any("");
     store.dispatch(Msg::Drawer(DrawerMsg::Write(text.clone(), String::new())));
     store.dispatch(Msg::Drawer(DrawerMsg::Run));
     assert_eq!(copied_text(&mut store), text);
-    for store in [store, open(&text)] {
+    for store in [store, open_any(&text)] {
         let frame = Frame::of(&store);
         assert!(frame.lesson.is_none(), "its notes would describe another run");
         assert!(format!("{:?}", frame.notice).contains("raft-lab run"), "{:?}", frame.notice);

@@ -1,6 +1,5 @@
 //! The crate's integration tests. They are one binary, which compiles and links faster than one per file.
 
-mod annotations;
 mod card;
 mod causes;
 mod drafts;
@@ -23,6 +22,7 @@ mod recovery;
 mod shortcuts;
 mod sites;
 mod stage;
+mod stage_details;
 mod start;
 mod store;
 mod story;

@@ -20,7 +20,7 @@ at 1100ms put z 9
 ";
 
 /// A page with this run, standing still.
-fn open(run: &str) -> Store {
+fn open_paused(run: &str) -> Store {
     let mut store = open_any(run);
     if store.is_moving() {
         store.dispatch(Msg::PlayOrPause);
@@ -67,7 +67,7 @@ fn pre_vote() -> Change {
 
 /// Both runs from 300 ms on, at `ms`.
 fn compared(ms: u64) -> Store {
-    let mut store = open(RUN);
+    let mut store = open_paused(RUN);
     tell(&mut store, [Msg::Seek(Time::ms(300))]);
     tell(&mut store, [pre_vote()].map(|change| Msg::Drawer(DrawerMsg::Differ(change))));
     tell(&mut store, [Msg::Drawer(DrawerMsg::DifferFromStart(false))]);
@@ -135,10 +135,10 @@ fn a_link_and_a_reload_bring_both_runs_back_to_the_digest() {
         if from_other {
             tell(&mut store, [TURN]);
         }
-        let mut linked = open(&store.link().unwrap());
+        let mut linked = open_paused(&store.link().unwrap());
         tell(&mut linked, [Msg::Tick(0.0)]);
         assert_eq!(digests(&mut linked), both);
-        let mut again = open("");
+        let mut again = open_paused("");
         assert!(again.return_to(&store.visit()));
         tell(&mut again, [Msg::Tick(0.0)]);
         assert_eq!(again.timeline().world().digest(), both[usize::from(from_other)]);
@@ -163,7 +163,7 @@ fn an_act_before_the_runs_differ_moves_that_moment() {
 
 #[test]
 fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
-    let mut store = open(RUN);
+    let mut store = open_paused(RUN);
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log").unwrap();
     tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Drawer(DrawerMsg::ShowRule(rule))]);
     let row = |store: &Store| -> RuleRow {
@@ -207,7 +207,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
 
 #[test]
 fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
-    let mut store = open(RUN);
+    let mut store = open_paused(RUN);
     let heartbeat = setting("heartbeat");
     tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
     let own = heartbeat.get(store.timeline().world().settings());
@@ -223,7 +223,7 @@ fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
 
 #[test]
 fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
-    let mut store = open(RUN);
+    let mut store = open_paused(RUN);
     let acts = store.timeline().branch().script().acts.len();
     tell(&mut store, [Msg::Seek(Time::ms(1_200)), Msg::Seek(Time::ms(300))]);
     let pre_vote = setting("raft pre-vote");
@@ -250,14 +250,14 @@ fn a_run_that_another_one_replaced_comes_back_with_the_one_beside_it() {
 
 #[test]
 fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
-    let mut store = open(
+    let mut store = open_paused(
         "raft-scenario 1\nservers 3\nseed 1\nnetwork latency 10ms\ncompare client sessions 8\nat 10ms timeout S1\n\
          at 100ms put x foo\nat 300ms append x bar\nat 315ms crash S1\nat 900ms retry 2\n",
     );
     tell(&mut store, [Msg::Seek(Time::ms(800))]);
     assert_eq!(Frame::of(&store).notice, None);
     tell(&mut store, [Msg::Seek(Time::ms(1_100))]);
-    let mut reader = open(&store.shared_link().unwrap());
+    let mut reader = open_paused(&store.shared_link().unwrap());
     tell(&mut reader, [Msg::Seek(Time::ms(1_100))]);
     for store in [&store, &reader] {
         let notice = Frame::of(store).notice.unwrap();
@@ -277,7 +277,7 @@ fn choosing_another_rule_keeps_the_form_open() {
         let off = Amount::Rules(raft::RuleSet::NONE.with(rule));
         Msg::Drawer(DrawerMsg::Differ(Change::Setting(setting("rules off"), off)))
     };
-    let mut store = open("servers=3&at=1s;compare");
+    let mut store = open_paused("servers=3&at=1s;compare");
     tell(&mut store, [without(raft::Rule::KeepsVote), without(raft::Rule::LogNotUpToDate)]);
     assert!(view(&store).choosing.is_some_and(|it| it.title.contains("up-to-date-log")));
     tell(&mut store, [without(raft::Rule::LogNotUpToDate)]);
@@ -286,7 +286,7 @@ fn choosing_another_rule_keeps_the_form_open() {
 
 #[test]
 fn a_comparison_begins_at_the_start() {
-    let mut store = open(RUN);
+    let mut store = open_paused(RUN);
     tell(&mut store, [Msg::Seek(Time::ms(1_000))]);
     tell(&mut store, [DrawerMsg::Differ(pre_vote()), DrawerMsg::Compare].map(Msg::Drawer));
     let pair = view(&store).pair.unwrap();
@@ -295,7 +295,7 @@ fn a_comparison_begins_at_the_start() {
 
 #[test]
 fn a_violation_of_one_run_is_listed() {
-    let mut store = open("lesson/figure-8-in-paxos;step.5;compare");
+    let mut store = open_paused("lesson/figure-8-in-paxos;step.5;compare");
     tell(&mut store, [Msg::Tick(0.0)]);
     let (name, runs) = &view(&store).pair.unwrap().figures[0];
     assert_eq!((*name, runs), ("First violation", &["–".into(), "Leader Completeness".into()]));

@@ -2,9 +2,10 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use crate::support::seek;
 use raft::NodeId;
 use scenario::{Aim, Language};
-use sim::{RoleKind, Time};
+use sim::RoleKind;
 use view::choice::{Theme, Tool};
 use view::frame::{Content, Frame};
 use view::internal::PanelDetails;
@@ -16,13 +17,10 @@ use view::store::Store;
 const JOINT: &str = "servers 5\nat 0us timeout S1\nat 400ms crash S3\nat 400ms crash S4\n\
     at 400ms crash S5\nat 410ms members S1 S2\nat 500ms put x 1\n";
 
-fn open(lines: &str, ms: u64) -> Store {
+fn open_at(lines: &str, ms: u64) -> Store {
     let fragment = format!("scenario/raft-scenario 1\n{}", lines.replace('%', "%25"));
     let mut store = Store::open("", &fragment, Language::ENGLISH, Theme::Light);
-    store.dispatch(Msg::Seek(Time::ms(ms)));
-    while store.is_on_its_way() {
-        store.dispatch(Msg::Tick(0.0));
-    }
+    seek(&mut store, ms);
     store
 }
 
@@ -37,18 +35,18 @@ fn status(mut store: Store, name: &str) -> String {
 
 #[test]
 fn a_leader_without_its_old_majority_is_unhealthy() {
-    assert_eq!(status(open(JOINT, 390), "health"), "healthy");
+    assert_eq!(status(open_at(JOINT, 390), "health"), "healthy");
     assert_eq!(
-        status(open(JOINT, 1_400), "health"),
+        status(open_at(JOINT, 1_400), "health"),
         "unhealthy: reaches 2 of 5 old voters, needs 3"
     );
 }
 
 #[test]
 fn the_role_diagram_names_both_majorities() {
-    assert_eq!(PanelDetails::of(&open(JOINT, 390)).majority, "majority: 3 of 5");
+    assert_eq!(PanelDetails::of(&open_at(JOINT, 390)).majority, "majority: 3 of 5");
     assert_eq!(
-        PanelDetails::of(&open(JOINT, 1_400)).majority,
+        PanelDetails::of(&open_at(JOINT, 1_400)).majority,
         "majority: 3 of 5 old and 2 of 2 new"
     );
 }
@@ -57,13 +55,13 @@ fn the_role_diagram_names_both_majorities() {
 fn a_goal_counts_the_half_that_lacks_its_majority() {
     let aim = Aim::Committed { key: "x".into(), value: "1".into() };
     let progress =
-        scenario::progress(&aim, open(JOINT, 1_400).timeline().world(), Language::ENGLISH);
+        scenario::progress(&aim, open_at(JOINT, 1_400).timeline().world(), Language::ENGLISH);
     assert_eq!(progress.stands, "on 2 of 5 old voters, needs 3");
 }
 
 #[test]
 fn a_candidate_without_its_old_majority_lacks_a_vote() {
-    let store = open(&format!("{JOINT}at 600ms timeout S2\n"), 700);
+    let store = open_at(&format!("{JOINT}at 600ms timeout S2\n"), 700);
     let server = &Frame::of(&store).cluster.servers[1];
     assert_eq!(
         (server.standing, server.votes.len(), server.votes_needed),
@@ -81,7 +79,7 @@ fn a_peer_is_reachable_only_if_messages_pass_both_ways() {
         ("cut S2->S1", "1 of 2"),
         ("crash S1", "0 of 2"),
     ] {
-        let store = open(&format!("servers 3\nat 0us timeout S1\nat 400ms {fault}\n"), 450);
+        let store = open_at(&format!("servers 3\nat 0us timeout S1\nat 400ms {fault}\n"), 450);
         assert_eq!(status(store, "reachable peers"), peers, "{fault}");
     }
 }

@@ -1,7 +1,7 @@
 //! Lessons and embedded runs on the stage.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use crate::support::open_any as open;
+use crate::support::open_any;
 use raft::NodeId;
 use scenario::{Language, Marked, lessons};
 use sim::Time;
@@ -25,7 +25,7 @@ fn play(store: &mut Store) {
 
 /// A lesson after so many steps.
 fn after(name: &str, steps: usize) -> Store {
-    let mut store = open(name);
+    let mut store = open_any(name);
     for _ in 0..steps {
         store.dispatch(Msg::NextNote);
         play(&mut store);
@@ -40,7 +40,7 @@ fn press(store: &mut Store, number: u8) {
 #[test]
 fn every_lesson_keeps_one_stage_to_its_end() {
     for lesson in lessons::ALL {
-        let mut store = open(lesson.name);
+        let mut store = open_any(lesson.name);
         assert_eq!(store.screen(), Screen::Stage, "{}", lesson.name);
         let plan = told(&store).scene.stage.plan;
         for note in &lesson.scenario().notes {
@@ -105,7 +105,7 @@ fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() 
     let (link, on_stage) = (store.link(), store.visit());
     store.dispatch(Intent::Screen(Screen::Lab));
     assert_eq!(store.link(), link);
-    assert_eq!(open(&store.shared_link().unwrap()).screen(), Screen::Lab);
+    assert_eq!(open_any(&store.shared_link().unwrap()).screen(), Screen::Lab);
     for (visit, screen) in [(on_stage, Screen::Stage), (store.visit(), Screen::Lab)] {
         store.return_to(&visit);
         store.dispatch(Msg::OpenLesson("snapshots"));
@@ -115,8 +115,8 @@ fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() 
 
 #[test]
 fn a_tool_opens_the_lab() {
-    assert_eq!(open("lesson/snapshots;rules").screen(), Screen::Lab);
-    let mut store = open("lesson/snapshots");
+    assert_eq!(open_any("lesson/snapshots;rules").screen(), Screen::Lab);
+    let mut store = open_any("lesson/snapshots");
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
     assert_eq!(store.screen(), Screen::Lab);
 }
@@ -203,7 +203,7 @@ fn every_mark_of_a_lesson_points_at_something() {
 
 #[test]
 fn joint_consensus_has_its_room_from_the_first_step_and_counts_both_lists() {
-    assert!(told(&open("changing-members")).scene.stage.plan.has_joint);
+    assert!(told(&open_any("changing-members")).scene.stage.plan.has_joint);
     let members = told(&after("changing-members", 2)).scene.members;
     assert_eq!(members[1].to_string(), "New members S1 S4 S5: 3 of 3 ✓");
 }

@@ -1,8 +1,10 @@
 //! The helpers that several test files share.
 
+pub(crate) mod clusters;
+
 use raft::NodeId;
 use sim::internal::wait_until;
-use sim::{Act, ClientAct, Command, Span, Target, World};
+use sim::{Act, ClientAct, Command, Span, Target, Time, World};
 use view::choice::Theme;
 use view::frame::Frame;
 use view::internal::{Effect, Headline, Keystroke, Page};
@@ -20,6 +22,14 @@ pub(crate) fn open(run: &str) -> Store {
     let store = open_any(run);
     assert_eq!(Frame::of(&store).notice, None, "{run}");
     store
+}
+
+/// Seeks to a time, and waits until the run is there.
+pub(crate) fn seek(store: &mut Store, ms: u64) {
+    store.dispatch(Msg::Seek(Time::ms(ms)));
+    while store.is_on_its_way() {
+        store.dispatch(Msg::Tick(0.0));
+    }
 }
 
 pub(crate) fn act(store: &mut Store, act: impl Into<Act>) {

@@ -7,7 +7,7 @@ use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
 
-fn open(run: &str, tools: Toolbox) -> Store {
+fn open_with_tools(run: &str, tools: Toolbox) -> Store {
     Store::open_with("https://a.example/", run.as_bytes(), Language::ENGLISH, Theme::System, tools)
 }
 
@@ -47,7 +47,7 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
     for (words, intent, group) in cases {
         let run = format!("servers=3&at=1s{words}");
         let [mut late, mut whole] =
-            [Toolbox::default(), ToolSet::all().toolbox].map(|it| open(&run, it));
+            [Toolbox::default(), ToolSet::all().toolbox].map(|it| open_with_tools(&run, it));
         intent.iter().for_each(|it| _ = (late.dispatch(it.clone()), whole.dispatch(it.clone())));
         assert_eq!(
             (late.missing_tools(), whole.missing_tools()),
@@ -74,9 +74,9 @@ fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
         (";edit", Intent::Edit(Edit::Key("1".into()))),
         (";search", Msg::Fit.into()),
     ] {
-        let mut whole = open(&format!("servers=3&at=1s{words}"), ToolSet::all().toolbox);
+        let mut whole = open_with_tools(&format!("servers=3&at=1s{words}"), ToolSet::all().toolbox);
         whole.dispatch(intent);
-        let mut bare = open("", Toolbox::default());
+        let mut bare = open_with_tools("", Toolbox::default());
         bare.dispatch(Msg::Reload(Box::new(whole.visit())));
         assert_eq!(
             (bare.visit(), bare.missing_tools()),
@@ -89,7 +89,7 @@ fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
 #[test]
 fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
     for cancel in [|it: &mut Store| _ = it.dispatch(Msg::Restart(1)), Store::cancel_missing_tools] {
-        let mut store = open("servers=3", Toolbox::default());
+        let mut store = open_with_tools("servers=3", Toolbox::default());
         store.dispatch(Intent::Edit(Edit::Open));
         cancel(&mut store);
         assert_eq!(
@@ -101,9 +101,9 @@ fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
 
 #[test]
 fn cancelling_the_download_keeps_an_edited_table_until_it_is_asked_for() {
-    let mut whole = open("servers=3&at=1s;edit", ToolSet::all().toolbox);
+    let mut whole = open_with_tools("servers=3&at=1s;edit", ToolSet::all().toolbox);
     whole.dispatch(Intent::Edit(Edit::Key("1".into())));
-    let mut bare = open("", Toolbox::default());
+    let mut bare = open_with_tools("", Toolbox::default());
     bare.dispatch(Msg::Reload(Box::new(whole.visit())));
     bare.cancel_missing_tools();
     assert_eq!((bare.missing_tools(), bare.visit()), (None, whole.visit()));

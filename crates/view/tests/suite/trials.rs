@@ -10,7 +10,7 @@ use view::store::{Request, Store};
 
 const RUN: &str = "servers=3&seed=7&at=700ms;compare;seeds.8;with.2.300000.600000";
 
-fn open(fragment: &str) -> Store {
+fn open_and_tick(fragment: &str) -> Store {
     let mut store = open_any(fragment);
     send(&mut store, Msg::Tick(0.0));
     store
@@ -41,12 +41,12 @@ fn study(store: &mut Store) -> StudyView {
 }
 
 fn bracket(store: &mut Store) -> Option<String> {
-    Page::of(store, false).facts.measured.clone().map(|(_, label)| label)
+    Page::of(store, false).panel_details.measured.clone().map(|(_, label)| label)
 }
 
 #[test]
 fn each_point_opens_a_run_that_ends_its_plotted_time() {
-    let mut store = open(RUN);
+    let mut store = open_and_tick(RUN);
     for measure in [Measure::Failover, Measure::LatencyBefore, Measure::LatencyAfter] {
         assert_eq!(send(&mut store, TrialsMsg::Plot(measure)), 0, "the trials are kept");
         for point in [PlotPoint { curve: 0, rank: 0 }, PlotPoint { curve: 1, rank: 7 }] {
@@ -56,18 +56,21 @@ fn each_point_opens_a_run_that_ends_its_plotted_time() {
             assert_eq!((&after.report, after.open_point), (&before.report, Some(point)));
 
             let (period, _) =
-                Page::of(&mut store, false).facts.measured.clone().expect("a bracket");
+                Page::of(&mut store, false).panel_details.measured.clone().expect("a bracket");
             let (value, _) = before.report.plot.curves[point.curve].values.points[point.rank];
             assert_eq!((period.length().0, period.to), (value, store.timeline().now().0));
             assert!(!store.timeline().world().record().followed.settled.is_empty());
-            assert_eq!(bracket(&mut open(&store.shared_link().unwrap())), bracket(&mut store));
+            assert_eq!(
+                bracket(&mut open_and_tick(&store.shared_link().unwrap())),
+                bracket(&mut store)
+            );
         }
     }
 }
 
 #[test]
 fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
-    let mut store = open(RUN);
+    let mut store = open_and_tick(RUN);
     send(&mut store, Msg::Seek(sim::Time::ms(500)));
     assert!(send(&mut store, Msg::Act(sim::ServerAct::Pause(sim::LEADER).into())) > 0);
     for intent in [Intent::BeginNote, Intent::TypeNote(Some("Mine".into())), Intent::SaveNote] {
@@ -79,7 +82,7 @@ fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
 
     send(&mut store, before.open(PlotPoint { curve: 1, rank: 3 }));
     assert!(!store.has_work(), "a trial would push the user's runs out of the recent ones");
-    let mut reloaded = open("lab");
+    let mut reloaded = open_and_tick("lab");
     send(&mut reloaded, Msg::Reload(store.visit().into()));
     assert_eq!(study(&mut reloaded), study(&mut store));
 
@@ -96,21 +99,21 @@ fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
 
 #[test]
 fn both_links_reproduce_the_plot_although_the_run_has_played_on() {
-    let mut store = open(&RUN.replace("seeds.8", "seeds.130"));
+    let mut store = open_and_tick(&RUN.replace("seeds.8", "seeds.130"));
     assert_eq!(send(&mut store, Msg::Seek(sim::Time::ms(3_000))), 0);
     let copied = store.intend(TrialsMsg::CopyLink.into());
     let [Request::Copy(copied)] = &copied[..] else { panic!("{copied:?}") };
 
     assert_eq!(study(&mut store).progress, None);
     for link in [copied, &store.shared_link().unwrap()] {
-        assert_eq!(study(&mut open(link)), study(&mut store));
+        assert_eq!(study(&mut open_and_tick(link)), study(&mut store));
     }
 }
 
 #[test]
 fn the_workers_stop_with_cancel_and_with_the_drawer() {
     for stop in [TrialsMsg::Cancel.into(), Intent::from(Msg::Drawer(DrawerMsg::Shut))] {
-        let mut store = open("servers=3;compare");
+        let mut store = open_and_tick("servers=3;compare");
         let started = store.dispatch(TrialsMsg::Show(true));
         assert!(started.iter().any(|it| matches!(it, Effect::Trials(Some(_)))));
         assert!(store.dispatch(stop).contains(&Effect::Trials(None)));
@@ -120,7 +123,7 @@ fn the_workers_stop_with_cancel_and_with_the_drawer() {
 
 #[test]
 fn manual_mode_gets_a_reason_until_it_is_undone() {
-    let mut store = open(RUN);
+    let mut store = open_and_tick(RUN);
     send(&mut store, Msg::Act(sim::internal::set_manual(true).unwrap()));
     assert!(Page::of(&mut store, false).trials.unwrap().obstacle.unwrap().contains("manual mode"));
     send(&mut store, Msg::Undo);

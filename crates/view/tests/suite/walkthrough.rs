@@ -70,7 +70,7 @@ fn a_link_with_any_fault_plays_to_its_moment_and_stays_as_it_was() {
         let notes = watch(&mut store);
         assert!(notes.last().unwrap().contains("The outcome: "), "{notes:#?}");
         assert_eq!(digest(store.on_screen()), digest(&store), "{lines}");
-        assert_eq!(page(&mut store).telling.is_some(), !lines.contains("servers 12"), "{lines}");
+        assert_eq!(page(&mut store).narration.is_some(), !lines.contains("servers 12"), "{lines}");
 
         store.dispatch(Msg::Act(LinkAct::Heal().into()));
         assert_eq!(store.visit(), before, "{lines}");

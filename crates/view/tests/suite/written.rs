@@ -1,6 +1,6 @@
 //! Scenarios that a reader writes and runs in the page.
 
-use crate::support::open_any as open;
+use crate::support::open_any;
 use sim::{ServerAct, Time};
 use view::choice::Tool;
 use view::frame::{Content, Frame};
@@ -17,7 +17,7 @@ fn text(store: &Store) -> String {
 #[test]
 fn comments_stay_until_the_run_is_another_one() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
-    let mut store = open("");
+    let mut store = open_any("");
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
     store.dispatch(Msg::Drawer(DrawerMsg::Write(own.to_owned(), String::new())));
     store.dispatch(Msg::Drawer(DrawerMsg::Run));
@@ -39,7 +39,7 @@ fn the_end_of_a_scenario_is_where_it_says() {
         ("at 900ms crash S1\n", 1_900),
     ] {
         let fragment = format!("scenario/raft-scenario 1\nservers 3\nseed 7\n{text}");
-        let mut store = open(&fragment);
+        let mut store = open_any(&fragment);
         store.dispatch(Msg::ToEnd);
         while store.is_on_its_way() {
             store.dispatch(Msg::Tick(0.0));

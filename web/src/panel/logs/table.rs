@@ -20,7 +20,7 @@ pub(super) fn draw(
     has_legend: bool,
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    let LogsDrawing { table, facts, language, .. } = *drawing;
+    let LogsDrawing { table, details, language, .. } = *drawing;
 
     // The content security policy forbids `style`, but not the older `width`.
     let mut widths = vec![table.name_width];
@@ -33,7 +33,7 @@ pub(super) fn draw(
     let indexes = (table.first.0..).take(table.widths.len());
     let class = classes!(
         table.is_compact.then_some("is-compact"),
-        (!facts.names.is_empty()).then_some("has-names")
+        (!details.names.is_empty()).then_some("has-names")
     );
     html! {
         <table {class} translate="no">
@@ -118,8 +118,8 @@ fn row(
                         { count }
                     </small>
                 }
-                if let Some(name) = drawing.facts.short_name(id) {
-                    <small class="log-name" title={drawing.facts.name(id).map(str::to_owned)}>
+                if let Some(name) = drawing.details.short_name(id) {
+                    <small class="log-name" title={drawing.details.name(id).map(str::to_owned)}>
                         { name }
                     </small>
                 }

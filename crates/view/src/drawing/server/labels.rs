@@ -40,7 +40,7 @@ impl ServerLayout<'_> {
             notes = vec![say!(self.language, "fault-count", count = server.troubles.len())];
         }
 
-        notes.extend(self.facts.short_name(server.id));
+        notes.extend(self.details.short_name(server.id));
         let (font, colour) = if server.troubles.is_empty() {
             (font, Colour::Muted)
         } else if server.refuses {
@@ -146,14 +146,14 @@ impl ServerLayout<'_> {
     }
 
     pub(super) fn description(&self) -> String {
-        let Self { server, facts, language, .. } = *self;
+        let Self { server, details, language, .. } = *self;
         let role = if self.is_unknown() { "unknown" } else { server.standing.id() };
         let mut words = vec![server.id.to_string(), language.part("standing", role, 0).to_owned()];
-        if !facts.gaps.term.contains(server.id) {
+        if !details.gaps.term.contains(server.id) {
             words.push(say!(language, "term", term = server.term.0));
         }
-        words.extend(facts.name(server.id).map(str::to_owned));
-        words.extend(facts.sites.settings.of(server.id).map(ToString::to_string));
+        words.extend(details.name(server.id).map(str::to_owned));
+        words.extend(details.sites.settings.of(server.id).map(ToString::to_string));
         words.extend(self.additions());
         if !server.cut_off {
             words.extend(self.cut_off_words());

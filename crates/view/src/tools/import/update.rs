@@ -261,13 +261,16 @@ mod tests {
             let page = crate::page::Page::of(&mut store, false);
             let leader = &page.frame.cluster.servers[0];
             assert_eq!(leader.standing != sim::RoleKind::Leader, is_lost);
-            assert_eq!(page.facts.gaps.role.contains(leader.id), is_lost);
+            assert_eq!(page.panel_details.gaps.role.contains(leader.id), is_lost);
             assert_eq!(page.frame.header.raft.contains("no leader"), is_lost);
             assert_eq!(
                 page.frame.timeline.bands[0].pieces[0].to < page.frame.timeline.end,
                 is_lost
             );
-            assert_eq!((page.facts.gaps.commit.len(), page.facts.gaps.term.len()), (2, 0));
+            assert_eq!(
+                (page.panel_details.gaps.commit.len(), page.panel_details.gaps.term.len()),
+                (2, 0)
+            );
             store.dispatch(Msg::SeekRecord(2));
             assert_eq!(Frame::of(&store).cluster.servers[0].standing, sim::RoleKind::Leader);
         }

@@ -45,7 +45,7 @@ impl StageDetails {
     /// The annotations of an embed or a picture, which follow the time.
     #[must_use]
     pub fn of_figure(store: &Store, scene: &Scene) -> Self {
-        let mut annotations = Self::of_run(store, scene);
+        let mut details = Self::of_run(store, scene);
         if let Some(lesson) = store.play.lesson()
             && lesson.scenario.teaching.has_mark(&Marked::Client)
         {
@@ -53,9 +53,9 @@ impl StageDetails {
                 Some(attempt) => Step::since(attempt.goal.moment.at),
                 None => Step::at(lesson, store.play.now()),
             };
-            annotations.clients = Some(Clients::of(store, scene, step, None));
+            details.clients = Some(Clients::of(store, scene, step, None));
         }
-        annotations
+        details
     }
 
     fn of_run(store: &Store, scene: &Scene) -> Self {
@@ -79,14 +79,14 @@ impl StageDetails {
             return Self::of_figure(store, scene);
         };
 
-        let mut annotations = Self::of_run(store, scene);
+        let mut details = Self::of_run(store, scene);
         let step = Step::of(play, lesson);
         // The text of a walkthrough has the violation already.
         let violation = if store.story.pace.is_some() { None } else { step.violation(play) };
-        annotations.hides_candidate_lane = !store.staging.has_candidate_lane;
-        annotations.runs = runs::tabs(play, lesson, step, language);
+        details.hides_candidate_lane = !store.staging.has_candidate_lane;
+        details.runs = runs::tabs(play, lesson, step, language);
         if lesson.scenario.teaching.has_mark(&Marked::Client) {
-            annotations.clients = Some(Clients::of(store, scene, step, violation));
+            details.clients = Some(Clients::of(store, scene, step, violation));
         }
         if let Some(violation) = violation {
             let property = language.part("property", violation.property.id(), 0);
@@ -101,18 +101,18 @@ impl StageDetails {
             if !edits(world).is_empty() {
                 let circumstances = Circumstances::of(world, world.record().number);
                 cause = circumstances.cause(violation.property, language);
-                annotations.replay = Some(if edits(world).len() == 1 {
+                details.replay = Some(if edits(world).len() == 1 {
                     say!(language, "broke-without-edit")
                 } else {
                     say!(language, "broke-without-edits")
                 });
             }
 
-            annotations.violation = Some([
+            details.violation = Some([
                 say!(language, "stage-violated", property = property),
                 join([sentence, write, cause.unwrap_or_default()]),
             ]);
         }
-        annotations
+        details
     }
 }

@@ -1,7 +1,7 @@
 //! The switch, the clients, links, clusters and violations of the lesson view.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use crate::support::open_any as open;
+use crate::support::open_any;
 use raft::Index;
 use scenario::{Language, lessons};
 use view::choice::Tool;
@@ -19,7 +19,7 @@ fn play(store: &mut Store) {
 
 /// A lesson at this step, counted from 1, after playing there.
 fn at(name: &str, step: usize) -> Store {
-    let mut store = open(name);
+    let mut store = open_any(name);
     for _ in 1..step {
         store.dispatch(Msg::NextNote);
         play(&mut store);
@@ -28,18 +28,18 @@ fn at(name: &str, step: usize) -> Store {
     store
 }
 
-fn annotations(store: &mut Store) -> StageDetails {
+fn stage_details(store: &mut Store) -> StageDetails {
     let page = Page::of(store, false);
-    assert!(page.telling.is_some(), "it is in the lesson view");
-    page.annotations
+    assert!(page.narration.is_some(), "it is in the lesson view");
+    page.stage_details
 }
 
 fn is_second_run(store: &mut Store) -> bool {
-    annotations(store).runs.unwrap()[1].is_shown
+    stage_details(store).runs.unwrap()[1].is_shown
 }
 
 fn cards(name: &str, step: usize) -> Vec<String> {
-    let cards = annotations(&mut at(name, step)).clients.unwrap().cards;
+    let cards = stage_details(&mut at(name, step)).clients.unwrap().cards;
     cards.iter().map(|it| format!("{} {}: {}", it.server, it.request, it.outcome)).collect()
 }
 
@@ -53,13 +53,13 @@ fn press(store: &mut Store, key: &str) {
 #[test]
 fn the_note_about_the_fix_shows_the_second_run_and_back_shows_the_first() {
     let mut store = at("lossy-link", 5);
-    let [first, second] = annotations(&mut store).runs.unwrap();
+    let [first, second] = stage_details(&mut store).runs.unwrap();
     assert!(first.is_shown && second.is_later && second.leaders.is_empty());
     assert_eq!(second.summary, "Shown in step 6");
 
     store.dispatch(Msg::NextNote);
     play(&mut store);
-    let [first, second] = annotations(&mut store).runs.unwrap();
+    let [first, second] = stage_details(&mut store).runs.unwrap();
     assert!(second.is_shown && store.playback().is_at_note());
     assert_eq!([first.leaders.len(), second.leaders.len()], [3, 1]);
     assert_eq!(store.timeline().world().servers()[2].node().current_term().0, 1);
@@ -72,15 +72,15 @@ fn the_note_about_the_fix_shows_the_second_run_and_back_shows_the_first() {
 fn both_tabs_know_their_leaders_as_soon_as_a_lesson_opens() {
     for mark in ["", "mark second-run"] {
         let head = "raft-scenario 1\nservers 3\ncompare heartbeat 20ms";
-        let mut store = open(&format!("{head}\nat 600ms\nnote Look.\n{mark}"));
-        let tabs = annotations(&mut store).runs.unwrap();
+        let mut store = open_any(&format!("{head}\nat 600ms\nnote Look.\n{mark}"));
+        let tabs = stage_details(&mut store).runs.unwrap();
         assert!(tabs.iter().all(|it| it.leaders.len() == 1), "{mark}: {tabs:?}");
     }
 }
 
 #[test]
 fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the_run() {
-    let mut store = open(
+    let mut store = open_any(
         "raft-scenario 1\nservers 3\ncompare heartbeat 20ms\nat 600ms put x 1\nat 700ms\nnote A.\n\
          mark client\nat 800ms\nnote B.\nmark second-run\nat 900ms\nnote C.",
     );
@@ -88,7 +88,7 @@ fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the
         store.dispatch(Msg::NextNote);
         play(&mut store);
         for _ in 0..2 {
-            assert_eq!(annotations(&mut store).clients.unwrap().cards.len(), expected);
+            assert_eq!(stage_details(&mut store).clients.unwrap().cards.len(), expected);
             store.dispatch(Msg::Drawer(DrawerMsg::Turn));
         }
     }
@@ -97,8 +97,8 @@ fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the
 #[test]
 fn playing_and_jumping_to_a_note_show_the_same_run() {
     for lesson in lessons::ALL.iter().filter(|it| it.scenario().teaching.comparison.is_some()) {
-        let mut played = open(lesson.name);
-        let mut jumped = open(lesson.name);
+        let mut played = open_any(lesson.name);
+        let mut jumped = open_any(lesson.name);
         let mut was_second = false;
         for _ in 1..lesson.scenario().notes.len() {
             played.dispatch(Msg::NextNote);
@@ -119,9 +119,9 @@ fn a_link_and_a_visit_keep_the_shown_run_and_an_older_link_keeps_the_first() {
     let mut store = at("vote-during-lease", 5);
     let digest = store.timeline().world().digest();
     let link = store.shared_link().unwrap();
-    assert_eq!(open(&link).timeline().world().digest(), digest);
-    assert!(is_second_run(&mut open(&link)));
-    assert!(!is_second_run(&mut open(link.strip_suffix(";second-run").unwrap())));
+    assert_eq!(open_any(&link).timeline().world().digest(), digest);
+    assert!(is_second_run(&mut open_any(&link)));
+    assert!(!is_second_run(&mut open_any(link.strip_suffix(";second-run").unwrap())));
 
     let visit = store.visit();
     store.dispatch(Msg::OpenLesson("snapshots"));
@@ -129,7 +129,7 @@ fn a_link_and_a_visit_keep_the_shown_run_and_an_older_link_keeps_the_first() {
     assert!(is_second_run(&mut store));
     store.dispatch(Intent::Screen(Screen::Lab));
     assert_eq!(store.timeline().world().digest(), digest);
-    let in_lab = open(&store.shared_link().unwrap());
+    let in_lab = open_any(&store.shared_link().unwrap());
     assert_eq!((in_lab.screen(), in_lab.timeline().world().digest()), (Screen::Lab, digest));
 }
 
@@ -161,13 +161,13 @@ fn replay_plays_the_second_run_from_the_first_difference() {
 
 #[test]
 fn a_violation_is_shown_in_its_step_and_never_beside_a_question() {
-    let title = |step| annotations(&mut at("power-cut", step)).violation.map(|[title, _]| title);
+    let title = |step| stage_details(&mut at("power-cut", step)).violation.map(|[title, _]| title);
     assert_eq!(title(1), None);
     assert_eq!(title(2).unwrap(), "Violated: Durable commits");
     assert_eq!(title(3), None, "it would answer the question");
     assert!(title(4).is_some());
     assert_eq!(title(5), None);
-    let [broken, fixed] = annotations(&mut at("power-cut", 5)).runs.unwrap();
+    let [broken, fixed] = stage_details(&mut at("power-cut", 5)).runs.unwrap();
     assert!(broken.is_violated && !fixed.is_violated);
 }
 
@@ -178,7 +178,7 @@ fn a_card_shows_a_request_while_it_waits_and_in_the_step_of_its_reply() {
     assert_eq!(cards("why-consensus", 6), ["S1 put x 5: pending", "S3 put x 6: acknowledged"]);
     assert_eq!(cards("made-fast", 2), ["S1 8 requests: 8 acknowledged"]);
     assert_eq!(cards("vote-during-lease", 4).len(), 2, "the stale read, and the write it missed");
-    assert_eq!(annotations(&mut open("snapshots")).clients, None);
+    assert_eq!(stage_details(&mut open_any("snapshots")).clients, None);
 }
 
 #[test]
@@ -188,7 +188,7 @@ fn a_card_merges_only_requests_that_overlap() {
 
 #[test]
 fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
-    let mut store = open("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
+    let mut store = open_any("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
     store.dispatch(Intent::Edit(Edit::OpenInitial));
     store.dispatch(Intent::Edit(Edit::Show(Claim::Occurs)));
     assert!(store.screen() == Screen::Stage && store.is_moving());
@@ -204,7 +204,7 @@ fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
 fn links_are_drawn_only_for_faults_that_a_partition_line_cannot_show() {
     let links = |acts: &str| {
         let run = format!("raft-scenario 1\nservers 4\n{acts}\nat 50ms\nnote Look.");
-        let links = annotations(&mut open(&run)).links;
+        let links = stage_details(&mut open_any(&run)).links;
         let faults = links.lines.into_iter().map(|it| it.fault.unwrap_or("works".to_owned()));
         (faults.collect::<Vec<_>>().join(", "), links.legend.map(|[title, _]| title))
     };
@@ -218,24 +218,24 @@ fn links_are_drawn_only_for_faults_that_a_partition_line_cannot_show() {
 
 #[test]
 fn a_forced_recovery_shows_each_cluster_and_what_each_server_knows() {
-    let known = annotations(&mut at("forced-recovery", 1)).commit_indexes;
+    let known = stage_details(&mut at("forced-recovery", 1)).commit_indexes;
     assert_eq!([known[0], known[3], known[4]], [Index(3), Index(2), Index(2)]);
     let page = Page::of(&mut at("forced-recovery", 5), false);
-    let clusters = page.annotations.clusters.unwrap();
+    let clusters = page.stage_details.clusters.unwrap();
     let clusters = clusters.iter().map(|it| (&*it.name, it.columns.clone()));
     assert_eq!(
         clusters.collect::<Vec<_>>(),
         [("Old cluster", 0..3), ("New cluster", 3..4), ("New cluster", 4..5)]
     );
-    assert!(page.telling.unwrap().scene.stage.servers.iter().all(|it| it.note.is_empty()));
+    assert!(page.narration.unwrap().scene.stage.servers.iter().all(|it| it.note.is_empty()));
 }
 
 #[test]
 fn a_shortened_log_says_so_and_figure_7_is_whole() {
     let heading = |name, step| {
         let page = Page::of(&mut at(name, step), false);
-        let scene = page.telling.unwrap().scene;
-        marks(&scene, &page.annotations).into_iter().find_map(|mark| {
+        let scene = page.narration.unwrap().scene;
+        marks(&scene, &page.stage_details).into_iter().find_map(|mark| {
             let StageMark::Lane(None, [name, _]) = mark else { return None };
             Some(name)
         })
@@ -243,15 +243,15 @@ fn a_shortened_log_says_so_and_figure_7_is_whole() {
     assert_eq!(heading("made-fast", 2).unwrap(), "Log");
     assert_eq!(heading("made-fast", 4).unwrap(), "Log: last 8");
     assert_eq!(heading("figure-7", 1).unwrap(), "Log");
-    let scene = Page::of(&mut open("figure-7"), false).telling.unwrap().scene;
+    let scene = Page::of(&mut open_any("figure-7"), false).narration.unwrap().scene;
     let terms: Vec<String> = scene.stage.servers[2].log.iter().map(|it| scene.entry(it)).collect();
     assert_eq!(terms, ["1", "1", "1", "4"]);
 }
 
 #[test]
 fn a_lesson_without_elections_has_no_lane_for_candidates() {
-    assert!(annotations(&mut open("why-consensus")).hides_candidate_lane);
-    assert!(!annotations(&mut open("split-votes")).hides_candidate_lane);
+    assert!(stage_details(&mut open_any("why-consensus")).hides_candidate_lane);
+    assert!(!stage_details(&mut open_any("split-votes")).hides_candidate_lane);
 }
 
 #[test]
@@ -273,7 +273,7 @@ fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
 
 #[test]
 fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
-    let mut store = open("raft-scenario 1\nservers 3\nat 50ms\nnote Look.");
+    let mut store = open_any("raft-scenario 1\nservers 3\nat 50ms\nnote Look.");
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
     store.dispatch(Intent::PresentDraft);
     assert_eq!(store.screen(), Screen::Present);
@@ -312,7 +312,7 @@ fn embedded(query: &str, run: &str) -> Store {
 #[test]
 fn an_embed_draws_the_client_of_its_moment() {
     let mut store = embedded("?embed&panels=stage&start=1.14s", "lesson/cut-off-leader");
-    let cards = annotations(&mut store).clients.unwrap().cards;
+    let cards = stage_details(&mut store).clients.unwrap().cards;
     let texts: Vec<_> = cards.iter().map(|it| format!("{}: {}", it.request, it.outcome)).collect();
     assert_eq!(texts, ["put x 7: pending", "put x 9: acknowledged"]);
 }
@@ -328,23 +328,24 @@ fn an_embed_of_the_first_run_never_shows_the_note_about_the_second() {
 fn a_merged_card_counts_every_request() {
     let puts = "at 400ms put x 1\n".repeat(250);
     let mut store =
-        open(&format!("raft-scenario 1\nservers 3\nseed 7\n{puts}at 2s\nnote A.\nmark client"));
-    assert_eq!(annotations(&mut store).clients.unwrap().cards[0].request, "250 requests");
+        open_any(&format!("raft-scenario 1\nservers 3\nseed 7\n{puts}at 2s\nnote A.\nmark client"));
+    assert_eq!(stage_details(&mut store).clients.unwrap().cards[0].request, "250 requests");
 }
 
 #[test]
 fn the_steps_before_a_question_about_votes_do_not_show_the_majority() {
     let hides = |step| {
-        Page::of(&mut at("clean-election", step), false).telling.unwrap().scene.hides_majority
+        Page::of(&mut at("clean-election", step), false).narration.unwrap().scene.hides_majority
     };
     assert_eq!([1, 2, 3, 4, 5].map(hides), [true, true, true, true, false]);
 }
 
 #[test]
 fn followers_whose_terms_share_a_colour_name_them() {
-    let mut store =
-        open("raft-scenario 1\nservers 3\nmanual on\nterm S1 2\nterm S2 12\nterm S3 3\nnote A.");
-    let servers = Page::of(&mut store, false).telling.unwrap().scene.stage.servers;
+    let mut store = open_any(
+        "raft-scenario 1\nservers 3\nmanual on\nterm S1 2\nterm S2 12\nterm S3 3\nnote A.",
+    );
+    let servers = Page::of(&mut store, false).narration.unwrap().scene.stage.servers;
     let notes: Vec<_> = servers.iter().map(|it| it.note.as_str()).collect();
     assert_eq!(notes, ["term 2", "term 12", ""]);
 }
@@ -364,7 +365,7 @@ fn a_second_run_without_a_comparison_gets_a_warning() {
 fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
     type IsShown = fn(&Page) -> bool;
     fn scene(page: &Page) -> &view::stage::Scene {
-        &page.telling.as_ref().unwrap().scene
+        &page.narration.as_ref().unwrap().scene
     }
     let number = "Look.\nask How many?\nright 2\nwrong 1";
     let cases: [(&str, &str, &str, IsShown); 6] = [
@@ -372,9 +373,9 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
             scene(it).stage.servers[1].note == "applied: x=1"
         }),
         ("index", "See index 2.", "Look.", |it| scene(it).stage.first.is_some()),
-        ("candidates", "Each has a vote.", "Look.", |it| !it.annotations.hides_candidate_lane),
+        ("candidates", "Each has a vote.", "Look.", |it| !it.stage_details.hides_candidate_lane),
         ("reply", "The client is done.", "Look.", |it| {
-            !it.telling.as_ref().unwrap().status.is_empty()
+            !it.narration.as_ref().unwrap().status.is_empty()
         }),
         ("majority", "Look.", number, |it| !scene(it).hides_majority),
         ("index-answers", "Look.\nask Which index?\nright 2\nwrong 1", number, |it| {
@@ -392,7 +393,7 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
             let run = "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 200ms put x 1";
             let text = format!("{run}\nat 600ms\nnote {note}\nat 700ms\nnote End.\n");
             let printed = scenario::print(&scenario::parse(&text).unwrap());
-            is_shown(&Page::of(&mut open(&format!("scenario/{printed}")), false))
+            is_shown(&Page::of(&mut open_any(&format!("scenario/{printed}")), false))
         });
         assert_eq!(shown, [true, false, false, true], "{detail}");
     }
@@ -401,8 +402,8 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
 #[test]
 fn a_stage_without_indexes_shows_a_snapshot() {
     let run = "servers 3\nat 0us timeout S1\nat 200ms put balance 2500\nat 400ms snapshot S1";
-    let mut store = open(&format!("scenario/raft-scenario 1\n{run}\nat 600ms note Look.\n"));
-    let scene = Page::of(&mut store, false).telling.unwrap().scene;
+    let mut store = open_any(&format!("scenario/raft-scenario 1\n{run}\nat 600ms note Look.\n"));
+    let scene = Page::of(&mut store, false).narration.unwrap().scene;
     let entries = scene.stage.servers.iter().flat_map(|server| &server.log);
     let texts: Vec<String> = entries.map(|entry| scene.entry(entry)).collect();
     assert_eq!(texts, ["snapshot", "balance=2500", "balance=2500"]);
@@ -411,7 +412,7 @@ fn a_stage_without_indexes_shows_a_snapshot() {
 fn step_of(address: &str) -> view::stage::Scene {
     let mut store =
         Store::open("", address, scenario::Language::ENGLISH, view::choice::Theme::Light);
-    Page::of(&mut store, false).telling.unwrap().scene
+    Page::of(&mut store, false).narration.unwrap().scene
 }
 
 #[test]
@@ -440,7 +441,7 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
         store.dispatch(Msg::Open(view::choice::Opening::Lessons));
         let file = format!("raft-scenario 1\nservers {servers}\nat 1s\nnote Mine.");
         store.dispatch(Msg::Drawer(DrawerMsg::File(file.into_bytes())));
-        assert_eq!(Page::of(&mut store, false).telling.map(|it| it.large).as_deref(), note);
+        assert_eq!(Page::of(&mut store, false).narration.map(|it| it.large).as_deref(), note);
     }
 }
 

@@ -1,9 +1,9 @@
-//! The facts about a run that its panels draw, and for which the released `Frame` has no place.
+//! The values that the ring, the role diagram, the logs and the timeline draw beside the released `Frame`.
 
 use super::annex::has_left;
 use super::marks::{Mark, isolated, network_faults};
 use super::motion::{Motion, Moving};
-use super::sites::SiteFacts;
+use super::sites::SiteDetails;
 use crate::state::store::Store;
 use playback::internal::failover::{Period, bracket_label};
 use playback::internal::{Gaps, clusters, deciding_configuration};
@@ -27,7 +27,7 @@ pub struct PanelDetails {
     /// The servers of each cluster, if a forced recovery has left several.
     pub clusters: Vec<NodeSet>,
     /// The sites.
-    pub sites: SiteFacts,
+    pub sites: SiteDetails,
     /// The servers whose links are all cut, in both directions.
     pub isolated: NodeSet,
     /// The most important fault that all links share, and each such fault in words.
@@ -71,7 +71,7 @@ impl PanelDetails {
             measured: bracket.map(|it| (it.period, bracket_label(it, store.language))),
             majority: majorities(world, &clusters, store.language),
             clusters,
-            sites: SiteFacts::of(store),
+            sites: SiteDetails::of(store),
             isolated: isolated(world),
             network: network_faults(world, store.language),
             has_left: has_left(world),
