@@ -13,7 +13,7 @@ use crate::panel::part::Part;
 use crate::panel::pending::PendingList;
 use crate::panel::roles::Roles;
 use crate::panel::timeline::Timeline;
-use crate::panel::why::{Contents, Whys};
+use crate::panel::why::{Contents, WhyPanel};
 use crate::tools::tool::Slot;
 use raft::NodeId;
 use sim::RoleKind;
@@ -112,7 +112,7 @@ impl App {
             Some(_) | None => String::new(),
         };
 
-        let why = Whys {
+        let why = WhyPanel {
             contents,
             pair: Part::of(frame, |frame| &frame.pair),
             fact,

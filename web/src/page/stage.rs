@@ -5,7 +5,7 @@ use super::header::preferences;
 use super::notice::notice;
 use super::stage_parts::{clients, faults, runs, violation, with_servers};
 use crate::panel::button::{button, on_click};
-use crate::panel::lesson::{NOTE, onward, steps, write_it};
+use crate::panel::lesson::{NOTE, exercise_link, onward, steps};
 use crate::panel::pins::pinned;
 use crate::panel::question::{aims, verdict};
 use crate::panel::word::{Reach, definition, with_glossary};
@@ -79,7 +79,7 @@ impl App {
                                 { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
                             </p>
                         }
-                        { write_it(lesson, self.page.annex.exercise.as_ref(), language) }
+                        { exercise_link(lesson, self.page.annex.exercise.as_ref(), language) }
                         { steps(lesson) }
                         <div
                             class="telling-turn"

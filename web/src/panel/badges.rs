@@ -16,11 +16,12 @@ pub(crate) fn badges(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let named = lamps.named.iter().filter(|it| it.broken.is_none()).map(|it| it.property);
+    let named =
+        lamps.named.iter().filter(|badge| badge.broken.is_none()).map(|badge| badge.property);
     let holding: Vec<Property> = named.chain(lamps.others.iter().copied()).collect();
     html! {
         <ul class="lamps" aria-label={say!(language, "properties")}>
-            { for lamps.named.iter().filter_map(|it| violated(it, language, dispatch)) }
+            { for lamps.named.iter().filter_map(|badge| violated(badge, language, dispatch)) }
             if !holding.is_empty() { <li>{ others(&holding, is_crowded, language) }</li> }
         </ul>
     }
@@ -50,12 +51,13 @@ fn violated(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Option<Htm
 
 /// The properties that hold: a click lists them. Beside the buttons of a crowded table there is only their number.
 fn others(others: &[Property], is_crowded: bool, language: Language) -> Html {
-    let names = others.iter().map(|one| language.part("property", one.id(), 0));
+    let names = others.iter().map(|property| language.part("property", property.id(), 0));
     let count = match others.len() {
         1 => say!(language, "property-holds").to_owned(),
         count => say!(language, "properties-hold", count = count),
     };
     let text = if is_crowded { others.len().to_string() } else { count.clone() };
+
     html! {
         <details class="others">
             <summary class="lamp" aria-label={count.clone()} title={count}>

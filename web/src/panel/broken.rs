@@ -28,7 +28,6 @@ impl Drawing for Broken {
     fn draw(&self) -> Html {
         let Self { broken, is_log, edits, language, dispatch } = self;
         let Some(broken) = &**broken else { return Html::default() };
-        let send = |msg: Msg| on_click(dispatch, msg);
         let close = say!(language, "broke-close");
         let entries = broken
             .entries
@@ -36,15 +35,17 @@ impl Drawing for Broken {
             .map(|entry| html! { <p key={entry.clone()} class="holds">{ entry }</p> });
         let steps = broken.steps.iter().map(|step| {
             html! {
-                <li key={step.record} class={class(step)}>{ view(step, *language, dispatch) }</li>
+                <li key={step.record} class={step_class(step)}>{ step_contents(step, *language, dispatch) }</li>
             }
         });
+
         let replay = match edits {
             0 => say!(language, "broke-again"),
             1 => say!(language, "broke-without-edit"),
             _ => say!(language, "broke-without-edits"),
         };
         let copy_link = Msg::Drawer(DrawerMsg::Copy(Copied::Link));
+
         html! {
             <section class="panel why broken" aria-label={say!(language, "panel.why")}>
                 <div class="panel-head">
@@ -53,7 +54,7 @@ impl Drawing for Broken {
                         class="plain close"
                         aria-label={close}
                         title={close}
-                        onclick={send(Msg::CloseAccount)}
+                        onclick={on_click(dispatch, Msg::CloseAccount)}
                     >
                         { "×" }
                     </button>
@@ -92,7 +93,7 @@ impl Drawing for Broken {
                         <button
                             key={property}
                             class="primary"
-                            onclick={send(Msg::Drawer(DrawerMsg::ShowBroken(place)))}
+                            onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ShowBroken(place)))}
                         >
                             { say!(language, "log-next", property = property) }
                         </button>
@@ -104,12 +105,17 @@ impl Drawing for Broken {
     }
 }
 
-fn class(step: &StepView) -> Classes {
-    classes!("step", term_class(step.term), of_kind(step.kind), step.is_here.then_some("is-here"))
+fn step_class(step: &StepView) -> Classes {
+    classes!(
+        "step",
+        term_class(step.term),
+        step_kind_class(step.kind),
+        step.is_here.then_some("is-here")
+    )
 }
 
 /// The class of a step's shape.
-pub(crate) const fn of_kind(kind: StepKind) -> &'static str {
+pub(crate) const fn step_kind_class(kind: StepKind) -> &'static str {
     match kind {
         StepKind::Rule => "is-rule",
         StepKind::Fault => "is-fault",
@@ -117,7 +123,7 @@ pub(crate) const fn of_kind(kind: StepKind) -> &'static str {
     }
 }
 
-fn view(step: &StepView, language: Language, dispatch: &Dispatch) -> Html {
+fn step_contents(step: &StepView, language: Language, dispatch: &Dispatch) -> Html {
     let record = step.record;
     html! {
         <>

@@ -7,33 +7,33 @@ use yew::prelude::*;
 
 /// A handler that sends `msg` at a click.
 pub(crate) fn on_click(dispatch: &Dispatch, msg: impl Into<Intent>) -> Callback<MouseEvent> {
-    sends(dispatch, msg.into())
+    emit_on_click(dispatch, msg.into())
 }
 
-fn sends(dispatch: &Dispatch, intent: Intent) -> Callback<MouseEvent> {
+fn emit_on_click(dispatch: &Dispatch, intent: Intent) -> Callback<MouseEvent> {
     dispatch.reform(move |_| intent.clone())
 }
 
 /// A button with a word on it.
 pub(crate) fn button(
     class: &'static str,
-    says: &'static str,
+    label: &'static str,
     msg: impl Into<Intent>,
     dispatch: &Dispatch,
 ) -> Html {
-    html! { <button {class} onclick={on_click(dispatch, msg)}>{ says }</button> }
+    html! { <button {class} onclick={on_click(dispatch, msg)}>{ label }</button> }
 }
 
 /// A button with a sign, and its meaning for screen readers.
 pub(crate) fn sign_button(
     class: &'static str,
-    says: &'static str,
+    label: &'static str,
     sign: &'static str,
     msg: impl Into<Intent>,
     dispatch: &Dispatch,
 ) -> Html {
     html! {
-        <button {class} aria-label={says} title={says} onclick={on_click(dispatch, msg)}>
+        <button {class} aria-label={label} title={label} onclick={on_click(dispatch, msg)}>
             { sign }
         </button>
     }
@@ -42,22 +42,22 @@ pub(crate) fn sign_button(
 /// One of several, of which one is on.
 pub(crate) fn choice(
     class: &'static str,
-    says: impl Into<AttrValue>,
+    label: impl Into<AttrValue>,
     is_on: bool,
     msg: impl Into<Intent>,
     dispatch: &Dispatch,
 ) -> Html {
-    let says = says.into();
+    let label = label.into();
     let class = classes!(class, is_on.then_some("is-on"));
     html! {
         <button
             type="button"
-            key={says.to_string()}
+            key={label.to_string()}
             {class}
             aria-pressed={is_on.to_string()}
             onclick={on_click(dispatch, msg)}
         >
-            { says }
+            { label }
         </button>
     }
 }

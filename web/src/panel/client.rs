@@ -38,6 +38,7 @@ impl Drawing for Client {
         if *is_log {
             return Html::default();
         }
+
         let onsubmit = dispatch.reform(|event: SubmitEvent| {
             event.prevent_default();
             Msg::Send
@@ -49,13 +50,7 @@ impl Drawing for Client {
             let value = event.target_unchecked_into::<HtmlSelectElement>().value();
             Msg::Target(value.parse().ok().and_then(NodeId::new))
         });
-        let choice = |id: NodeId| {
-            html! {
-                <option value={id.number().to_string()} selected={client.target == Some(id)}>
-                    { say!(language, "to-server", server = id) }
-                </option>
-            }
-        };
+
         html! {
             <section class="panel client" aria-label={say!(language, "panel.client")}>
                 <div class="panel-head"><h2>{ say!(language, "panel.client") }</h2></div>
@@ -78,7 +73,7 @@ impl Drawing for Client {
                         <option value="" selected={client.target.is_none()}>
                             { say!(language, "to-leader") }
                         </option>
-                        { for NodeSet::first(*servers).iter().map(choice) }
+                        { for NodeSet::first(*servers).iter().map(|id| target_option(id, client.target, *language)) }
                     </select>
                     <button type="submit">{ say!(language, "send") }</button>
                 </form>
@@ -94,18 +89,28 @@ impl Drawing for Client {
     }
 }
 
+fn target_option(id: NodeId, target: Option<NodeId>, language: Language) -> Html {
+    html! {
+        <option value={id.number().to_string()} selected={target == Some(id)}>
+            { say!(language, "to-server", server = id) }
+        </option>
+    }
+}
+
 /// The choice of how a read is answered (thesis §6.4).
 fn reads(chosen: Option<ReadBy>, language: Language, dispatch: &Dispatch) -> Html {
-    let all = [None].into_iter().chain(ReadBy::ALL.map(Some));
-    let one = |by: Option<ReadBy>| {
-        let is_on = by == chosen;
-        let says =
-            by.map_or(say!(language, "through-log"), |by| language.part("choice", by.id(), 0));
-        html! { { choice("", says, is_on, Msg::ReadBy(by), dispatch) } }
-    };
+    let methods = [None].into_iter().chain(ReadBy::ALL.map(Some));
+    let buttons = methods.map(|method| {
+        let label = match method {
+            Some(method) => language.part("choice", method.id(), 0),
+            None => say!(language, "through-log"),
+        };
+        choice("", label, method == chosen, Msg::ReadBy(method), dispatch)
+    });
+
     html! {
         <div class="seek reads">
-            <div role="group" aria-label={say!(language, "answered-by")}>{ for all.map(one) }</div>
+            <div role="group" aria-label={say!(language, "answered-by")}>{ for buttons }</div>
         </div>
     }
 }
@@ -129,12 +134,12 @@ fn request(
     dispatch: &Dispatch,
 ) -> Html {
     let id = request.id;
-    let overwrite = overwritten.iter().find(|it| it.0 == id).map(|it| StoryMsg::Reveal(it.1));
+    let overwrite = overwritten.iter().find(|(request, _)| *request == id);
+    let overwrite = overwrite.map(|(_, event)| StoryMsg::Reveal(*event));
     let class = classes!(outcome_class(request.state), overwrite.map(|_| "has-trace"));
-    let pin = || {
-        button("plain small", say!(language, "pin"), Intent::Pin(Pin::Reply(Some(id.0))), dispatch)
-    };
+    let pin = Intent::Pin(Pin::Reply(Some(id.0)));
     let open = on_click(dispatch, Msg::OpenRequest(id));
+
     html! {
         <li key={id.0} class={request.detail.is_some().then_some("is-open")}>
             <button
@@ -171,7 +176,9 @@ fn request(
             }
             if let Some(detail) = &request.detail {
                 <p class="detail">{ detail }</p>
-                <span class="pin-it">{ pin() }</span>
+                <span class="pin-it">
+                    { button("plain small", say!(language, "pin"), pin, dispatch) }
+                </span>
             }
         </li>
     }
@@ -186,10 +193,10 @@ fn visible_hint(request: &RequestView) -> Option<&String> {
 }
 
 /// A button that performs an action of the request's client.
-fn action(act: &Act, sign: &'static str, says: &'static str, dispatch: &Dispatch) -> Html {
+fn action(act: &Act, sign: &'static str, label: &'static str, dispatch: &Dispatch) -> Html {
     let onclick = on_click(dispatch, Msg::Act(act.clone()));
     html! {
-        <button type="button" class="again" title={says} aria-label={says} {onclick}>
+        <button type="button" class="again" title={label} aria-label={label} {onclick}>
             { sign }
         </button>
     }

@@ -12,10 +12,10 @@ pub(crate) use message::Drawn;
 pub(crate) use server::name_of;
 
 use super::drawing::{Drawing, drawn};
-use super::pair::{label, switch, whose};
+use super::pair::{label, run_label, switch};
 use super::part::Part;
 use dock::dock;
-use message::{message_of, nearest};
+use message::{message_of, nearest, parse_id};
 use raft::NodeId;
 use scenario::say;
 use server::Server;
@@ -68,7 +68,7 @@ impl Drawing for Cluster {
         let Self { cluster, pair, card, ring, size, is_log, has_both, language, dispatch, .. } =
             self;
 
-        let (width, height) = (size.width, size.height);
+        let Size { width, height } = *size;
         let composing = cluster.composing.as_ref();
 
         // The timers are moved by their handles.
@@ -98,6 +98,7 @@ impl Drawing for Cluster {
             composing.map(|_| "is-composing"),
             (!ring.has_labels()).then_some("is-crowded")
         );
+
         html! {
             <section
                 class="panel cluster"
@@ -107,7 +108,7 @@ impl Drawing for Cluster {
                     <h2>{ say!(language, "panel.cluster") }</h2>
                     if self.has_legend { { super::legend::menu(cluster, *is_log, *language) } }
                     if *has_both {
-                        { whose(pair.as_ref()) }
+                        { run_label(pair.as_ref()) }
                     } else if let Some(names) = &**pair {
                         { switch(names, dispatch) }
                     }
@@ -122,9 +123,9 @@ impl Drawing for Cluster {
                         viewBox={format!("0 0 {} {}", width.px(), height.px())}
                         role="group"
                         onpointerdown={drag::begin}
-                        onpointermove={drag::go_on(ring.clone(), *language)}
+                        onpointermove={drag::on_move(ring.clone(), *language)}
                         onpointerup={drag::end(ring.clone(), dispatch)}
-                        onpointercancel={drag::give_up}
+                        onpointercancel={drag::cancel}
                         aria-label={say!(language, "panel.cluster")}
                     >
                         { drawn("network", network) }
@@ -133,10 +134,10 @@ impl Drawing for Cluster {
                         <g class="servers">{ for servers }</g>
                         <g
                             data-name={MESSAGES}
-                            onpointerdown={pick(dispatch)}
-                            onpointermove={dispatch.reform(|it: PointerEvent| Intent::Hold(it.pointer_type() != "touch"))}
+                            onpointerdown={select_by_pointer(dispatch)}
+                            onpointermove={dispatch.reform(|event: PointerEvent| Intent::Hold(event.pointer_type() != "touch"))}
                             onpointerout={dispatch.reform(|_| Intent::Hold(false))}
-                            onkeydown={press(dispatch)}
+                            onkeydown={select_by_key(dispatch)}
                         />
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
                     </svg>
@@ -149,18 +150,20 @@ impl Drawing for Cluster {
 
 /// The head of the panel: the most common faults, and the menu with all others.
 fn head(cluster: &frame::Cluster, can_add: bool, language: Language, dispatch: &Dispatch) -> Html {
-    let send = |msg: Msg| on_click(dispatch, msg);
     if let Some(composer) = &cluster.composing {
         return compose(composer, language, dispatch);
     }
     if cluster.asks {
         return html! { <p key="asks" class="asks">{ say!(language, "press-server") }</p> };
     }
+
     let groups: Vec<String> = cluster.groups.iter().map(ToString::to_string).collect();
     let groups = groups.join(" | ");
-    let leaders = cluster.servers.iter().filter(|it| it.standing == RoleKind::Leader);
-    let crash =
-        leaders.max_by_key(|it| it.term).map(|it| send(Msg::Act(ServerAct::Crash(it.id).into())));
+    let leaders = cluster.servers.iter().filter(|server| server.standing == RoleKind::Leader);
+    let crash = leaders
+        .max_by_key(|server| server.term)
+        .map(|server| on_click(dispatch, Msg::Act(ServerAct::Crash(server.id).into())));
+
     html! {
         <div key={if cluster.can_heal { "cut" } else { "whole" }} class="composer">
             if !groups.is_empty() {
@@ -177,11 +180,11 @@ fn head(cluster: &frame::Cluster, can_add: bool, language: Language, dispatch: &
                 <button
                     class="small primary heal"
                     aria-label={say!(language, "heal")}
-                    onclick={send(Msg::Act(LinkAct::Heal().into()))}
+                    onclick={on_click(dispatch, Msg::Act(LinkAct::Heal().into()))}
                 >
                     { language.part("act", "heal", 0) }
                 </button>
-            } else if 1 < cluster.servers.len() {
+            } else if cluster.servers.len() > 1 {
                 { button("small", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
             }
             if let (Some(id), true) = (cluster.next, can_add) {
@@ -207,26 +210,28 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
         Composed::Members => language.part("act", "members", 0),
         Composed::Several => say!(language, "several"),
     };
-    let make = |item: &frame::Item| {
-        let class = classes!("small", item.is_harm.then_some("danger"));
-        html! {
-            <button
-                key={item.label.clone()}
-                {class}
-                disabled={item.refusal.is_some()}
-                title={item.refusal.clone()}
-                onclick={on_click(dispatch, item.message.clone())}
-            >
-                { &item.label }
-            </button>
-        }
-    };
+
     html! {
         <div key="composing" data-name={COMPOSER} class="composer" tabindex="-1" role="group" aria-label={name}>
             <span role="status">{ composer.hint }</span>
-            { for composer.makes.iter().map(make) }
+            { for composer.makes.iter().map(|item| composed_action(item, dispatch)) }
             { button("small", say!(language, "cancel"), Msg::GiveUpComposed, dispatch) }
         </div>
+    }
+}
+
+fn composed_action(item: &frame::Item, dispatch: &Dispatch) -> Html {
+    let class = classes!("small", item.is_harm.then_some("danger"));
+    html! {
+        <button
+            key={item.label.clone()}
+            {class}
+            disabled={item.refusal.is_some()}
+            title={item.refusal.clone()}
+            onclick={on_click(dispatch, item.message.clone())}
+        >
+            { &item.label }
+        </button>
     }
 }
 
@@ -256,11 +261,12 @@ impl Drawing for LinkTargets {
 
         let dispatch = &self.dispatch;
         let point = on_link(dispatch, Intent::PointAtLink);
-        let onpointermove = move |event: PointerEvent| {
+        let onpointermove = Callback::from(move |event: PointerEvent| {
             if event.pointer_type() != "touch" && event.buttons() == 0 {
                 point.emit(event.into());
             }
-        };
+        });
+
         html! {
             <g
                 class="ways"
@@ -286,6 +292,7 @@ impl LinkTargets {
                 dispatch.emit(Intent::SelectSite(position));
             }
         });
+
         html! {
             <path
                 key={site.to_string()}
@@ -305,18 +312,22 @@ impl LinkTargets {
 fn on_link(dispatch: &Dispatch, intent: fn(NodeId, NodeId) -> Intent) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
-        let name = event.target_dyn_into::<Element>().and_then(|it| it.get_attribute("data-link"));
-        let ends = name.as_deref().and_then(|name| name.split_once('-'));
-        let server = |end: &str| NodeId::new(end.parse().ok()?);
-        if let Some((one, other)) = ends.and_then(|(a, b)| server(a).zip(server(b))) {
+        if let Some((one, other)) = link_at(&event) {
             event.prevent_default();
             dispatch.emit(intent(one, other));
         }
     })
 }
 
+/// The ends of the link under the pointer.
+fn link_at(event: &MouseEvent) -> Option<(NodeId, NodeId)> {
+    let name = event.target_dyn_into::<Element>()?.get_attribute("data-link")?;
+    let (one, other) = name.split_once('-')?;
+    Some((parse_id(one)?, parse_id(other)?))
+}
+
 /// A message is picked when the pointer goes down on it: it moves on before the pointer comes up.
-fn pick(dispatch: &Dispatch) -> Callback<PointerEvent> {
+fn select_by_pointer(dispatch: &Dispatch) -> Callback<PointerEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         if let Some(id) = nearest(&event) {
@@ -325,7 +336,7 @@ fn pick(dispatch: &Dispatch) -> Callback<PointerEvent> {
     })
 }
 
-fn press(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
+fn select_by_key(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let message = event.target_dyn_into::<Element>().as_ref().and_then(message_of);

@@ -39,10 +39,10 @@ pub(crate) fn tools(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let button = |group: &&[Tool]| {
-        let first = group.iter().copied().find(|it| offered.contains(it))?;
+    let buttons = GROUPS.iter().filter_map(|group| {
+        let first = group.iter().copied().find(|tool| offered.contains(tool))?;
         // A second click closes the drawer, whichever tool of the group it shows.
-        let shown = open.filter(|it| group.contains(it));
+        let shown = open.filter(|tool| group.contains(tool));
         let name = if group.contains(&Tool::Find) {
             say!(language, "analyze")
         } else {
@@ -60,8 +60,9 @@ pub(crate) fn tools(
                 { name }
             </button>
         })
-    };
-    html! { <nav class="tools">{ for GROUPS.iter().filter_map(button) }</nav> }
+    });
+
+    html! { <nav class="tools">{ for buttons }</nav> }
 }
 
 /// The tools that share a button in the header. The drawer has a tab for each.
@@ -78,27 +79,33 @@ fn group_of(tool: Tool) -> &'static [Tool] {
 /// The tabs of the tools in the same group.
 fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatch) -> Html {
     let group: Vec<Tool> =
-        group_of(open).iter().copied().filter(|it| offered.contains(it)).collect();
-    let tab = |tool: &Tool| {
-        let onclick =
-            (*tool != open).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Open(*tool))));
-        let button_class = classes!("plain", "tool", (*tool == open).then_some("is-open"));
-        html! {
-            <button
-                role="tab"
-                title={language.part("panel", tool.id(), 1)}
-                class={button_class}
-                aria-selected={(*tool == open).to_string()}
-                {onclick}
-            >
-                { language.part("panel", tool.id(), 0) }
-            </button>
-        }
-    };
+        group_of(open).iter().copied().filter(|tool| offered.contains(tool)).collect();
+
     html! {
-        if 1 < group.len() {
-            <div class="siblings" role="tablist">{ for group.iter().map(tab) }</div>
+        if group.len() > 1 {
+            <div class="siblings" role="tablist">
+                { for group.iter().map(|tool| tab(*tool, open, language, dispatch)) }
+            </div>
         }
+    }
+}
+
+fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html {
+    let is_open = tool == open;
+    let msg = Msg::Drawer(DrawerMsg::Open(tool));
+    let onclick = if is_open { None } else { Some(on_click(dispatch, msg)) };
+    let button_class = classes!("plain", "tool", is_open.then_some("is-open"));
+
+    html! {
+        <button
+            role="tab"
+            title={language.part("panel", tool.id(), 1)}
+            class={button_class}
+            aria-selected={is_open.to_string()}
+            {onclick}
+        >
+            { language.part("panel", tool.id(), 0) }
+        </button>
     }
 }
 
@@ -128,15 +135,15 @@ impl Drawing for Drawer {
 }
 
 impl Drawer {
-    /// The open drawer, which the first seconds do without.
+    /// Draws the open drawer.
     fn open(&self, view: &DrawerView) -> Html {
         let Self { is_readonly, language, dispatch, .. } = self;
         let tool = view.tool;
         let is_wide = view.is_wide;
-        let send = |msg: Msg| on_click(dispatch, msg);
         let annex = &*self.annex;
         let report = self.report.as_deref();
         let draft = self.draft.as_deref();
+
         let slot = Slot::Drawer {
             content: &view.content,
             annex,
@@ -147,6 +154,7 @@ impl Drawer {
             trials: self.trials.as_deref(),
         };
         let close = Msg::Drawer(DrawerMsg::Shut);
+
         html! {
             <section
                 class="panel drawer"
@@ -165,7 +173,7 @@ impl Drawer {
                         aria-pressed={is_wide.to_string()}
                         aria-label={say!(language, "widen")}
                         title={say!(language, "widen")}
-                        onclick={send(Msg::Drawer(DrawerMsg::Widen(!is_wide)))}
+                        onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Widen(!is_wide)))}
                     >
                         { "⇔" }
                     </button>

@@ -13,7 +13,7 @@ const TEXT: &str = "text";
 /// One element.
 pub(crate) struct Handle {
     element: Element,
-    said: Vec<(&'static str, String)>,
+    values: Vec<(&'static str, String)>,
 }
 
 /// Elements that components draw in a playground, by their names.
@@ -24,12 +24,12 @@ pub(crate) struct Handles {
 
 impl Handle {
     pub(crate) const fn new(element: Element) -> Self {
-        Self { element, said: Vec::new() }
+        Self { element, values: Vec::new() }
     }
 
     /// Sets an attribute, if its value changed.
     pub(crate) fn set(&mut self, name: &'static str, value: String) {
-        if self.is_news(name, &value) {
+        if self.has_changed(name, &value) {
             // Every name that the page sets is one that the browser accepts.
             drop(self.element.set_attribute(name, &value));
             self.remember(name, value);
@@ -38,7 +38,7 @@ impl Handle {
 
     /// Sets the text, if it changed.
     pub(crate) fn text(&mut self, text: &str) {
-        if self.is_news(TEXT, text) {
+        if self.has_changed(TEXT, text) {
             // A new node would make the browser check every `:has()` rule around it.
             match self.element.first_child() {
                 Some(node) => node.set_node_value(Some(text)),
@@ -50,7 +50,7 @@ impl Handle {
 
     /// True if this attribute has been set.
     pub(crate) fn has_attribute(&self, name: &str) -> bool {
-        self.said.iter().any(|(said, _)| *said == name)
+        self.values.iter().any(|(known, _)| *known == name)
     }
 
     /// True if the element is still in the document.
@@ -63,14 +63,14 @@ impl Handle {
         self.element.remove();
     }
 
-    fn is_news(&self, name: &str, value: &str) -> bool {
-        !self.said.iter().any(|(said, what)| *said == name && what == value)
+    fn has_changed(&self, name: &str, value: &str) -> bool {
+        !self.values.iter().any(|(known, last)| *known == name && last == value)
     }
 
     fn remember(&mut self, name: &'static str, value: String) {
-        match self.said.iter_mut().find(|(said, _)| *said == name) {
-            Some((_, what)) => *what = value,
-            None => self.said.push((name, value)),
+        match self.values.iter_mut().find(|(known, _)| *known == name) {
+            Some((_, last)) => *last = value,
+            None => self.values.push((name, value)),
         }
     }
 }
@@ -97,9 +97,8 @@ impl Handles {
 
     /// Forgets the elements that are no longer in the document, or have become others.
     pub(crate) fn forget_disconnected(&mut self) {
-        let is_it = |handle: &Handle, name: &str| {
-            handle.element.get_attribute(NAME).is_some_and(|said| said == name)
-        };
-        self.by_name.retain(|name, handle| handle.is_connected() && is_it(handle, name));
+        self.by_name.retain(|name, handle| {
+            handle.is_connected() && handle.element.get_attribute(NAME).as_ref() == Some(name)
+        });
     }
 }

@@ -20,14 +20,15 @@ pub(crate) fn panel(
     language: Language,
     dispatch: Dispatch,
 ) -> Html {
-    let class = headline.as_ref().map(|it| {
+    let class = headline.as_ref().map(|headline| {
         classes!(
             "health",
-            it.has_forecast().then_some("has-forecast"),
-            it.is_violation.then_some("is-violation"),
-            it.is_outdated.then_some("is-outdated")
+            headline.has_forecast().then_some("has-forecast"),
+            headline.is_violation.then_some("is-violation"),
+            headline.is_outdated.then_some("is-outdated")
         )
     });
+
     html! {
         <section
             data-name={HEADLINE}
@@ -51,6 +52,7 @@ struct Props {
 fn Contents(props: &Props) -> Html {
     let Props { headline, dispatch } = props;
     let announcement = use_memo(headline.kind, |_| headline.sentence.clone());
+
     // The buttons that were there when the pointer or the focus came. They stay until it leaves or presses one.
     let held = use_state_eq(|| None::<Vec<(String, Intent)>>);
     let hold = {
@@ -66,17 +68,19 @@ fn Contents(props: &Props) -> Html {
         let held = held.setter();
         Callback::from(move |()| held.set(None))
     };
-    let button = |(place, repair): (usize, &(String, Intent))| {
+
+    let repairs = held.as_ref().unwrap_or(&headline.repairs).iter().enumerate();
+    let buttons = repairs.filter(|(_, (_, intent))| !is_heal(intent)).map(|(place, repair)| {
         let (label, intent) = repair.clone();
         let is_current = !headline.is_outdated && headline.repairs.contains(repair);
         let release = release.clone();
         let dispatch = dispatch.clone();
-        let onclick = move |_: MouseEvent| {
+        let onclick = Callback::from(move |_: MouseEvent| {
             release.emit(());
             if is_current {
                 dispatch.emit(intent.clone());
             }
-        };
+        });
         html! {
             <button
                 class={(place == 0).then_some("primary")}
@@ -88,7 +92,8 @@ fn Contents(props: &Props) -> Html {
                 <span key={label.clone()}>{ label }</span>
             </button>
         }
-    };
+    });
+
     html! {
         <>
             <p key={headline.sentence.clone()} class="health-main">{ &headline.sentence }</p>
@@ -101,7 +106,7 @@ fn Contents(props: &Props) -> Html {
                 onpointerleave={release.reform(|_| ())}
                 onfocusout={release.reform(|_| ())}
             >
-                { for held.as_ref().unwrap_or(&headline.repairs).iter().enumerate().filter(|(_, it)| !is_heal(&it.1)).map(button) }
+                { for buttons }
             </div>
             <p key="announcement" class="unseen" aria-live="polite">
                 <span key={announcement.to_string()}>{ announcement.as_str() }</span>
@@ -112,6 +117,6 @@ fn Contents(props: &Props) -> Html {
 
 /// True for a plain Heal. The ring has that button, where it stays in place while the sentence changes.
 fn is_heal(intent: &Intent) -> bool {
-    let heal = || LinkAct::Heal().into();
-    *intent == Msg::Act(heal()).into() || *intent == Msg::ActAll(vec![heal()]).into()
+    let heal = sim::Act::from(LinkAct::Heal());
+    *intent == Msg::Act(heal.clone()).into() || *intent == Msg::ActAll(vec![heal]).into()
 }

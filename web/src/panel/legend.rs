@@ -70,21 +70,24 @@ fn shapes(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
         MessageKind::Acknowledgement,
         MessageKind::Refusal,
     ];
-    let item = |kind: MessageKind| {
-        html! {
-            <li>
-                <svg class="term-none" viewBox="-13 -10 26 20" aria-hidden="true">
-                    <use href={format!("#{}", shape_id(kind))} />
-                </svg>
-                { language.part("message", kind.id(), 1) }
-            </li>
-        }
-    };
+
     html! {
         <ul class="shapes">
-            { for KINDS.into_iter().chain(has_snapshots.then_some(MessageKind::Snapshot)).map(item) }
+            { for KINDS.into_iter().map(|kind| message_item(kind, language)) }
+            if has_snapshots { { message_item(MessageKind::Snapshot, language) } }
             { for marks.iter().map(|mark| mark_item(*mark, language)) }
         </ul>
+    }
+}
+
+fn message_item(kind: MessageKind, language: Language) -> Html {
+    html! {
+        <li>
+            <svg class="term-none" viewBox="-13 -10 26 20" aria-hidden="true">
+                <use href={format!("#{}", shape_id(kind))} />
+            </svg>
+            { language.part("message", kind.id(), 1) }
+        </li>
     }
 }
 

@@ -4,7 +4,7 @@ use super::drawing::Drawing;
 use super::part::Part;
 use super::pins;
 use super::question::{goal, question};
-use super::word::told;
+use super::word::glossary_text;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use scenario::{Word, say};
@@ -58,10 +58,10 @@ impl Drawing for Lesson {
             asks_figure_8,
             pinned,
         } = self;
-        let send = |msg: Msg| on_click(dispatch, msg);
         let Some(lesson) = &**lesson else {
             return Html::default();
         };
+
         let note_class = classes!("note", lesson.is_passing.then_some("is-passing"));
         let (screen, screen_label) = if *fits_stage {
             (Screen::Stage, say!(language, "stage-return"))
@@ -74,6 +74,7 @@ impl Drawing for Lesson {
         let screen_class =
             if screen == Screen::Present { "plain icon small present" } else { "plain icon small" };
         let edit_logs = Intent::Edit(Edit::OpenInitial);
+
         html! {
             <section class="panel lesson" aria-label={say!(language, "panel.lesson")}>
                 <div class="panel-head">
@@ -85,7 +86,7 @@ impl Drawing for Lesson {
                     <span class="turn">
                         <button
                             disabled={lesson.place <= 1 && !lesson.is_left}
-                            onclick={send(Msg::PreviousNote)}
+                            onclick={on_click(dispatch, Msg::PreviousNote)}
                         >
                             { say!(language, "back") }
                         </button>
@@ -104,7 +105,7 @@ impl Drawing for Lesson {
                     aria-label={say!(language, "panel.lesson")}
                 >
                     if !lesson.note.is_empty() {
-                        <p key={lesson.note.clone()}>{ told(&lesson.note, words, *language) }</p>
+                        <p key={lesson.note.clone()}>{ glossary_text(&lesson.note, words, *language) }</p>
                     }
                     { for pinned.as_ref().map(|it| pins::pinned(it, *language)) }
                     if let Some(asked) = &lesson.question {
@@ -122,7 +123,7 @@ impl Drawing for Lesson {
                         </p>
                     }
                     if lesson.is_last && *asks_figure_8 { { figure_8(*language, dispatch) } }
-                    { write_it(lesson, exercise.as_ref(), *language) }
+                    { exercise_link(lesson, exercise.as_ref(), *language) }
                     if lesson.is_left { <p class="left">{ say!(language, "lesson-left") }</p> }
                 </div>
             </section>
@@ -130,8 +131,12 @@ impl Drawing for Lesson {
     }
 }
 
-/// The way from the last note to the lesson's exercise, if it has one.
-pub(crate) fn write_it(lesson: &LessonView, exercise: Option<&String>, language: Language) -> Html {
+/// The link from the last note to the lesson's exercise, if it has one.
+pub(crate) fn exercise_link(
+    lesson: &LessonView,
+    exercise: Option<&String>,
+    language: Language,
+) -> Html {
     if !lesson.is_last {
         return Html::default();
     }
@@ -144,24 +149,25 @@ pub(crate) fn write_it(lesson: &LessonView, exercise: Option<&String>, language:
 
 /// The progress as a line.
 pub(crate) fn steps(lesson: &LessonView) -> Html {
-    let step = |place: usize| {
+    let dots = (1..=lesson.of).map(|place| {
         let class = match place.cmp(&lesson.place) {
             std::cmp::Ordering::Less => "is-done",
             std::cmp::Ordering::Equal => "is-here",
             std::cmp::Ordering::Greater => "",
         };
         html! { <i {class} /> }
-    };
-    html! { <p class="steps" aria-hidden="true">{ for (1..=lesson.of).map(step) }</p> }
+    });
+    html! { <p class="steps" aria-hidden="true">{ for dots }</p> }
 }
 
-/// To the next note; at the last, to the next lesson, or on with the run.
+/// The button that leads to the next note. At the last one, it opens the next lesson, or lets the run play on.
 pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatch) -> Html {
     let (key, says, msg) = match lesson.next_lesson {
         _ if !lesson.is_last || lesson.is_left => ("next", say!(language, "next"), Msg::NextNote),
         Some(name) => ("next-lesson", say!(language, "next-lesson"), Msg::OpenLesson(name)),
         None => ("play-on", say!(language, "play-on"), Msg::CloseLesson),
     };
+
     // While something is to be answered or done, going on is not the first thing to do.
     let is_open = lesson.question.as_ref().is_some_and(|question| question.is_open)
         || lesson.goal.as_ref().is_some_and(|goal| goal.reached.is_none());
@@ -171,13 +177,13 @@ pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatc
 
 /// The buttons with which the lesson on Figure 8 ends.
 pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
-    let ask = |(is_later, part): (bool, &str)| {
+    let buttons = [(false, "c"), (true, "e")].into_iter().map(|(is_later, part)| {
         let onclick = on_click(dispatch, Intent::Search(SearchMsg::Figure8(is_later)));
         html! {
             <button class="small" title={figure_8_title(is_later, language)} {onclick}>
                 { say!(language, "search-ask-figure", part = part) }
             </button>
         }
-    };
-    html! { <p class="figure-8">{ for [(false, "c"), (true, "e")].into_iter().map(ask) }</p> }
+    });
+    html! { <p class="figure-8">{ for buttons }</p> }
 }

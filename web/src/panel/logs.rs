@@ -2,9 +2,9 @@
 
 mod table;
 
-use super::button::{choice, on_click};
+use super::button::{button, choice, on_click};
 use super::drawing::Drawing;
-use super::pair::{label, whose};
+use super::pair::{label, run_label};
 use super::part::Part;
 use super::{legend, pins, term_class};
 use crate::dispatch::Dispatch;
@@ -56,10 +56,10 @@ impl Drawing for Logs {
     fn draw(&self) -> Html {
         let Self { logs, pair, lamps, table, can_ask, asked, pinned, .. } = self;
         let Self { exception, is_log, language, back_to_code, dispatch, .. } = self;
-        let variables = pinned.as_ref().map_or(&[][..], |it| &it.variables);
+        let variables = pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
         let pins_progress = pinned
             .iter()
-            .flat_map(|it| &it.pins)
+            .flat_map(|pinned| &pinned.pins)
             .any(|pin| matches!(pin, Pin::Variable(Variable::NextIndex | Variable::MatchIndex)));
         let drawing = LogsDrawing {
             logs,
@@ -74,6 +74,7 @@ impl Drawing for Logs {
         let has_conflict =
             logs.rows.iter().flat_map(|it| &it.cells).flatten().any(|it| it.conflicts);
         let toggle_terms = Intent::ShrinkLogs(!table.is_compact);
+
         html! {
             <section
                 class="panel logs"
@@ -81,7 +82,7 @@ impl Drawing for Logs {
             >
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
-                    { whose(pair.as_ref()) }
+                    { run_label(pair.as_ref()) }
                     if exception.is_none() {
                         { super::badges::badges(lamps, table.is_crowded, *language, dispatch) }
                     }
@@ -136,17 +137,13 @@ impl Drawing for Logs {
 fn on_table_click(can_ask: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
-        let number = |name: &str| {
-            let found =
-                event.target_dyn_into::<Element>()?.closest(&format!("[{name}]")).ok()??;
-            found.get_attribute(name)?.parse::<usize>().ok()
-        };
-        if let Some(position) = number("data-overwrite") {
+        if let Some(position) = data_number(&event, "data-overwrite") {
             return dispatch.emit(Intent::Story(StoryMsg::Reveal(position)));
         }
 
-        let Some(id) = number("data-server").and_then(|it| NodeId::new(it as u8)) else { return };
-        match number("data-index") {
+        let Some(number) = data_number(&event, "data-server") else { return };
+        let Some(id) = NodeId::new(number as u8) else { return };
+        match data_number(&event, "data-index") {
             Some(index) if can_ask => dispatch.emit(Intent::Edit(Edit::Select(id, index))),
             Some(_) => {}
             None => dispatch.emit(Msg::Select(id)),
@@ -154,17 +151,25 @@ fn on_table_click(can_ask: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
     })
 }
 
-/// Back and forth through a log that is longer than the table.
+/// The number in an attribute of the clicked element, or of its nearest ancestor that has the attribute.
+fn data_number(event: &MouseEvent, attribute: &str) -> Option<usize> {
+    let target = event.target_dyn_into::<Element>()?;
+    let holder = target.closest(&format!("[{attribute}]")).ok()??;
+    holder.get_attribute(attribute)?.parse().ok()
+}
+
+/// The buttons that scroll through a log that is longer than the table.
 fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Html {
     let columns = logs.columns as u64;
     if logs.first <= Index(1) && logs.last.0 <= columns {
         return Html::default();
     }
+
     let step = columns.saturating_sub(2).max(1);
-    let to = |index: Option<Index>| on_click(dispatch, Msg::ScrollLogs(index));
     let earlier = Index(logs.first.0.saturating_sub(step).max(1));
     let later = Index(logs.first.0 + step);
     let at_end = logs.last.0 < logs.first.0 + columns;
+
     html! {
         <div class="scrolling" role="group" aria-label={say!(language, "panel.logs")}>
             <button
@@ -172,7 +177,7 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
                 aria-label={say!(language, "earlier")}
                 title={say!(language, "earlier")}
                 disabled={logs.first <= Index(1)}
-                onclick={to(Some(earlier))}
+                onclick={on_click(dispatch, Msg::ScrollLogs(Some(earlier)))}
             >
                 { "◀" }
             </button>
@@ -181,11 +186,11 @@ fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Htm
                 aria-label={say!(language, "later")}
                 title={say!(language, "later")}
                 disabled={at_end}
-                onclick={to(Some(later))}
+                onclick={on_click(dispatch, Msg::ScrollLogs(Some(later)))}
             >
                 { "▶" }
             </button>
-            <button class="small" onclick={to(None)}>{ say!(language, "newest") }</button>
+            { button("small", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) }
         </div>
     }
 }

@@ -66,7 +66,7 @@ pub(crate) fn presses(event: &KeyboardEvent) -> bool {
 }
 
 /// The class that gives an element the shape of a role.
-pub(crate) const fn standing_class(standing: RoleKind) -> &'static str {
+pub(crate) const fn role_class(standing: RoleKind) -> &'static str {
     match standing {
         RoleKind::Down => "is-down",
         RoleKind::Learner => "is-learner",

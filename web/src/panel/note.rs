@@ -23,12 +23,13 @@ pub(crate) fn note_form(
         Intent::TypeNote(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
     let keys = dispatch.clone();
-    let onkeydown = move |event: KeyboardEvent| {
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" && !crate::ports::is_for_ime(&event) {
             event.prevent_default();
             keys.emit(Intent::SaveNote);
         }
-    };
+    });
+
     html! {
         <section class="note-form" aria-label={say!(language, "note-text")}>
             <textarea

@@ -8,29 +8,31 @@ use yew::prelude::*;
 
 /// The switch between two runs.
 pub(super) fn switch(names: &Names, dispatch: &Dispatch) -> Html {
-    let side = |side: usize| {
-        let is_on = names.is_changed == (side == 1);
-        let turn = (!is_on).then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Turn)));
-        let says = names.sides[side].clone();
-        html! {
-            <button
-                key={says.clone()}
-                class={classes!("small", is_on.then_some("is-on"))}
-                aria-pressed={is_on.to_string()}
-                aria-label={names.whole(side)}
-                title={names.whole(side)}
-                onclick={turn}
-            >
-                { says }
-            </button>
-        }
-    };
     html! {
         <span class="which-run" role="group" aria-label={names.subject}>
             <span class="whose">{ names.subject }</span>
-            { side(0) }
-            { side(1) }
+            { run_button(names, 0, dispatch) }
+            { run_button(names, 1, dispatch) }
         </span>
+    }
+}
+
+/// The button of one run: 0 is the original, and 1 the changed one.
+fn run_button(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
+    let is_on = names.is_changed == (side == 1);
+    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::Drawer(DrawerMsg::Turn))) };
+    let name = names.sides[side].clone();
+    html! {
+        <button
+            key={name.clone()}
+            class={classes!("small", is_on.then_some("is-on"))}
+            aria-pressed={is_on.to_string()}
+            aria-label={names.whole(side)}
+            title={names.whole(side)}
+            onclick={turn}
+        >
+            { name }
+        </button>
     }
 }
 
@@ -40,11 +42,11 @@ pub(super) fn label(panel: &'static str, pair: Option<&Names>) -> String {
 }
 
 /// The run whose state a panel shows, if two are compared.
-pub(super) fn whose(pair: Option<&Names>) -> Html {
+pub(super) fn run_label(pair: Option<&Names>) -> Html {
     match pair {
         Some(names) => {
-            let says = names.shown();
-            html! { <span key={says.clone()} class="whose">{ says }</span> }
+            let name = names.shown();
+            html! { <span key={name.clone()} class="whose">{ name }</span> }
         }
         None => Html::default(),
     }

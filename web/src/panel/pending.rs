@@ -20,14 +20,17 @@ use yew::prelude::*;
 
 /// The switch between automatic and manual mode.
 pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> Html {
-    let one = |(is_on, says): (bool, &'static str)| match set_manual(is_on) {
-        Some(act) if is_on != is_manual => choice("", says, false, Msg::Act(act), dispatch),
-        Some(_) | None => choice("", says, true, Msg::Dismiss, dispatch),
-    };
-    let both = [(false, say!(language, "mode-auto")), (true, say!(language, "mode-manual"))];
+    let modes = [(false, say!(language, "mode-auto")), (true, say!(language, "mode-manual"))];
+    let buttons = modes.map(|(selects_manual, label)| match set_manual(selects_manual) {
+        Some(act) if selects_manual != is_manual => {
+            choice("", label, false, Msg::Act(act), dispatch)
+        }
+        Some(_) | None => choice("", label, true, Msg::Dismiss, dispatch),
+    });
+
     html! {
         <div class="seek mode">
-            <div role="group" aria-label={say!(language, "mode")}>{ for both.map(one) }</div>
+            <div role="group" aria-label={say!(language, "mode")}>{ for buttons }</div>
         </div>
     }
 }
@@ -68,7 +71,7 @@ impl Drawing for PendingList {
                     aria-label={say!(language, "pending-title")}
                 >
                     <ul>{ for pending.messages.iter().map(|it| self.message(it)) }</ul>
-                    if 0 < pending.more {
+                    if pending.more > 0 {
                         <p key={pending.more} class="hint">
                             { say!(language, "pending-more", count = pending.more) }
                         </p>
@@ -104,6 +107,7 @@ impl PendingList {
             let value = id.number().to_string();
             html! { <option {value} selected={filter == Some(id)}>{ id.to_string() }</option> }
         });
+
         html! {
             <select aria-label={say!(self.language, "pending-filter")} {onchange}>
                 <option selected={filter.is_none()}>{ say!(self.language, "pending-all") }</option>
@@ -118,10 +122,9 @@ impl PendingList {
         let id = message.id;
         let preview =
             self.pending.preview.as_ref().filter(|(of, _)| *of == id).map(|(_, text)| text);
-        let act =
-            |class, says, act: MessageAct| button(class, says, Msg::Act(act.into()), dispatch);
         let is_pinned = self.pins.contains(&Pin::Message(id));
         let on_select = on_click(dispatch, Intent::Preview(id));
+
         html! {
             <li key={id.to_string()} class={preview.map(|_| "is-selected")}>
                 <button class="plain which" aria-pressed={preview.is_some().to_string()} onclick={on_select}>
@@ -135,9 +138,9 @@ impl PendingList {
                     </span>
                 </button>
                 <span class="acts">
-                    if message.is_deliverable { { act("small", say!(language, "pending-deliver"), MessageAct::Deliver(id)) } }
-                    { act("plain small", language.part("act", "drop", 0), MessageAct::Drop(id)) }
-                    { act("plain small", language.part("act", "duplicate", 0), MessageAct::Duplicate(id)) }
+                    if message.is_deliverable { { self.action("small", say!(language, "pending-deliver"), MessageAct::Deliver(id)) } }
+                    { self.action("plain small", language.part("act", "drop", 0), MessageAct::Drop(id)) }
+                    { self.action("plain small", language.part("act", "duplicate", 0), MessageAct::Duplicate(id)) }
                 </span>
                 <p class="fields" translate="no">{ &message.fields }</p>
                 if let Some(text) = preview {
@@ -148,6 +151,10 @@ impl PendingList {
                 }
             </li>
         }
+    }
+
+    fn action(&self, class: &'static str, label: &'static str, act: MessageAct) -> Html {
+        button(class, label, Msg::Act(act.into()), &self.dispatch)
     }
 
     fn timer(&self, (id, timer): (NodeId, Timer)) -> Html {

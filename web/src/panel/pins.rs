@@ -12,26 +12,27 @@ use yew::prelude::*;
 
 /// All pinned values as one block, for places without the log table.
 pub(crate) fn pinned(pinned: &Pinned, language: Language) -> Html {
-    let row = |variable: &PinnedVariable| {
-        let cells = variable.values.iter().map(|it| html! { <td>{ value(it) }</td> });
-        html! {
-            <tr key={variable.name.clone()}>
-                <th scope="row">{ &variable.name }</th>
-                { for cells }
-            </tr>
-        }
-    };
     let heads = pinned.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
     html! {
         <div class="pinned" tabindex="0" role="group" aria-label={say!(language, "pins")}>
             if !pinned.variables.is_empty() {
                 <table translate="no">
                     <thead><tr><td />{ for heads }</tr></thead>
-                    <tbody>{ for pinned.variables.iter().map(row) }</tbody>
+                    <tbody>{ for pinned.variables.iter().map(variable_row) }</tbody>
                 </table>
             }
             { cards(pinned, language, None) }
         </div>
+    }
+}
+
+fn variable_row(variable: &PinnedVariable) -> Html {
+    let cells = variable.values.iter().map(|it| html! { <td>{ value(it) }</td> });
+    html! {
+        <tr key={variable.name.clone()}>
+            <th scope="row">{ &variable.name }</th>
+            { for cells }
+        </tr>
     }
 }
 
@@ -47,33 +48,40 @@ pub(crate) fn value((now, next): &(String, Option<String>)) -> Html {
 
 /// The pinned messages and requests. With `dispatch`, each has a button that unpins it.
 pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispatch>) -> Html {
-    let card = |card: &PinnedCard| {
-        let unpin = dispatch.map(|it| {
-            sign_button("plain icon small", say!(language, "unpin"), "×", Intent::Pin(card.pin), it)
-        });
-        html! {
-            <li key={format!("{} {} {}", card.pin, card.text, card.state)}>
-                if card.request.is_some() {
-                    <svg viewBox="0 0 16 12" aria-hidden="true"><path d={CLIENT} /></svg>
-                }
-                <p>
-                    <b translate="no">{ &card.ends }</b>
-                    { " " }
-                    <code translate="no">{ &card.text }</code>
-                    { " " }
-                    <span class={card.request.map_or("hint", outcome_class)}>{ &card.state }</span>
-                </p>
-                { for unpin }
-            </li>
-        }
-    };
     html! {
         if !pinned.cards.is_empty() || pinned.footnote.is_some() {
             <ul class="pin-cards">
-                { for pinned.cards.iter().map(card) }
+                { for pinned.cards.iter().map(|card| pinned_card(card, language, dispatch)) }
                 { for pinned.footnote.map(|it| html! { <li key={it} class="hint">{ it }</li> }) }
             </ul>
         }
+    }
+}
+
+fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch>) -> Html {
+    let unpin = dispatch.map(|dispatch| {
+        sign_button(
+            "plain icon small",
+            say!(language, "unpin"),
+            "×",
+            Intent::Pin(card.pin),
+            dispatch,
+        )
+    });
+    html! {
+        <li key={format!("{} {} {}", card.pin, card.text, card.state)}>
+            if card.request.is_some() {
+                <svg viewBox="0 0 16 12" aria-hidden="true"><path d={CLIENT} /></svg>
+            }
+            <p>
+                <b translate="no">{ &card.ends }</b>
+                { " " }
+                <code translate="no">{ &card.text }</code>
+                { " " }
+                <span class={card.request.map_or("hint", outcome_class)}>{ &card.state }</span>
+            </p>
+            { for unpin }
+        </li>
     }
 }
 
@@ -81,11 +89,13 @@ pub(crate) fn cards(pinned: &Pinned, language: Language, dispatch: Option<&Dispa
 pub(crate) fn menu(pins: &[Pin], language: Language, dispatch: &Dispatch) -> Html {
     let variables = Variable::ALL.iter().map(|it| (Pin::Variable(*it), it.name()));
     let all = variables.chain([(Pin::Reply(None), say!(language, "pin-reply"))]);
-    let item = |(pin, name)| choice("plain", name, pins.contains(&pin), Intent::Pin(pin), dispatch);
+    let items = all
+        .map(|(pin, name)| choice("plain", name, pins.contains(&pin), Intent::Pin(pin), dispatch));
+
     html! {
         <details class="dropdown pin-menu">
             <summary>{ say!(language, "pin") }</summary>
-            <div role="group" aria-label={say!(language, "pins")}>{ for all.map(item) }</div>
+            <div role="group" aria-label={say!(language, "pins")}>{ for items }</div>
         </details>
     }
 }

@@ -9,14 +9,16 @@ use view::words::Language;
 use yew::prelude::*;
 
 /// The longest answer that shares its row with others, in letters.
-const SHORT: usize = 8;
+const MAX_SHORT_ANSWER: usize = 8;
 
 /// A question: its text, and a button for each answer. Once the run has shown who was right, the
 /// answers say so.
 pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &Dispatch) -> Html {
-    let is_long = question.answers.iter().any(|answer| SHORT < answer.label.chars().count());
+    let is_long =
+        question.answers.iter().any(|answer| answer.label.chars().count() > MAX_SHORT_ANSWER);
     let class = classes!("answers", is_long.then_some("is-long"));
-    let answer = |(place, answer): (usize, &AnswerView)| {
+
+    let buttons = question.answers.iter().enumerate().map(|(place, answer)| {
         let (class, sign) = verdict(question, answer, language);
         let class = classes!(class, answer.is_yours.then_some("is-yours"));
         let key = format!("{place} {} {}", answer.label, answer.is_right);
@@ -32,7 +34,8 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
                 if answer.is_yours { <small>{ say!(language, "yours") }</small> }
             </button>
         }
-    };
+    });
+
     html! {
         <div class="question">
             if !question.text.is_empty() {
@@ -43,7 +46,7 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
                 role="group"
                 aria-label={question.text.clone()}
             >
-                { for question.answers.iter().enumerate().map(answer) }
+                { for buttons }
             </div>
         </div>
     }
@@ -55,7 +58,7 @@ pub(crate) fn verdict(
     answer: &AnswerView,
     language: Language,
 ) -> (Option<&'static str>, Html) {
-    let is_decided = question.answers.iter().any(|it| it.is_right);
+    let is_decided = question.answers.iter().any(|answer| answer.is_right);
     let (class, sign, label) = if answer.is_right {
         ("is-right", "✓ ", say!(language, "is-right"))
     } else if answer.is_yours && is_decided {
@@ -99,15 +102,16 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
 
 /// The facts that must hold, each with its state.
 pub(crate) fn aims(goal: &GoalView) -> Html {
-    let aim = |aim: &AimView| {
-        let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
-        html! {
-            <li key={format!("{} {} {}", aim.says, aim.stands, aim.is_reached)} {class}>
-                <span aria-hidden="true">{ sign }</span>
-                <span>{ &aim.says }</span>
-                <small>{ &aim.stands }</small>
-            </li>
-        }
-    };
-    html! { <ul>{ for goal.aims.iter().map(aim) }</ul> }
+    html! { <ul>{ for goal.aims.iter().map(aim_item) }</ul> }
+}
+
+fn aim_item(aim: &AimView) -> Html {
+    let (sign, class) = if aim.is_reached { ("✓", "holds") } else { ("◌", "waits") };
+    html! {
+        <li key={format!("{} {} {}", aim.says, aim.stands, aim.is_reached)} {class}>
+            <span aria-hidden="true">{ sign }</span>
+            <span>{ &aim.says }</span>
+            <small>{ &aim.stands }</small>
+        </li>
+    }
 }

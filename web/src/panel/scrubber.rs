@@ -1,8 +1,10 @@
-//! The buttons and the line of time of a playground within another page.
+//! The transport buttons and the time slider of an embed.
 
 use super::drawing::Drawing;
 use super::part::Part;
-use super::timeline::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, kind_class, place_of};
+use super::timeline::{
+    BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button, kind_class, pointer_x,
+};
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::say;
@@ -48,63 +50,33 @@ impl Drawing for Scrubber {
         let Self { embed, timeline, size, language, dispatch } = self;
         let Some(embed) = &**embed else { return Html::default() };
         let scale = scale(embed, *size);
-        let send = |msg: Msg| on_click(dispatch, msg);
-        let (of, play) = if timeline.is_playing {
+
+        let (play_icon, play) = if timeline.is_playing {
             (PAUSE, say!(language, "pause"))
         } else {
             (FORWARD, say!(language, "play"))
         };
-        let step = |class: &'static str, of: &'static str, label: &'static str, msg: Msg| {
-            html! {
-                <button
-                    class={classes!("icon", class)}
-                    aria-label={label}
-                    title={label}
-                    onclick={send(msg)}
-                >
-                    { icon(of) }
-                </button>
-            }
-        };
-        let seek = |is_held: bool| {
-            let dispatch = dispatch.clone();
-            Callback::from(move |event: PointerEvent| {
-                // Yew listens at the root, so that is the event's current target.
-                let surface = event.target_unchecked_into::<Element>().closest("svg");
-                let Ok(Some(surface)) = surface else { return };
-                if is_held {
-                    // A pointer that is gone cannot be captured, and need not be.
-                    drop(surface.set_pointer_capture(event.pointer_id()));
-                } else if event.buttons() != 1 {
-                    return;
-                }
-                dispatch.emit(Msg::Seek(scale.time(place_of(
-                    &event,
-                    &surface,
-                    scale.width + 2.0 * MARGIN,
-                ))));
-            })
-        };
+
         html! {
             <div class="scrub" role="group" aria-label={say!(language, "panel.timeline")}>
-                { step("start", TO_START, say!(language, "to-start"), Msg::ToStart) }
-                { step("back", BACK, say!(language, "step-back"), Msg::StepBack) }
+                { icon_button("start", TO_START, say!(language, "to-start"), Msg::ToStart, dispatch) }
+                { icon_button("back", BACK, say!(language, "step-back"), Msg::StepBack, dispatch) }
                 <button
                     class="primary icon play"
                     aria-label={play}
                     title={play}
-                    onclick={send(Msg::PlayOrPause)}
+                    onclick={on_click(dispatch, Msg::PlayOrPause)}
                 >
-                    { icon(of) }
+                    { icon(play_icon) }
                 </button>
-                { step("", FORWARD, say!(language, "step-forward"), Msg::StepForward) }
+                { icon_button("", FORWARD, say!(language, "step-forward"), Msg::StepForward, dispatch) }
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
                 <div data-name={SCRUBBER} class="rail" translate="no">
                     <svg
                         viewBox={format!("0 0 {} 32", size.width.max(1.0).px())}
                         preserveAspectRatio="none"
-                        onpointerdown={seek(true)}
-                        onpointermove={seek(false)}
+                        onpointerdown={seek_to_pointer(true, scale, dispatch)}
+                        onpointermove={seek_to_pointer(false, scale, dispatch)}
                     >
                         <rect class="ground" width="100%" height="100%" />
                         <rect
@@ -143,6 +115,25 @@ impl Drawing for Scrubber {
             </div>
         }
     }
+}
+
+/// A handler that seeks to the pointer: when it is pressed, or else while it drags.
+fn seek_to_pointer(is_press: bool, scale: Scale, dispatch: &Dispatch) -> Callback<PointerEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: PointerEvent| {
+        // Yew listens at the root, so that is the event's current target.
+        let surface = event.target_unchecked_into::<Element>().closest("svg");
+        let Ok(Some(surface)) = surface else { return };
+        if is_press {
+            // A pointer that is gone cannot be captured, and need not be.
+            drop(surface.set_pointer_capture(event.pointer_id()));
+        } else if event.buttons() != 1 {
+            return;
+        }
+
+        let x = pointer_x(&event, &surface, scale.width + 2.0 * MARGIN);
+        dispatch.emit(Msg::Seek(scale.time(x)));
+    })
 }
 
 fn mark(marker: &MarkerView, scale: Scale) -> Html {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// One of these values. `choose` makes the message for another one.
 pub(crate) fn select<T: Copy + PartialEq + 'static, M: Into<Intent>>(
-    says: &'static str,
+    name: &'static str,
     options: &[(T, AttrValue)],
     chosen: T,
     choose: impl Fn(T) -> M + 'static,
@@ -15,19 +15,20 @@ pub(crate) fn select<T: Copy + PartialEq + 'static, M: Into<Intent>>(
 ) -> Html {
     let values: Vec<T> = options.iter().map(|(value, _)| *value).collect();
     let onchange = dispatch.reform(move |event: Event| {
-        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        let value = usize::try_from(place).ok().and_then(|place| values.get(place));
+        let position = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        let value = usize::try_from(position).ok().and_then(|position| values.get(position));
         choose(value.copied().unwrap_or(chosen))
     });
-    let option = |(value, says): &(T, AttrValue)| {
+    let options = options.iter().map(|(value, text)| {
         html! {
-            <option key={says.to_string()} selected={*value == chosen}>{ says.clone() }</option>
+            <option key={text.to_string()} selected={*value == chosen}>{ text.clone() }</option>
         }
-    };
+    });
+
     html! {
-        <label key={says}>
-            <span>{ says }</span>
-            <select {onchange}>{ for options.iter().map(option) }</select>
+        <label key={name}>
+            <span>{ name }</span>
+            <select {onchange}>{ for options }</select>
         </label>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::button::{button, choice, on_click};
 use super::drawing::Drawing;
-use super::pair::{label, whose};
+use super::pair::{label, run_label};
 use super::part::Part;
 use super::reason::{cited, paragraph};
 use super::term_class;
@@ -19,7 +19,7 @@ use yew::prelude::*;
 
 /// The panel Why.
 #[derive(PartialEq)]
-pub(crate) struct Whys {
+pub(crate) struct WhyPanel {
     pub(crate) contents: Contents,
     pub(crate) pair: Part<Option<Names>>,
     /// The second fact about the cluster, for a window in which its sentence has no room for it.
@@ -41,7 +41,7 @@ pub(crate) enum Contents {
     Records(Part<Vec<Why>>, Option<bool>),
 }
 
-impl Drawing for Whys {
+impl Drawing for WhyPanel {
     fn draw(&self) -> Html {
         let Self { contents, pair, is_log, language, dispatch, .. } = self;
         let is_story = matches!(contents, Contents::Story(_));
@@ -56,7 +56,7 @@ impl Drawing for Whys {
             >
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.why") }</h2>
-                    { whose(pair.as_ref()) }
+                    { run_label(pair.as_ref()) }
                     if let Contents::Records(_, Some(is_on)) = *contents {
                         { choice("plain small losses", say!(language, "why-losses"), is_on, Intent::ShowLosses(!is_on), dispatch) }
                     }
@@ -68,7 +68,7 @@ impl Drawing for Whys {
     }
 }
 
-impl Whys {
+impl WhyPanel {
     fn list(&self) -> Html {
         let Self { is_log, language, ref dispatch, .. } = *self;
         let fact = html! {

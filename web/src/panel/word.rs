@@ -16,13 +16,13 @@ pub(crate) enum Reach {
 /// The name of something, with its meaning. The label has both, or a screen reader would take
 /// the word "next" for the button Next.
 pub(crate) fn definition(word: Word, text: &str, reach: Reach, language: Language) -> Html {
-    let says = word.says(language);
+    let meaning = word.says(language);
     html! {
         <button
             key={word.id()}
             class="word"
-            title={says}
-            aria-label={format!("{text}: {says}")}
+            title={meaning}
+            aria-label={format!("{text}: {meaning}")}
             data-word={word.id()}
             tabindex={(reach == Reach::Arrows).then_some("-1")}
             onkeydown={walk}
@@ -41,7 +41,7 @@ pub(crate) fn named(id: &str, text: &str, reach: Reach, language: Language) -> H
 }
 
 /// A text in which the first of each of these words has its meaning.
-pub(crate) fn told(text: &str, words: &[Word], language: Language) -> Html {
+pub(crate) fn glossary_text(text: &str, words: &[Word], language: Language) -> Html {
     with_glossary(text, words, language, &|plain| html! { { plain.to_owned() } })
 }
 
@@ -55,6 +55,7 @@ pub(crate) fn with_glossary(
     let found = words.iter().filter_map(|word| Some((word.find(text, language)?, *word)));
     let mut found: Vec<_> = found.collect();
     sim::ascend(&mut found, |(place, _)| place.start);
+
     let mut parts = Vec::new();
     let mut from = 0;
     for (place, known) in found {

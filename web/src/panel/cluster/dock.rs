@@ -24,7 +24,7 @@ pub(crate) fn dock(
     // The quorums matter more than the card of a leader that nobody has selected.
     let is_selected = card.is_some_and(|card| card.subject != Subject::Leader);
     let inside = match (card, &cluster.joint) {
-        (_, Some(joint)) if !is_selected => strip(joint, language),
+        (_, Some(joint)) if !is_selected => joint_quorums(joint, language),
         (Some(card), _) => tools.view(Slot::Card(card), language, dispatch),
         (None, _) if is_log => html! { <p class="hint">{ say!(language, "log-hint") }</p> },
         (None, _) => html! { <p class="hint">{ say!(language, "cluster-hint") }</p> },
@@ -34,39 +34,47 @@ pub(crate) fn dock(
 
 /// The two quorums of a joint configuration: the servers that have the entry on disk, and whether
 /// they are a majority.
-fn strip(joint: &Joint, language: Language) -> Html {
-    let row = |(name, quorum): (&'static str, &Vec<(NodeId, bool)>)| {
-        let has = quorum.iter().filter(|(_, has)| *has).count();
-        let count = Count { have: has, of: quorum.len(), group: Group::Voters };
-        let is_agreed = count.is_majority();
-        let chip = |(id, has): &(NodeId, bool)| {
-            let text = if *has { format!("{id}✓") } else { id.to_string() };
-            html! { <span key={text.clone()} class={has.then_some("has-it")}>{ text }</span> }
-        };
-        let description = if is_agreed {
-            say!(language, "quorum-agreed", has = has, of = quorum.len())
-        } else {
-            say!(language, "quorum", has = has, of = quorum.len(), needs = count.needed())
-        };
-        html! {
-            <tr>
-                <th scope="row">{ name }</th>
-                <td class="chips" translate="no">{ for quorum.iter().map(chip) }</td>
-                <td key={description.clone()} class={is_agreed.then_some("is-agreed")}>
-                    { description }
-                </td>
-            </tr>
-        }
-    };
+fn joint_quorums(joint: &Joint, language: Language) -> Html {
     let names = [say!(language, "quorum-old"), say!(language, "quorum-new")];
+    let rows = names
+        .into_iter()
+        .zip(&joint.quorums)
+        .map(|(name, quorum)| quorum_row(name, quorum, language));
     let title = say!(language, "joint-at", index = joint.index);
+
     html! {
         <div class="joint">
             <table>
                 <caption key={title.clone()}>{ title }</caption>
-                <tbody>{ for names.into_iter().zip(&joint.quorums).map(row) }</tbody>
+                <tbody>{ for rows }</tbody>
             </table>
             <p>{ say!(language, "joint-hint") }</p>
         </div>
     }
+}
+
+/// The row of one quorum. Each server is paired with true if it has the entry.
+fn quorum_row(name: &'static str, quorum: &[(NodeId, bool)], language: Language) -> Html {
+    let has = quorum.iter().filter(|(_, has)| *has).count();
+    let count = Count { have: has, of: quorum.len(), group: Group::Voters };
+    let is_agreed = count.is_majority();
+    let description = if is_agreed {
+        say!(language, "quorum-agreed", has = has, of = quorum.len())
+    } else {
+        say!(language, "quorum", has = has, of = quorum.len(), needs = count.needed())
+    };
+    html! {
+        <tr>
+            <th scope="row">{ name }</th>
+            <td class="chips" translate="no">{ for quorum.iter().map(server_chip) }</td>
+            <td key={description.clone()} class={is_agreed.then_some("is-agreed")}>
+                { description }
+            </td>
+        </tr>
+    }
+}
+
+fn server_chip((id, has_entry): &(NodeId, bool)) -> Html {
+    let text = if *has_entry { format!("{id}✓") } else { id.to_string() };
+    html! { <span key={text.clone()} class={has_entry.then_some("has-it")}>{ text }</span> }
 }

@@ -19,9 +19,9 @@ struct Drag {
     id: NodeId,
     /// The position at which the pointer went down, in the document's units.
     from: (f64, f64),
-    stands: String,
+    original_transform: String,
     /// True if it moved far enough to be more than a click.
-    goes: bool,
+    has_moved: bool,
 }
 
 thread_local! {
@@ -29,30 +29,31 @@ thread_local! {
     static DRAG: RefCell<Option<Drag>> = const { RefCell::new(None) };
 }
 
-/// A click wanders less than this.
-const FAR: f64 = 8.0;
+/// The distance from which a click becomes a drag.
+const MIN_DRAG_PX: f64 = 8.0;
 
 pub(super) fn begin(event: PointerEvent) {
-    let element = event.target_dyn_into::<Element>();
-    let element = element.and_then(|it| it.closest(".server").ok().flatten());
-    let Some((element, id)) = element.and_then(|it| id_of(&it).map(|id| (it, id))) else { return };
+    let Some(target) = event.target_dyn_into::<Element>() else { return };
+    let Ok(Some(element)) = target.closest(".server") else { return };
+    let Some(id) = id_of(&element) else { return };
     if event.button() != 0 || !event.is_primary() {
         return;
     }
+
     let from = (f64::from(event.client_x()), f64::from(event.client_y()));
-    let stands = element.get_attribute("transform").unwrap_or_default();
-    DRAG.set(Some(Drag { element, id, from, stands, goes: false }));
+    let original_transform = element.get_attribute("transform").unwrap_or_default();
+    DRAG.set(Some(Drag { element, id, from, original_transform, has_moved: false }));
 }
 
 /// The hint about the consequence of letting go.
 pub(super) const HINT: &str = "drop-hint";
 
-pub(super) fn go_on(ring: Rc<Ring>, language: Language) -> Callback<PointerEvent> {
+pub(super) fn on_move(ring: Rc<Ring>, language: Language) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         DRAG.with_borrow_mut(|drag| {
             if let Some(drag) = drag {
                 follow(drag, &event);
-                if drag.goes {
+                if drag.has_moved {
                     show_hint(drag, &event, &ring, language);
                 }
             }
@@ -60,15 +61,15 @@ pub(super) fn go_on(ring: Rc<Ring>, language: Language) -> Callback<PointerEvent
     })
 }
 
-/// The server follows the pointer.
+/// Moves the server with the pointer.
 fn follow(drag: &mut Drag, event: &PointerEvent) {
-    let (x, y) = gone(drag, event);
-    drag.goes |= FAR < x.hypot(y);
-    if drag.goes {
+    let (x, y) = offset(drag, event);
+    drag.has_moved |= x.hypot(y) > MIN_DRAG_PX;
+    if drag.has_moved {
         let scale = scale(&drag.element);
         let moved = Point::new(x / scale, y / scale);
         // The elements below shall get the pointer when it comes up.
-        let transform = format!("{} {}", drag.stands, translate(moved));
+        let transform = format!("{} {}", drag.original_transform, translate(moved));
         drop(drag.element.set_attribute("transform", &transform));
         drop(drag.element.set_attribute("pointer-events", "none"));
     }
@@ -76,11 +77,12 @@ fn follow(drag: &mut Drag, event: &PointerEvent) {
 
 /// Shows above the pointer what letting go does.
 fn show_hint(drag: &Drag, event: &PointerEvent, ring: &Ring, language: Language) {
-    let Some((place, onto)) = aims(drag, event, ring) else { return };
+    let Some((place, onto)) = drop_target(drag, event, ring) else { return };
     let label = match onto {
         Some(other) => say!(language, "drop-together", server = drag.id, other = other),
         None => say!(language, "drop-alone", server = drag.id),
     };
+
     if let Some(hint) = hint(drag) {
         let x = ring.inside(place.x, text_width(&label, HINT_SIZE));
         let above = Point::new(x, place.y - ring.radius - HINT_GAP);
@@ -100,45 +102,49 @@ fn hint(drag: &Drag) -> Option<Element> {
 }
 
 /// The position of the dragged server, and the server under it.
-fn aims(drag: &Drag, event: &PointerEvent, ring: &Ring) -> Option<(Point, Option<NodeId>)> {
-    let ((x, y), scale) = (gone(drag, event), scale(&drag.element));
+fn drop_target(drag: &Drag, event: &PointerEvent, ring: &Ring) -> Option<(Point, Option<NodeId>)> {
+    let (x, y) = offset(drag, event);
+    let scale = scale(&drag.element);
     let origin = ring.place(drag.id)?;
     let place = Point::new(origin.x + x / scale, origin.y + y / scale);
-    let near =
-        |(id, at): &&(NodeId, Point)| *id != drag.id && at.distance(place) < 1.6 * ring.radius;
-    Some((place, ring.places().iter().find(near).map(|(id, _)| *id)))
+
+    let mut others = ring.places().iter().filter(|(id, _)| *id != drag.id);
+    let target = others.find(|(_, centre)| centre.distance(place) < 1.6 * ring.radius);
+    Some((place, target.map(|(id, _)| *id)))
 }
 
 pub(super) fn end(ring: Rc<Ring>, dispatch: &Dispatch) -> Callback<PointerEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         let Some(drag) = DRAG.take() else { return };
-        reset_settings(&drag);
-        if !drag.goes {
+        restore_elements(&drag);
+
+        if !drag.has_moved {
             return;
         }
-        if let Some((_, onto)) = aims(&drag, &event, &ring) {
+        if let Some((_, onto)) = drop_target(&drag, &event, &ring) {
             dispatch.emit(Msg::Drag(drag.id, onto));
         }
     })
 }
 
-pub(super) fn give_up(_: PointerEvent) {
+pub(super) fn cancel(_: PointerEvent) {
     if let Some(drag) = DRAG.take() {
-        reset_settings(&drag);
+        restore_elements(&drag);
     }
 }
 
-fn reset_settings(drag: &Drag) {
+fn restore_elements(drag: &Drag) {
     if let Some(hint) = hint(drag) {
         hint.set_text_content(None);
     }
-    drop(drag.element.set_attribute("transform", &drag.stands));
+    drop(drag.element.set_attribute("transform", &drag.original_transform));
     drop(drag.element.remove_attribute("pointer-events"));
 }
 
-fn gone(drag: &Drag, event: &PointerEvent) -> (f64, f64) {
-    let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+fn offset(drag: &Drag, event: &PointerEvent) -> (f64, f64) {
+    let x = f64::from(event.client_x());
+    let y = f64::from(event.client_y());
     (x - drag.from.0, y - drag.from.1)
 }
 
@@ -148,10 +154,14 @@ fn scale(element: &Element) -> f64 {
     let Some(svg) = svg.and_then(|it| it.dyn_into::<web_sys::SvgElement>().ok()) else {
         return 1.0;
     };
-    // The browser reads floats as well as we would, and has the tables for it already.
-    let wide = svg
+
+    // The browser parses the number, because Rust's parser would add its tables to the download.
+    let view_box_width = svg
         .get_attribute("viewBox")
         .and_then(|it| it.split(' ').nth(2).map(js_sys::Number::parse_float));
     let drawn = svg.get_bounding_client_rect().width();
-    wide.filter(|wide| 0.0 < *wide).map_or(1.0, |wide| (drawn / wide).max(0.1))
+    match view_box_width {
+        Some(width) if width > 0.0 => (drawn / width).max(0.1),
+        Some(_) | None => 1.0,
+    }
 }

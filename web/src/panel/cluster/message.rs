@@ -34,6 +34,7 @@ impl Drawn {
         let mut cross = Handle::new(child(&group, "use"));
         cross.set("href", format!("#{}", symbols::LOST));
         cross.set("class", "lost".to_owned());
+
         let mut group = Handle::new(group);
         group.set("data-message", format!("{}-{}-{number}", from.number(), to.number()));
         group.set("role", "button".to_owned());
@@ -41,8 +42,8 @@ impl Drawn {
         Self { group, shape }
     }
 
-    /// Moves it. `stops` is true if the Tab key stops at it.
-    pub(crate) fn show(&mut self, drawing: MessageDrawing, is_selected: bool, stops: bool) {
+    /// Updates the message's position and appearance.
+    pub(crate) fn show(&mut self, drawing: MessageDrawing, is_selected: bool, is_tab_stop: bool) {
         let MessageDrawing { kind, term, transform, rotation, is_lost } = drawing;
         self.group.set("transform", transform.svg());
         self.shape.set("href", format!("#{}", shape_id(kind)));
@@ -56,7 +57,7 @@ impl Drawn {
         );
         self.group.set("class", class);
         // While the run plays, the focus would jump from one message to another.
-        self.group.set("tabindex", if stops { "0" } else { "-1" }.to_owned());
+        self.group.set("tabindex", if is_tab_stop { "0" } else { "-1" }.to_owned());
     }
 
     /// True if it is still in the document. A page in another language has another layer.
@@ -74,10 +75,16 @@ impl Drawn {
 pub(crate) fn message_of(element: &Element) -> Option<MessageId> {
     let group = element.closest("[data-message]").ok()??;
     let name = group.get_attribute("data-message")?;
+
     let mut parts = name.split('-');
-    let mut server = || NodeId::new(parts.next()?.parse().ok()?);
-    let (from, to) = (server()?, server()?);
+    let from = parse_id(parts.next()?)?;
+    let to = parse_id(parts.next()?)?;
     Some(MessageId { from, to, number: parts.next()?.parse().ok()? })
+}
+
+/// The server with this number, as an attribute holds it.
+pub(super) fn parse_id(number: &str) -> Option<NodeId> {
+    NodeId::new(number.parse().ok()?)
 }
 
 /// The message whose centre is nearest to a pointer on the layer of messages. Their targets overlap.

@@ -3,7 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_key_press;
 use crate::panel::drawing::Drawing;
-use crate::panel::{shape, standing_class, term_class};
+use crate::panel::{role_class, shape, term_class};
 use raft::NodeId;
 use view::choice::{Composed, MenuOf};
 use view::frame::ServerView;
@@ -54,7 +54,7 @@ impl Drawing for Server {
         });
 
         // A click leaves the focus where it is, so that the space bar goes on to play and pause.
-        let onmousedown = |event: MouseEvent| event.prevent_default();
+        let onmousedown = Callback::from(|event: MouseEvent| event.prevent_default());
         let is_pressed = composed.map_or(server.is_selected, |(_, part)| part > 0);
         html! {
             <g
@@ -102,7 +102,7 @@ fn server_class(server: &ServerView, composed: Option<(Composed, usize)>) -> Cla
     classes!(
         "server",
         term_class(server.term),
-        standing_class(server.standing),
+        role_class(server.standing),
         server.is_selected.then_some("is-selected"),
         server.frozen.is_some().then_some("is-frozen"),
         server.refuses.then_some("is-stopped"),

@@ -1,8 +1,8 @@
 //! Translates the log table to HTML. `picture/src/logs` does the same for pictures.
 
-use crate::panel::broken::of_kind;
+use crate::panel::broken::step_kind_class;
 use crate::panel::word::{Reach, named};
-use crate::panel::{pins, shape, standing_class, term_class};
+use crate::panel::{pins, role_class, shape, term_class};
 use raft::NodeId;
 use scenario::say;
 use view::geometry::Round;
@@ -35,6 +35,7 @@ pub(super) fn draw(
         table.is_compact.then_some("is-compact"),
         (!details.names.is_empty()).then_some("has-names")
     );
+
     html! {
         <table {class} translate="no">
             <colgroup>{ for columns }</colgroup>
@@ -105,7 +106,8 @@ fn row(
         let index = drawing.table.first.0 + it.columns.start as u64;
         cell(it, index, asked == Some((id, index as usize)))
     });
-    let class = classes!(standing_class(role), (selected == Some(id)).then_some("is-selected"));
+    let class = classes!(role_class(role), (selected == Some(id)).then_some("is-selected"));
+
     html! {
         <tr key={id.number()} data-server={id.number().to_string()} {class}>
             <th scope="row">
@@ -173,7 +175,7 @@ fn cell(
             }),
             CellMark::Step(step) => {
                 class.push(Mark::Concerned.name());
-                let class = classes!("step", term_class(step.term), of_kind(step.kind));
+                let class = classes!("step", term_class(step.term), step_kind_class(step.kind));
                 contents.push(html! {
                     <span {class} aria-hidden="true"><b class="place">{ step.number }</b></span>
                 });

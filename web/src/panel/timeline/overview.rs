@@ -1,7 +1,7 @@
 //! The whole run in a strip, every branch a line, and the window on it.
 
 use crate::dispatch::Dispatch;
-use crate::panel::button::on_click;
+use crate::panel::button::{on_click, on_key_press};
 use crate::panel::part::Part;
 use crate::panel::term_class;
 use scenario::say;
@@ -36,16 +36,18 @@ pub(crate) struct Props {
 pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> Html {
     let lanes = Lanes::of(overview.lanes.len(), overview.to, *size);
     let strip = use_node_ref();
-    let (from, to) = (lanes.x(overview.window.0), lanes.x(overview.window.1));
-    let lane = |(place, lane): (usize, &Lane)| {
-        let begin = lanes.x(lane.end);
-        let end = begin + NAME_GAP + text_width(&lane.name, NAME_SIZE);
-        let lies_there = |(time, _): &(sim::Time, bool)| (begin..end).contains(&lanes.x(*time));
-        // The notes of a lesson stand on the first line.
-        let has_room = 0 < place || !overview.notes.iter().any(lies_there);
-        line(place, lane, &lanes, 1 < overview.lanes.len() && has_room, dispatch)
-    };
-    let note = |(time, read): &(sim::Time, bool)| {
+    let from = lanes.x(overview.window.0);
+    let to = lanes.x(overview.window.1);
+
+    let branches = overview.lanes.iter().enumerate().map(|(place, lane)| {
+        let name_start = lanes.x(lane.end);
+        let name_area = name_start..name_start + NAME_GAP + text_width(&lane.name, NAME_SIZE);
+        // The notes of a lesson are on the first line, where a name must not cover them.
+        let covers_note = place == 0
+            && overview.notes.iter().any(|(time, _)| name_area.contains(&lanes.x(*time)));
+        line(place, lane, &lanes, overview.lanes.len() > 1 && !covers_note, dispatch)
+    });
+    let notes = overview.notes.iter().map(|(time, read)| {
         html! {
             <circle
                 class={classes!("note", read.then_some("is-read"))}
@@ -54,7 +56,8 @@ pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> 
                 cy={lanes.y(0).px().to_string()}
             />
         }
-    };
+    });
+
     html! {
         <div data-name={OVERVIEW} class="overview" translate="no">
             <svg
@@ -75,8 +78,8 @@ pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> 
                     width={(to - from).max(3.0).px().to_string()}
                     height={(lanes.bottom() - 1.0).max(1.0).px().to_string()}
                 />
-                { for overview.lanes.iter().enumerate().map(lane) }
-                { for overview.notes.iter().map(note) }
+                { for branches }
+                { for notes }
                 <line data-name={NOW} class="now" y1="0" y2={lanes.bottom().px().to_string()} />
                 if let Some(time) = overview.asks {
                     <g class="asks" transform={translate(Point::new(lanes.x(time), lanes.y(0)))}>
@@ -95,6 +98,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
     let thick = lanes.thick(lane.is_current);
     let end = lanes.x(lane.end);
     let begin = lane.fork.map_or(0.0, |(_, at)| lanes.x(at));
+
     let fork = lane.fork.map(|(parent, at)| {
         let x = lanes.x(at);
         let above = lanes.y(parent);
@@ -108,6 +112,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
             </>
         }
     });
+
     // As few paths as there are colours.
     let mut leads: Sorted<&str, String> = Sorted::new();
     for (from, to, term) in &lane.leads {
@@ -115,7 +120,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
         // Writing into a string cannot fail.
         let _ = write!(data, "M{} {}H{}", lanes.x(*from).px(), y.px(), lanes.x(*to).px());
     }
-    let lead = |(term, data): (&&'static str, &String)| {
+    let leaderships = leads.iter().map(|(term, data)| {
         html! {
             <path
                 class={classes!("lead", *term)}
@@ -123,18 +128,14 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
                 stroke-width={thick.px().to_string()}
             />
         }
-    };
+    });
+
     let id = lane.id;
-    let sender = dispatch.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if crate::panel::presses(&event) {
-            event.prevent_default();
-            sender.emit(Msg::Branch(id));
-        }
-    };
+    let onkeydown = on_key_press(dispatch, Msg::Branch(id));
     let onclick = on_click(dispatch, Msg::Branch(id));
     let can_go = !lane.is_current;
     let lane_class = classes!("lane", lane.is_current.then_some("is-current"));
+
     html! {
         <g
             key={id.0}
@@ -149,7 +150,7 @@ fn line(place: usize, lane: &Lane, lanes: &Lanes, can_name: bool, dispatch: &Dis
             <title>{ &lane.name }</title>
             { for fork }
             <path class="way" d={format!("M{} {}H{}", begin.px(), y.px(), end.px())} />
-            { for leads.iter().map(lead) }
+            { for leaderships }
             <path
                 class="hit"
                 d={format!("M{} {}H{}", begin.px(), y.px(), end.max(begin + 24.0).px())}
@@ -172,15 +173,14 @@ fn press(strip: &NodeRef, lanes: Lanes, dispatch: &Dispatch) -> Callback<Pointer
     let strip = strip.clone();
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
-        let (Some(strip), Some(target)) =
-            (strip.cast::<Element>(), event.target_dyn_into::<Element>())
-        else {
-            return;
-        };
+        let Some(strip) = strip.cast::<Element>() else { return };
+        let Some(target) = event.target_dyn_into::<Element>() else { return };
+
         let is_lane = target.closest(".lane:not(.is-current)").ok().flatten().is_some();
         if is_lane || event.button() != 0 {
             return;
         }
+
         // A pointer that is gone cannot be captured, and need not be.
         drop(strip.set_pointer_capture(event.pointer_id()));
         if target.closest(".frame").ok().flatten().is_none() {

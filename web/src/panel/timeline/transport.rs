@@ -28,23 +28,11 @@ pub(crate) fn transport(
     dispatch: &Dispatch,
 ) -> Html {
     let TimelineView { is_playing, speed, speed_label, jumps, .. } = timeline;
-    let send = |msg: Msg| on_click(dispatch, msg);
     let oninput = dispatch.reform(|event: InputEvent| {
         let value = event.target_unchecked_into::<HtmlInputElement>().value();
         Msg::Speed(value.parse().unwrap_or_default())
     });
-    let step = |class: &'static str, path: &'static str, label: &'static str, msg: Msg| {
-        html! {
-            <button
-                class={classes!("icon", class)}
-                aria-label={label}
-                title={label}
-                onclick={send(msg)}
-            >
-                { icon(path) }
-            </button>
-        }
-    };
+
     let (playing, label) = if *is_playing {
         (PAUSE, say!(language, "pause"))
     } else {
@@ -52,12 +40,10 @@ pub(crate) fn transport(
     };
 
     // After the last manual step there is nothing to play, and a step forward delivers a message.
-    let is_at_end = pending.is_some_and(|it| it.is_at_end);
-    let forward = pending.and_then(|it| it.next.clone()).map_or(Msg::StepForward, Msg::Act);
+    let is_at_end = pending.is_some_and(|pending| pending.is_at_end);
+    let forward =
+        pending.and_then(|pending| pending.next.clone()).map_or(Msg::StepForward, Msg::Act);
 
-    let jump = |which: Jump, counts: (usize, usize), words: [&'static str; 3]| {
-        jump(which, counts, words, language, dispatch)
-    };
     let election_labels = [
         say!(language, "elections"),
         say!(language, "previous-election"),
@@ -70,16 +56,17 @@ pub(crate) fn transport(
     ];
     let fault_labels =
         [say!(language, "faults"), say!(language, "previous-fault"), say!(language, "next-fault")];
+
     html! {
         <div class="deck">
             <div class="drive">
-                { step("start", TO_START, say!(language, "to-start"), Msg::ToStart) }
-                { step("", BACK, say!(language, "step-back"), Msg::StepBack) }
-                <button class="primary play" disabled={is_at_end} onclick={send(Msg::PlayOrPause)}>
+                { icon_button("start", TO_START, say!(language, "to-start"), Msg::ToStart, dispatch) }
+                { icon_button("", BACK, say!(language, "step-back"), Msg::StepBack, dispatch) }
+                <button class="primary play" disabled={is_at_end} onclick={on_click(dispatch, Msg::PlayOrPause)}>
                     { icon(playing) }
                     <span key={label}>{ label }</span>
                 </button>
-                { step("", FORWARD, say!(language, "step-forward"), forward) }
+                { icon_button("", FORWARD, say!(language, "step-forward"), forward, dispatch) }
             </div>
             <div class="pace">
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
@@ -99,11 +86,31 @@ pub(crate) fn transport(
                 </label>
             </div>
             <div class="jumps">
-                { jump(Jump::Election, jumps[0], election_labels) }
-                { jump(Jump::Commit, jumps[1], commit_labels) }
-                { jump(Jump::Fault, jumps[2], fault_labels) }
+                { jump(Jump::Election, jumps[0], election_labels, language, dispatch) }
+                { jump(Jump::Commit, jumps[1], commit_labels, language, dispatch) }
+                { jump(Jump::Fault, jumps[2], fault_labels, language, dispatch) }
             </div>
         </div>
+    }
+}
+
+/// A button that shows one of the icons above.
+pub(crate) fn icon_button(
+    class: &'static str,
+    path: &'static str,
+    label: &'static str,
+    msg: Msg,
+    dispatch: &Dispatch,
+) -> Html {
+    html! {
+        <button
+            class={classes!("icon", class)}
+            aria-label={label}
+            title={label}
+            onclick={on_click(dispatch, msg)}
+        >
+            { icon(path) }
+        </button>
     }
 }
 
@@ -112,7 +119,7 @@ pub(crate) fn icon(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 12 12" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// To one of those before or after; between the arrows its name, and how many there are.
+/// The arrows to the previous and the next event of a kind, with its name and its count between them.
 fn jump(
     jump: Jump,
     (done, of): (usize, usize),
@@ -120,27 +127,28 @@ fn jump(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let arrow = |forward: bool, label: &'static str| {
-        let path = if forward { "m2 1 4 4-4 4" } else { "M6 1 2 5l4 4" };
-        html! {
-            <button
-                class="plain arrow"
-                aria-label={label}
-                title={label}
-                onclick={on_click(dispatch, Msg::Jump(jump, forward))}
-            >
-                <svg viewBox="0 0 8 10" aria-hidden="true"><path d={path} /></svg>
-            </button>
-        }
-    };
     html! {
         <span class="jump">
-            { arrow(false, before) }
+            { arrow(jump, false, before, dispatch) }
             <span class="of">{ name }</span>
             <span key={format!("{done} {of}")} class="count">
                 { say!(language, "note-of", place = done, of = of) }
             </span>
-            { arrow(true, after) }
+            { arrow(jump, true, after, dispatch) }
         </span>
+    }
+}
+
+fn arrow(jump: Jump, forward: bool, label: &'static str, dispatch: &Dispatch) -> Html {
+    let path = if forward { "m2 1 4 4-4 4" } else { "M6 1 2 5l4 4" };
+    html! {
+        <button
+            class="plain arrow"
+            aria-label={label}
+            title={label}
+            onclick={on_click(dispatch, Msg::Jump(jump, forward))}
+        >
+            <svg viewBox="0 0 8 10" aria-hidden="true"><path d={path} /></svg>
+        </button>
     }
 }
