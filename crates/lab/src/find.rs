@@ -21,6 +21,8 @@ use std::time::{Duration, Instant};
 
 /// The number of searches of which `--all-rules` prints the median.
 const SEARCHES_PER_RULE: u64 = 3;
+/// The distance between their seeds.
+const SEED_STRIDE: u64 = 1_000;
 
 pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
     if !args.merge.is_empty() {
@@ -92,7 +94,7 @@ pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
     check_start(&campaign, server.is_some())?;
 
     if args.all_rules {
-        return all_rules(&campaign);
+        return search_without_each_rule(&campaign);
     }
     interrupt::install()?;
     search(args, campaign, server.as_ref())
@@ -164,7 +166,7 @@ fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> 
     if args.json {
         print(&report::json_summary(&result, campaign.jobs))?;
     } else if let Some(finding) = &shortest {
-        print(&report::scenario(finding, code))?;
+        print(&report::scenario_text(finding, code))?;
     }
 
     if let Some(blame) = shortest.and_then(|finding| finding.blame) {
@@ -224,8 +226,9 @@ fn parse_property(id: &str) -> Outcome<Property> {
     })
 }
 
-/// Disables each rule in turn, and prints how soon a failing run is found and how short it gets.
-fn all_rules(campaign: &Campaign) -> Outcome<ExitCode> {
+/// Disables each rule in turn, and prints how soon a failing run is found and how short it gets. Each search
+/// has the whole time limit. The command line does not allow `--off` beside it.
+fn search_without_each_rule(campaign: &Campaign) -> Outcome<ExitCode> {
     print(&report::table_head())?;
     for rule in Rule::ALL.iter().copied().filter(|rule| rule.can_be_off()) {
         let mut wanted = campaign.wanted;
@@ -233,7 +236,8 @@ fn all_rules(campaign: &Campaign) -> Outcome<ExitCode> {
 
         let mut results = Vec::new();
         for round in 0..SEARCHES_PER_RULE {
-            let seed = campaign.seed.wrapping_add(round * 1_000);
+            let seed = campaign.seed.wrapping_add(round * SEED_STRIDE);
+            // The findings are not announced one by one.
             results.push(Campaign { wanted, seed, ..campaign.clone() }.run(|_| Ok(()))?);
         }
         print(&report::row(rule, &mut results))?;

@@ -58,7 +58,7 @@ pub(super) fn find(
             print(&report::json_line(&finding, took, ""))?;
         } else {
             note!("{}", report::progress_line(&finding, took));
-            print(&report::scenario(&finding, ""))?;
+            print(&report::scenario_text(&finding, ""))?;
         }
     }
 

@@ -41,23 +41,26 @@ struct Summary {
     seconds: f64,
 }
 
-/// The run as a scenario that expects its failure.
-pub(super) fn scenario(Finding { found, kind, explanation, .. }: &Finding, code: &str) -> String {
-    let remark = match found.failure {
+/// The run as a scenario. A violation becomes an `expect` line, and any other failure a comment. `code` is the
+/// user's server, or empty for the built-in Raft.
+pub(super) fn scenario_text(
+    Finding { found, kind, explanation, .. }: &Finding,
+    code: &str,
+) -> String {
+    let comment = match found.failure {
         Failure::Broken(_) => String::new(),
         Failure::Stuck => format!("# {kind}: {explanation}\n"),
     };
 
-    let mut annotated = view::finder::as_scenario(found);
-    // The notes of our rules say nothing about another program.
+    let mut run = view::finder::as_scenario(found);
     if code.is_empty() {
-        annotated = view::found::with_notes(annotated, Language::ENGLISH);
-    } else {
-        annotated.expects = expected_violations(found, code);
+        let annotated = view::found::with_notes(run, Language::ENGLISH);
+        return scenario::print(&annotated) + &comment;
     }
 
-    let text = scenario::print(&annotated) + &remark;
-    if code.is_empty() { text } else { format!("{text}\nprogram\n{code}") }
+    // A user's server reports no rules, so it gets no notes. A replay finds all that it violates.
+    run.expects = expected_violations(found, code);
+    format!("{}{comment}\nprogram\n{code}", scenario::print(&run))
 }
 
 /// An expectation for each property that a user server violates in the run: `check` fails on any other.
@@ -104,7 +107,7 @@ pub(super) fn json_line(finding: &Finding, elapsed: Duration, code: &str) -> Str
         property: found.failure.property().map(|property| property.id()),
         acts: found.script.acts.len(),
         seconds: elapsed.as_secs_f64(),
-        scenario: &scenario(finding, code),
+        scenario: &scenario_text(finding, code),
         kind,
         line: blame.as_ref().map(|blame| blame.line),
         rule: blame.as_ref().map(|blame| blame.suspect.difference.rule.id()),

@@ -21,6 +21,8 @@ pub(super) struct LogFiles {
 
 /// The maximum depth of nested archives. Each may have two layers, as a `.tar.gz` has.
 const MAX_NESTED: usize = 3;
+/// The expected size of a stream, or of an archive's member, whose header may be wrong.
+const UNKNOWN_SIZE: u64 = 0;
 
 /// Reads the files that these arguments name.
 pub(super) fn read_all(arguments: &[String], language: Language) -> Outcome<LogFiles> {
@@ -86,27 +88,31 @@ impl LogFiles {
         Ok(paths)
     }
 
+    /// Adds the readable files below a folder to `paths`, if their names suggest a log or an archive. Hidden
+    /// entries are ignored, and all others are recorded as skipped.
     fn list_folder(&mut self, folder: &Path, paths: &mut Vec<String>) -> Outcome {
-        let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-        let mut entries = entries.context(folder.display())?;
+        let mut entries = Vec::new();
+        for entry in fs::read_dir(folder).context(folder.display())? {
+            entries.push(entry.context(folder.display())?);
+        }
+        entries.retain(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
         entries.sort_by_key(fs::DirEntry::path);
 
-        for entry in
-            entries.iter().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'))
-        {
+        for entry in entries {
             let path = entry.path();
-            let name = entry.path().display().to_string();
+            let path_text = path.display().to_string();
+
             // `file_type` does not follow symbolic links, so a cycle of links cannot recurse.
             if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
                 if self.list_folder(&path, paths).is_err() {
-                    self.skip(&name, Skipped::Unreadable);
+                    self.skip(&path_text, Skipped::Unreadable);
                 }
-            } else if !is_log(&name) {
-                self.skip(&name, Skipped::Name);
+            } else if !is_log(&path_text) {
+                self.skip(&path_text, Skipped::Name);
             } else if path.is_file() && File::open(&path).is_ok() {
-                paths.push(name);
+                paths.push(path_text);
             } else {
-                self.skip(&name, Skipped::Unreadable);
+                self.skip(&path_text, Skipped::Unreadable);
             }
         }
         Ok(())
@@ -119,7 +125,7 @@ impl LogFiles {
     /// Reads a file or the standard input to its end.
     pub(super) fn read(&mut self, path: &str) -> Outcome {
         let (bytes, error) = if path == "-" {
-            self.read_within_limit(path, stdin().lock(), 0)?
+            self.read_within_limit(path, stdin().lock(), UNKNOWN_SIZE)?
         } else {
             let file = open(path)?;
             let size = file.metadata().map_or(0, |metadata| metadata.len());
@@ -168,7 +174,7 @@ impl LogFiles {
         // Tape archivers pad with zeros, which the decoder takes for a damaged second stream.
         let padding = bytes.iter().rev().take_while(|byte| **byte == 0).count();
         let (mut text, error) =
-            self.read_within_limit(path, MultiGzDecoder::new(bytes.as_slice()), 0)?;
+            self.read_within_limit(path, MultiGzDecoder::new(bytes.as_slice()), UNKNOWN_SIZE)?;
         if error.is_some_and(|why| padding < 8 || why.kind() == ErrorKind::UnexpectedEof) {
             self.skip(path, Skipped::Damaged);
             if !is_tar(&text) {
@@ -179,6 +185,7 @@ impl LogFiles {
         self.add(path, text, depth + 1)
     }
 
+    /// Adds the logs in a tar archive, each as `ARCHIVE/MEMBER`. Damage ends the archive, but is no error.
     fn add_tar(&mut self, path: &str, bytes: &[u8], depth: usize) -> Outcome {
         let mut archive = tar::Archive::new(bytes);
         for entry in archive.entries().map_err(|why| format!("{path}: {why}"))? {
@@ -198,8 +205,9 @@ impl LogFiles {
                 continue;
             }
 
+            // A truncated member keeps its whole lines. The attempt to read the next one reports the damage.
             let size = entry.size();
-            let (mut text, _) = self.read_within_limit(&name, entry, 0)?;
+            let (mut text, _) = self.read_within_limit(&name, entry, UNKNOWN_SIZE)?;
             if (text.len() as u64) < size {
                 drop_partial_line(&mut text);
             }

@@ -254,10 +254,10 @@ impl Log {
     /// True if both logs are equal up to `index` and neither is compacted.
     #[must_use]
     pub fn begins_as(&self, other: &Self, index: Index) -> bool {
-        let is_fully_durable =
+        let are_uncompacted =
             self.compacted == LogPosition::default() && other.compacted == self.compacted;
         let count = usize::try_from(index.0).unwrap_or(usize::MAX);
-        is_fully_durable && self.entries.begins_as(&other.entries, count)
+        are_uncompacted && self.entries.begins_as(&other.entries, count)
     }
 
     /// At most `max_entries` entries from `first` on.

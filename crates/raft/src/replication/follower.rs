@@ -121,7 +121,8 @@ impl Node {
         true
     }
 
-    /// Deletes the entry at `index` and all that follow it, with any configuration among them.
+    /// Deletes the entry at `index` and all that follow it from the log in memory. The disk loses them with the
+    /// next write of entries. A configuration among them is rolled back, unless that rule is disabled.
     pub(crate) fn delete_conflict(
         &mut self,
         index: Index,

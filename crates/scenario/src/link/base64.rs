@@ -25,11 +25,10 @@ pub(super) fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
     let mut bytes = Vec::with_capacity(text.len() / 4 * 3 + 2);
     let mut word = 0_u32;
     let mut bits = 0;
-    let mut count = 0;
 
     for (position, letter) in text.chars().enumerate() {
-        count = position + 1;
-        word = word << 6 | value(letter).ok_or(LinkError::NotBase64 { at: count })?;
+        // Only the lowest `bits` bits of `word` are still needed.
+        word = word << 6 | value(letter).ok_or(LinkError::NotBase64 { at: position + 1 })?;
         bits += 6;
         if bits >= 8 {
             bits -= 8;
@@ -37,15 +36,17 @@ pub(super) fn decode(text: &str) -> Result<Vec<u8>, LinkError> {
         }
     }
 
-    // The remaining bits are less than a byte; they are zero, or the text was not made by `encode`.
-    if bits >= 6 || word & ((1 << bits) - 1) != 0 {
-        return Err(LinkError::NotBase64 { at: count });
+    // `encode` writes no character that completes no byte, and pads the last one with zeros.
+    let has_extra_character = bits >= 6;
+    let padding = word & ((1 << bits) - 1);
+    if has_extra_character || padding != 0 {
+        return Err(LinkError::NotBase64 { at: text.len() });
     }
     Ok(bytes)
 }
 
 fn value(letter: char) -> Option<u32> {
-    let (letter, first) = match letter {
+    let (offset, first) = match letter {
         'A'..='Z' => (u32::from(letter) - u32::from('A'), 0),
         'a'..='z' => (u32::from(letter) - u32::from('a'), 26),
         '0'..='9' => (u32::from(letter) - u32::from('0'), 52),
@@ -53,7 +54,7 @@ fn value(letter: char) -> Option<u32> {
         '_' => (0, 63),
         _ => return None,
     };
-    Some(first + letter)
+    Some(first + offset)
 }
 
 #[cfg(test)]

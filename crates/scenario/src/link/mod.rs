@@ -34,6 +34,8 @@ const WITHOUT_LESSON: u8 = 1;
 const WITH_LESSON: u8 = 2;
 /// The version with a scenario's own text.
 const WITH_TEXT: u8 = 3;
+/// The version whose actions can name a role instead of a server.
+const WITH_ROLES: u8 = 4;
 
 /// The contents of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -131,7 +133,7 @@ const fn lower_half(digest: Digest) -> u32 {
 /// The link is too long, or has a value that the format cannot hold.
 pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
     let version = if link.script.acts.iter().any(|timed| timed.act.names_role()) {
-        LINK_VERSION
+        WITH_ROLES
     } else {
         lesson_format(link.lesson.as_ref())
     };
@@ -148,10 +150,10 @@ pub fn encode(link: &ShareLink) -> Result<String, LinkError> {
     if text.len() > LONGEST_LINK { Err(LinkError::TooLong) } else { Ok(text) }
 }
 
-/// Reads a link.
+/// Decodes the fragment of a share link, without its `#` and its view options.
 ///
 /// # Errors
-/// The text is damaged, too long, or from a newer playground.
+/// The text is damaged or too long, has an invalid value, or is from a newer playground.
 pub fn decode(text: &str) -> Result<ShareLink, LinkError> {
     if text.len() > LONGEST_LINK {
         return Err(LinkError::TooLong);
@@ -165,8 +167,8 @@ pub fn decode(text: &str) -> Result<ShareLink, LinkError> {
 
     let (version, body) = bytes.split_first().ok_or(LinkError::Truncated)?;
     match *version {
-        WITHOUT_LESSON..=LINK_VERSION => {}
-        0 => return Err(LinkError::Bad { what: "the invalid format 0", act: 0 }),
+        1..=LINK_VERSION => {}
+        0 => return Err(bad("the invalid format 0")),
         newer => return Err(LinkError::NewerFormat(newer)),
     }
 
@@ -190,7 +192,7 @@ fn code_body(
 
     let acts = known.map(|link| link.script.acts.as_slice());
     let servers = settings.all();
-    let servers = if version == LINK_VERSION { servers.or(roles()) } else { servers };
+    let servers = if version == WITH_ROLES { servers.or(roles()) } else { servers };
     let acts = code_acts(coder, &mut number, servers, acts)?;
 
     let last_act_at = acts.last().map_or(Time::ZERO, |act| act.at);
@@ -201,7 +203,7 @@ fn code_body(
     let known_lesson = known.and_then(|link| link.lesson.as_ref());
     // Format 4 names the older format in which its lesson is coded.
     let version = match version {
-        LINK_VERSION => coder.even_bits(2, u64::from(lesson_format(known_lesson)))? as u8,
+        WITH_ROLES => coder.even_bits(2, u64::from(lesson_format(known_lesson)))? as u8,
         older => older,
     };
     let lesson = match version {

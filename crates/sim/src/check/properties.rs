@@ -28,7 +28,9 @@ struct Committed {
     /// The operation, unless a snapshot had replaced it. In Paxos, a later leader writes the same one again in its
     /// own term.
     operation: Option<Payload>,
+    /// The term of `by` when it applied the entry.
     learned_in: Term,
+    /// The first server that applied the entry.
     by: NodeId,
 }
 
@@ -274,21 +276,15 @@ impl Checks {
         }
     }
 
-    /// The last entry that was committed before this term, if a leader's log lacks it, and the server that committed
-    /// it. By Log Matching, a log with that entry has all earlier ones.
-    fn missing_last_commit(&self, term: Term, log: &Log) -> Option<(Index, NodeId)> {
-        let mut last = self.committed_through();
-        while let Some(committed) = self.committed.get(committed_position(last))
-            && last > Index::ZERO
-        {
-            if committed.learned_in < term {
-                return if log.holds(last, committed.term) {
-                    None
-                } else {
-                    Some((last, committed.by))
-                };
+    /// The last entry that was committed before `leader_term`, if the leader's log lacks it, and the server that
+    /// committed it. By Log Matching, a log with that entry has all earlier ones.
+    fn missing_last_commit(&self, leader_term: Term, log: &Log) -> Option<(Index, NodeId)> {
+        for index in (1..=self.committed_through().0).rev().map(Index) {
+            let committed = self.committed.get(committed_position(index))?;
+            if committed.learned_in < leader_term {
+                let has_entry = log.holds(index, committed.term);
+                return if has_entry { None } else { Some((index, committed.by)) };
             }
-            last = last.previous();
         }
         None
     }

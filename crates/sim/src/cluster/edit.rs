@@ -18,7 +18,7 @@ pub enum Field {
     VoteGranted,
     /// The term of any message.
     Term,
-    /// The number of bytes in a snapshot's first chunk. An edit can only make it 0.
+    /// The number of bytes in a snapshot's first chunk. An edit can only make it 0, which ends the snapshot.
     Data,
     /// The members that a server uses, with S1 as the lowest bit.
     Members,
@@ -208,6 +208,7 @@ impl Edit {
         Self::new(EditTarget::Server(server), Field::Members, members.bits() >> 1)
     }
 
+    /// Changes a message, which must have the field ([`Field::of_message`]).
     pub(crate) fn apply_to(self, message: &mut Message) {
         match (self.field, &mut message.body) {
             (Field::Term, _) => message.term = Term(self.value),
@@ -217,7 +218,7 @@ impl Edit {
             ) => *granted = self.value == 1,
             (Field::Data, Body::InstallSnapshotRequest { data, done, .. }) => {
                 *data = Arc::from(&[][..]);
-                // The leader would send one empty chunk of several again.
+                // Unless it is the last chunk, the leader would simply send the missing bytes.
                 *done = true;
             }
             (_, _) => debug_assert!(false, "the message lacks the field"),

@@ -259,19 +259,20 @@ impl Cluster {
         }
     }
 
-    /// Records the log position of a request that the server has just appended, in a batch of `batch_len`. A
-    /// server that refused it has no position.
+    /// Records the log position of a request that `server` has just appended, in a batch of `batch_len`. A
+    /// refused request has no position.
     fn record_log_position(
         &mut self,
-        id: NodeId,
-        request: RequestId,
+        server: NodeId,
+        id: RequestId,
         command: &Command,
         batch_len: usize,
     ) {
-        let Some(log) = self.server(id).map(|server| server.node.log()) else { return };
+        let Some(log) = self.server(server).map(|server| server.node.log()) else { return };
 
-        // The search starts one entry early, because a configuration entry may follow the batch.
-        let first = log.last_index().0.saturating_sub(batch_len as u64);
+        // A configuration entry may follow the batch.
+        let searched_entries = batch_len as u64 + 1;
+        let first = log.last_index().next().0.saturating_sub(searched_entries);
         let found = log.iter_from(Index(first.max(1))).find(|(_, entry)| {
             // Two requests can have equal bytes, so the allocation identifies this one.
             let Payload::Command(logged) = &entry.payload else { return false };
@@ -279,7 +280,7 @@ impl Cluster {
         });
         let position = found.map(|(index, entry)| LogPosition { term: entry.term, index });
 
-        if let Some(request) = self.requests.get_pending_mut(request) {
+        if let Some(request) = self.requests.get_pending_mut(id) {
             request.entry = position;
         }
     }

@@ -113,7 +113,7 @@ fn rules(ids: &[String]) -> RuleSet {
     ids.iter().filter_map(|id| Rule::from_id(id)).collect()
 }
 
-/// The found run as a scenario that expects its failure.
+/// The found run as a scenario that expects its violation, if it has one.
 #[must_use]
 pub fn as_scenario(found: &Found) -> Scenario {
     let mut scenario = Scenario { script: found.script.clone(), ..Scenario::default() };
