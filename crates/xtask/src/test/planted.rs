@@ -104,7 +104,7 @@ const OF_PAXOS: [Fault; 4] = [
     Fault {
         what: "reads before all that it took over is committed",
         file: "replication/commit.rs",
-        right: "leader.first_own_index <= self.commit_index",
+        right: "self.commit_index >= leader.first_own_index",
         wrong: "true",
     },
 ];
@@ -253,6 +253,15 @@ mod tests {
         assert_eq!(has_failed("test result: ok. 1 passed; 0 failed; 0 ignored"), Some(false));
         assert_eq!(has_failed("test result: ok. 0 passed; 0 failed; 9 filtered out"), None);
         assert_eq!(has_failed(""), None, "a compile error prints no result");
+    }
+
+    #[test]
+    fn every_fault_has_its_place_in_the_algorithm() {
+        for (number, fault) in all() {
+            let path = crate::project::root().join("crates/raft/src").join(fault.file);
+            let source = std::fs::read_to_string(path).expect("a file of the core");
+            assert_eq!(with_fault(&source, number, fault).err(), None);
+        }
     }
 
     #[test]
