@@ -235,14 +235,22 @@ pub(crate) fn quiet_end(script: &Script) -> Time {
 /// clock is fast, may disturb the others for ever (thesis §4.2.3). Where a rule is off, that is judged
 /// by comparison.
 pub(crate) fn must_agree(script: &Script) -> bool {
-    let disturbs = |timed: &TimedAction| {
-        matches!(
-            ActKind::of(&timed.act),
-            ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Edit(_) | ActKind::Clock(_)
-        )
-    };
-    let is_promised = !keeps_all_rules(script) || !script.acts.iter().any(disturbs);
+    let is_promised = !keeps_all_rules(script) || !script.acts.iter().any(may_disturb_for_ever);
     script.settings.is_timely() && is_promised
+}
+
+fn may_disturb_for_ever(timed: &TimedAction) -> bool {
+    match ActKind::of(&timed.act) {
+        ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Edit(_) | ActKind::Clock(_) => true,
+        ActKind::Server(_)
+        | ActKind::Link(_)
+        | ActKind::Message(_)
+        | ActKind::Disk(_)
+        | ActKind::Client(_)
+        | ActKind::Caller(_)
+        | ActKind::Setting(_)
+        | ActKind::Trouble(_) => false,
+    }
 }
 
 /// True if every server is up and connected, and still there is no leader, or a member lacks what the

@@ -2,7 +2,7 @@
 //! and release, today and in next year's build they have the digests of `tests/digests.txt`.
 //!
 //! The first twenty were written down action by action, and stay as they are. The others are drawn from the
-//! rows, so that no new verb or setting is left out; a new row draws them anew.
+//! rows. A new verb or setting needs new runs at the end, which `tests/parity.rs` asks for.
 
 use crate::act::{Act, ClientAct, Kind, LinkAct, MessageAct, ServerAct, Several, Value, Which};
 use crate::client::request::{ClientId, Target};
@@ -169,11 +169,16 @@ fn act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Act {
 /// The last seed whose run has revision 0.
 const UNREVISED: u64 = 250;
 
+/// The settings that get random values. Later ones are set by name, so that they do not change the older runs.
+fn drawn_settings() -> impl Iterator<Item = &'static Setting> + Clone {
+    Setting::ALL.iter().filter(|setting| setting.number <= 35)
+}
+
 /// Settings of which about every third is not as usual.
 fn any_settings(seed: u64) -> Settings {
     let draw = |what| Draws::new(seed).word(Purpose::Act, what, ACTS);
     let mut settings = Settings::default();
-    for setting in Setting::ALL {
+    for setting in drawn_settings() {
         let number = u64::from(setting.number);
         if draw(number).is_multiple_of(3) {
             setting.set(&mut settings, any_amount(setting.bounds, draw(64 + number)));
@@ -251,13 +256,12 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
             Kind::Target if draw(3).is_multiple_of(3) => Value::Target(Target::Server(server)),
             Kind::Target => Value::Target(Target::Leader),
             Kind::Setting => {
-                // Later rows must not change the older runs.
-                let rows = Setting::ALL.iter().filter(|row| row.number <= 35);
+                let rows = drawn_settings();
                 let setting = rows.clone().nth(place(draw(8), rows.count()))?;
                 Value::Setting((setting, any_amount(setting.bounds, draw(9))))
             }
             Kind::Dial => {
-                let dials = Setting::ALL.iter().filter(|row| row.section == Section::Network);
+                let dials = drawn_settings().filter(|row| row.section == Section::Network);
                 let dial = dials.clone().nth(place(draw(8), dials.count()))?;
                 Value::Setting((dial, any_amount(dial.bounds, draw(9))))
             }

@@ -7,6 +7,7 @@ use crate::table::answers::{Question, Unsupported};
 use crate::table::witness::Origin;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, NodeSet, Rule, Term};
+use sim::internal::ServerFault;
 use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::internal::{Monitor, monitor, stay_down};
 use sim::{Act, DiskState, Property, Settings, Timeline};
@@ -152,10 +153,34 @@ pub(crate) fn moot(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
     impossible.map(|_| Obstacle::ImpossibleStart).or(violated.find(counts).map(Obstacle::Violated))
 }
 
+/// The first feature of the run that the search's model lacks.
 fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
     let world = timeline.world();
     let logs = Question::of(timeline).err();
-    let Settings { raft, clients, .. } = world.settings();
+    let Settings {
+        raft,
+        clients,
+        // The search has no time, passes the variants on to the servers, and learns the rest from `logs`.
+        servers: _,
+        election_timeout: _,
+        heartbeat: _,
+        link: _,
+        disk_sync: _,
+        group_wait: _,
+        batch_wait: _,
+        repairs_losses: _,
+        revision: _,
+        manual: _,
+        leader_noop: _,
+        early_step_down: _,
+        ignore_stale: _,
+        early_vote: _,
+        start: _,
+        sites: _,
+        own: _,
+    } = world.settings();
+
+    let mut faults = world.servers().iter().flat_map(ServerFault::of);
     let features = [
         (logs == Some(Unsupported::Program), Obstacle::Program),
         (logs == Some(Unsupported::Paxos), Obstacle::Paxos),
@@ -165,9 +190,25 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         (world.servers().iter().any(|it| it.node().snapshot().is_some()), Obstacle::Snapshots),
         (raft.lease_reads, Obstacle::Leases),
         (0 < clients.sessions, Obstacle::Sessions),
-        (world.servers().iter().any(|it| it.disk().corrupt().is_some()), Obstacle::CorruptDisk),
+        (faults.any(is_beyond_model), Obstacle::CorruptDisk),
         (MAX_SERVERS < world.servers().len(), Obstacle::Servers),
     ];
     let feature = features.into_iter().find_map(|(is_used, it)| is_used.then_some(it));
     feature.or_else(|| raft.off.iter().find(|rule| !is_modelled(*rule)).map(Obstacle::Rule))
+}
+
+/// True if the search cannot start from a server with this fault.
+const fn is_beyond_model(fault: ServerFault) -> bool {
+    match fault {
+        ServerFault::CorruptDisk(_) => true,
+        ServerFault::Down
+        | ServerFault::Frozen
+        | ServerFault::SlowDisk
+        | ServerFault::StalledDisk
+        | ServerFault::FullDisk
+        | ServerFault::TornWrite
+        | ServerFault::WipedDisk
+        | ServerFault::ClockRate(_)
+        | ServerFault::ClockJump(_) => false,
+    }
 }

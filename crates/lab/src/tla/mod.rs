@@ -15,6 +15,7 @@ mod translate;
 use crate::Outcome;
 use raft::RuleSet;
 use scenario::Scenario;
+use sim::Settings;
 
 /// The module for TLC.
 pub(crate) fn behaviour(scenario: &Scenario) -> Outcome<String> {
@@ -24,10 +25,42 @@ pub(crate) fn behaviour(scenario: &Scenario) -> Outcome<String> {
         );
     }
 
-    let settings = &scenario.script.settings;
-    let raft = &settings.raft;
-    let wrong = [
-        (usize::from(settings.servers) != spec::SERVERS, "servers 3"),
+    let unmet = unmet_requirements(scenario.script.settings);
+    if !unmet.is_empty() {
+        return Err(format!("raft.tla describes a plain cluster: expected {}", unmet.join(", ")));
+    }
+
+    let steps = translate::steps(scenario)?;
+    Ok(module::text(scenario, &steps))
+}
+
+/// The lines that a scenario with these settings would need to match raft.tla.
+fn unmet_requirements(settings: Settings) -> Vec<&'static str> {
+    let Settings {
+        servers,
+        raft,
+        leader_noop,
+        ignore_stale,
+        start,
+        // These change only the timing, or matter only after a step that `translate` refuses.
+        election_timeout: _,
+        heartbeat: _,
+        link: _,
+        disk_sync: _,
+        group_wait: _,
+        batch_wait: _,
+        clients: _,
+        repairs_losses: _,
+        revision: _,
+        manual: _,
+        early_step_down: _,
+        early_vote: _,
+        sites: _,
+        own: _,
+    } = settings;
+
+    let requirements = [
+        (usize::from(servers) != spec::SERVERS, "servers 3"),
         (raft.batch != 1, "raft batch 1"),
         (raft.window != 1, "raft window 1"),
         (raft.pre_vote, "raft pre-vote off"),
@@ -36,14 +69,10 @@ pub(crate) fn behaviour(scenario: &Scenario) -> Outcome<String> {
         (raft.stickiness, "raft stickiness off"),
         (raft.lease_reads, "raft lease-reads off"),
         (raft.snapshot_every != 0, "raft snapshot-every 0"),
-        (!settings.leader_noop, "raft leader-noop on"),
-        (settings.ignore_stale, "raft ignore-stale off"),
-        (!settings.start.is_empty(), "no log or term lines"),
+        (!leader_noop, "raft leader-noop on"),
+        (ignore_stale, "raft ignore-stale off"),
+        (!start.is_empty(), "no log or term lines"),
         (raft.off != RuleSet::NONE, "every rule on"),
     ];
-    let wrong: Vec<&str> = wrong.iter().filter(|(wrong, _)| *wrong).map(|(_, it)| *it).collect();
-    if !wrong.is_empty() {
-        return Err(format!("raft.tla describes a plain cluster: expected {}", wrong.join(", ")));
-    }
-    translate::steps(scenario).map(|steps| module::text(scenario, &steps))
+    requirements.into_iter().filter(|(is_unmet, _)| *is_unmet).map(|(_, line)| line).collect()
 }

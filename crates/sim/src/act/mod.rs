@@ -143,11 +143,13 @@ macro_rules! subjects {
 
         impl StableHash for Act {
             fn words(&self, sink: &mut impl FnMut(u64)) {
-                // A digest must not depend on how an edit is stored.
-                if let Some(edit) = Edit::of(self) {
-                    return verb::words_of(edit.apart(), sink);
+                match ActKind::of(self) {
+                    $(ActKind::$name(act) => act.words(sink),)+
+                    // Released digests hash a recovery as it is stored.
+                    ActKind::Recovery(recovery) => recovery.encode().words(sink),
+                    // A digest must not depend on how a later action is stored.
+                    ActKind::Edit(_) => verb::words_of(self.apart(), sink),
                 }
-                match self { $(Self::$name(act) => act.words(sink)),+ }
             }
         }
     };

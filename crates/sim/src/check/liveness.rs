@@ -3,7 +3,7 @@
 
 use crate::check::violation::Property;
 use crate::server::clock::Clock;
-use crate::server::disk::DiskState;
+use crate::server::disk::{DiskFaults, DiskState};
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Status};
 use crate::settings::values::Settings;
@@ -102,9 +102,12 @@ fn is_quorum(healthy: &[&Server]) -> bool {
 
 /// True if the server is up and not frozen, and its disk and clock are normal.
 pub(crate) fn is_healthy(server: &Server) -> bool {
+    // Damage on a disk does not slow a running server down.
+    let DiskFaults { state, corrupt: _, is_torn: _ } = server.disk.faults();
+
     matches!(server.status, Status::Up(_))
         && !server.is_frozen()
-        && server.disk.state() == DiskState::Fine
+        && state == DiskState::Fine
         && server.clock.rate_ppm() == Clock::USUAL
 }
 

@@ -3,6 +3,7 @@
 use crate::cluster::edit::PastEdit;
 use crate::cluster::recovery::PastRecovery;
 use crate::cluster::state::Cluster;
+use crate::server::disk::DiskFaults;
 use crate::settings::setting::Setting;
 use crate::settings::values::Settings;
 use crate::table::start::{impossible_start, needs_unknown_logs};
@@ -114,12 +115,34 @@ pub(crate) struct Reversible {
 impl Reversible {
     /// These, and those of the cluster as it is now.
     pub(crate) fn with_present(mut self, cluster: &Cluster) -> Self {
+        let Settings {
+            raft,
+            early_step_down,
+            ignore_stale,
+            early_vote,
+            // These keep Raft's assumptions, apart from the start, which `PastDepartures::of_start` judges.
+            servers: _,
+            election_timeout: _,
+            heartbeat: _,
+            link: _,
+            disk_sync: _,
+            group_wait: _,
+            batch_wait: _,
+            clients: _,
+            repairs_losses: _,
+            revision: _,
+            manual: _,
+            leader_noop: _,
+            start: _,
+            sites: _,
+            own: _,
+        } = cluster.settings;
+
         // A rule that the first action enables at once was never off for any server.
         if cluster.record_number > 1 {
-            self.disabled_rules = self.disabled_rules.or(cluster.settings.raft.off);
+            self.disabled_rules = self.disabled_rules.or(raft.off);
         }
 
-        let Settings { early_step_down, ignore_stale, early_vote, .. } = cluster.settings;
         for (was_on, is_on) in
             self.variants.iter_mut().zip([early_step_down, ignore_stale, early_vote])
         {
@@ -127,7 +150,9 @@ impl Reversible {
         }
 
         for server in &cluster.servers {
-            if server.disk.durable().replaced || server.disk.corrupt().is_some() {
+            // Only the loss of synced data is a departure.
+            let DiskFaults { corrupt, state: _, is_torn: _ } = server.disk.faults();
+            if server.disk.durable().replaced || corrupt.is_some() {
                 self.damaged_disks.insert(server.node.id());
             }
         }

@@ -6,7 +6,7 @@
 use crate::act::{Act, ClockAct, DiskAct, LinkAct, ServerAct, SettingAct};
 use crate::play::world::World;
 use crate::server::clock::Clock;
-use crate::server::disk::DiskState;
+use crate::server::disk::{DiskFaults, DiskState};
 use crate::server::state::Server;
 use crate::settings::link::LinkSelector;
 use crate::settings::setting::{Amount, Section, Setting};
@@ -49,20 +49,20 @@ impl ServerFault {
             faults.push(Self::Down);
         }
 
-        let disk = server.disk();
-        if let Some(index) = disk.corrupt() {
+        let DiskFaults { state, corrupt, is_torn } = server.disk().faults();
+        if let Some(index) = corrupt {
             faults.push(Self::CorruptDisk(index));
         }
-        match disk.state() {
+        match state {
             DiskState::Fine => {}
             DiskState::Slow => faults.push(Self::SlowDisk),
             DiskState::Stalled => faults.push(Self::StalledDisk),
             DiskState::Full => faults.push(Self::FullDisk),
         }
-        if disk.is_torn() {
+        if is_torn {
             faults.push(Self::TornWrite);
         }
-        if disk.durable().replaced {
+        if server.disk().durable().replaced {
             faults.push(Self::WipedDisk);
         }
 

@@ -15,11 +15,17 @@ pub struct Disk {
     gathers_until: Time,
     /// The number of syncs so far.
     syncs: u64,
-    state: DiskState,
+    faults: DiskFaults,
+}
+
+/// The faults of a disk. Their readers name every field, so that the compiler asks each about a new one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DiskFaults {
+    pub(crate) state: DiskState,
     /// The corrupt entry, if there is one.
-    corrupt: Option<Index>,
+    pub(crate) corrupt: Option<Index>,
     /// True if the last write was torn and nothing was written since.
-    torn: bool,
+    pub(crate) is_torn: bool,
 }
 
 /// The condition of a disk.
@@ -57,30 +63,34 @@ impl Disk {
         Self { durable, ..Self::default() }
     }
 
+    pub(crate) const fn faults(&self) -> DiskFaults {
+        self.faults
+    }
+
     /// The condition.
     #[must_use]
     pub const fn state(&self) -> DiskState {
-        self.state
+        self.faults.state
     }
 
     pub(crate) fn set_state(&mut self, state: DiskState) {
-        self.state = state;
+        self.faults.state = state;
     }
 
     /// The corrupt entry, which the server finds only when it reads the disk.
     #[must_use]
     pub const fn corrupt(&self) -> Option<Index> {
-        self.corrupt
+        self.faults.corrupt
     }
 
     /// True if the last write was torn and nothing was written since.
     #[must_use]
     pub const fn is_torn(&self) -> bool {
-        self.torn
+        self.faults.is_torn
     }
 
     pub(crate) fn corrupt_entry(&mut self, index: Index) {
-        self.corrupt = Some(index);
+        self.faults.corrupt = Some(index);
     }
 
     /// Fails during a sync: finished entries stay, and the current one is torn.
@@ -106,13 +116,13 @@ impl Disk {
         {
             self.make_durable(write);
         }
-        self.torn = true;
+        self.faults.is_torn = true;
     }
 
     /// Applies a completed write. A corrupt entry is sound again once it is rewritten or deleted.
     fn make_durable(&mut self, write: &Write) {
         self.durable.write(write);
-        self.torn = false;
+        self.faults.is_torn = false;
         let is_gone = |index: &Index| match write {
             Write::Vote { .. } => false,
             Write::Entries { previous, .. } => previous < index,
@@ -121,8 +131,8 @@ impl Disk {
             }
             Write::Snapshot { keeps, compact, .. } => !keeps || index <= compact,
         };
-        if self.corrupt.as_ref().is_some_and(is_gone) {
-            self.corrupt = None;
+        if self.faults.corrupt.as_ref().is_some_and(is_gone) {
+            self.faults.corrupt = None;
         }
     }
 
@@ -136,7 +146,7 @@ impl Disk {
     /// Begins a sync of the waiting writes, and of those that arrive until `gathers_until`. True if it
     /// began: no other is in progress, a write waits, and the disk accepts writes.
     pub(crate) fn begin_sync(&mut self, gathers_until: Time) -> bool {
-        let begins = matches!(self.state, DiskState::Fine | DiskState::Slow);
+        let begins = matches!(self.faults.state, DiskState::Fine | DiskState::Slow);
         if !begins || self.is_syncing() || self.waiting.is_empty() {
             return false;
         }
@@ -177,7 +187,7 @@ impl Disk {
     /// Replaces the contents, as an operator's tool does while the server is stopped.
     pub(crate) fn overwrite(&mut self, durable: Persistent) {
         self.durable = durable;
-        self.torn = false;
+        self.faults.is_torn = false;
     }
 
     /// The contents, for an edit.

@@ -118,12 +118,38 @@ impl Settings {
     /// Only then does Raft promise a leader.
     #[must_use]
     pub fn is_timely(&self) -> bool {
-        let link = &self.link;
-        let sync = self.disk_sync;
-        let round = self.longest_round_trip().0 + 2 * sync.most.0;
-        let is_usual = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
-        let SpanRange { least: Span(least), most: Span(max) } = self.election_timeout;
-        is_usual && least + round <= max && 2 * round < least && self.heartbeat.0 + round < least
+        let Self {
+            election_timeout,
+            heartbeat,
+            link,
+            disk_sync,
+            // These add nothing to a broadcast, apart from the sites, which are in the round trip.
+            servers: _,
+            group_wait: _,
+            batch_wait: _,
+            clients: _,
+            raft: _,
+            repairs_losses: _,
+            revision: _,
+            manual: _,
+            leader_noop: _,
+            early_step_down: _,
+            ignore_stale: _,
+            early_vote: _,
+            start: _,
+            sites: _,
+            own: _,
+        } = self;
+
+        let is_reliable = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
+        let write = disk_sync.most.0;
+        let broadcast = self.longest_round_trip().0 + 2 * write;
+
+        let SpanRange { least: Span(shortest), most: Span(longest) } = *election_timeout;
+        let can_avoid_split_votes = shortest + broadcast <= longest;
+        let can_finish_election = 2 * broadcast < shortest;
+        let can_keep_leader = heartbeat.0 + broadcast < shortest;
+        is_reliable && can_avoid_split_votes && can_finish_election && can_keep_leader
     }
 
     /// The factor for all bounds of time. Another program may step back by one entry at a time.
