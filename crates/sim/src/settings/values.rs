@@ -123,9 +123,9 @@ impl Settings {
             heartbeat,
             link,
             disk_sync,
+            group_wait,
             // These add nothing to a broadcast, apart from the sites, which are in the round trip.
             servers: _,
-            group_wait: _,
             batch_wait: _,
             clients: _,
             raft: _,
@@ -142,7 +142,7 @@ impl Settings {
         } = self;
 
         let is_reliable = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
-        let write = disk_sync.most.0;
+        let write = group_wait.0 + disk_sync.most.0;
         let broadcast = self.longest_round_trip().0 + 2 * write;
 
         let SpanRange { least: Span(shortest), most: Span(longest) } = *election_timeout;
