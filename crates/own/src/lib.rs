@@ -56,6 +56,7 @@ pub mod internal {
     pub use crate::js::source::normalized;
     pub use crate::judge::blame::{Blame, trail};
     pub use crate::judge::evidence::{Ballot, Suspect};
-    pub use crate::judge::verdict::{Judgement, Outcome, judge, unsupported};
+    pub use crate::judge::features::unsupported;
+    pub use crate::judge::verdict::{Judgement, Outcome, judge};
     pub use crate::prepared::{FailedRun, first_failure};
 }

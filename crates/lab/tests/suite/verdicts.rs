@@ -342,3 +342,25 @@ fn a_group_commit_that_is_slower_than_an_election_violates_no_liveness() {
     let (_, text) = on(&["run", "-"], "servers 3\ndisk group-wait 20s\nend 10s");
     assert!(text.contains("There is no leader") && !text.contains("violat"), "{text}");
 }
+
+#[test]
+fn a_missing_feature_gives_no_verdict_however_a_scenario_asks_for_it() {
+    let server = own::internal::standalone_server();
+    for (action, feature) in [
+        ("read x lease", Some("reads that bypass the log")),
+        ("as C2 read x read-index", Some("reads that bypass the log")),
+        ("set raft pre-vote on", Some("pre-vote")),
+        ("as C2 get x", None),
+    ] {
+        let lines =
+            format!("servers 3\nat 500ms {action}\nexpect finally S1 has x = 9\nprogram\n{server}");
+        let (_, text) = on(&["check", "-"], &lines);
+        match feature {
+            Some(feature) => assert!(
+                text.contains(&format!("no verdict: the scenario uses {feature}")),
+                "{text}"
+            ),
+            None => assert!(text.contains("line 4: expected finally"), "{text}"),
+        }
+    }
+}

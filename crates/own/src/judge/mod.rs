@@ -2,6 +2,7 @@
 
 pub(crate) mod blame;
 pub(crate) mod evidence;
+pub(crate) mod features;
 mod marks;
 mod stall;
 pub(crate) mod trail;

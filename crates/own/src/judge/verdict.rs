@@ -2,6 +2,7 @@
 
 use super::blame::{Blame, exception_line};
 use super::evidence::{Ballot, Evidence};
+use super::features::unsupported;
 use crate::host::program::{Mode, OwnServer};
 use crate::host::session::Session;
 use crate::js::mistake::Mistake;
@@ -9,7 +10,7 @@ use crate::js::source::normalized;
 use explore::internal::{Liveness, LivenessWatch, Stall, is_limit};
 use raft::NodeId;
 use sim::internal::ActKind;
-use sim::{Act, ClientAct, Fault, Property, ReadBy, Run, Script, ServerAct, Span, Time, Violation};
+use sim::{Act, Fault, Property, Run, Script, ServerAct, Span, Time, Violation};
 
 /// The time for which a run goes on after a second vote: two leaders show the consequence better.
 const GRACE: Span = Span::ms(60);
@@ -51,41 +52,6 @@ pub struct Judgement {
     pub ballots: Vec<Ballot>,
     /// The answers of the first voter that had two candidates to choose from.
     pub contest: Option<[Ballot; 2]>,
-}
-
-/// The first feature that a script uses and user servers lack.
-#[must_use]
-pub fn unsupported(script: &Script) -> Option<&'static str> {
-    let raft = script.settings.raft;
-    let has = |is_it: fn(ActKind<'_>) -> bool| {
-        script.acts.iter().any(|timed| is_it(ActKind::of(&timed.act)))
-    };
-    let features = [
-        (has(|it| matches!(it, ActKind::Recovery(_))), "forced recovery"),
-        (has(|it| matches!(it, ActKind::Edit(_))), "edits"),
-        (has(|it| matches!(it, ActKind::Member(_))), "membership changes"),
-        (has(|it| matches!(it, ActKind::Server(ServerAct::Wipe(_)))), "replaced disks"),
-        (has(|it| matches!(it, ActKind::Server(ServerAct::Transfer(_)))), "leadership transfer"),
-        (
-            has(|it| matches!(it, ActKind::Server(ServerAct::Compact(_))))
-                || 0 < raft.snapshot_every,
-            "snapshots",
-        ),
-        (
-            has(|it| {
-                matches!(
-                    it,
-                    ActKind::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))
-                )
-            }),
-            "reads that bypass the log",
-        ),
-        (raft.pre_vote, "pre-vote"),
-        (raft.check_quorum, "check-quorum"),
-        (raft.stickiness, "leader stickiness"),
-        (raft.paxos, "Paxos mode"),
-    ];
-    features.into_iter().find_map(|(is_used, feature)| is_used.then_some(feature))
 }
 
 /// Plays a script in a fresh engine until `end`, and further if progress is still undecided then.

@@ -68,15 +68,20 @@ pub fn is_ours(setting: &Setting) -> bool {
 
 /// True if the action needs something that only our algorithm has.
 pub(crate) fn lacks(act: &Act) -> bool {
-    matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((setting, _))) if is_ours(setting))
-        || matches!(
-            ActKind::of(act),
-            ActKind::Member(_)
-                | ActKind::Recovery(_)
-                | ActKind::Edit(_)
-                | ActKind::Server(ServerAct::Transfer(_) | ServerAct::Compact(_))
-                | ActKind::Client(ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))
-        )
+    match ActKind::of(act) {
+        ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Edit(_) => true,
+        ActKind::Setting(SettingAct::Set((setting, _))) => is_ours(setting),
+        ActKind::Server(act) => matches!(act, ServerAct::Transfer(_) | ServerAct::Compact(_)),
+        ActKind::Client(_) | ActKind::Caller(_) => matches!(
+            act.asks(),
+            Some((_, ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)))
+        ),
+        ActKind::Link(_)
+        | ActKind::Message(_)
+        | ActKind::Disk(_)
+        | ActKind::Clock(_)
+        | ActKind::Trouble(_) => false,
+    }
 }
 
 pub use crate::compat::Foreign;

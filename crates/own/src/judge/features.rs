@@ -1,0 +1,116 @@
+//! The features of the built-in Raft that user servers lack.
+
+use sim::internal::ActKind;
+use sim::{Act, ClientAct, ReadBy, Script, ServerAct, SettingAct, Settings};
+
+/// A missing feature. Those that void a verdict come first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Feature {
+    Recovery,
+    Edits,
+    Membership,
+    ReplacedDisks,
+    Transfer,
+    Snapshots,
+    FastReads,
+    PreVote,
+    CheckQuorum,
+    Stickiness,
+    Paxos,
+}
+
+/// The first feature that a script uses and user servers lack.
+#[must_use]
+pub fn unsupported(script: &Script) -> Option<&'static str> {
+    let mut settings = script.settings;
+    let mut features = Vec::from_iter(Feature::of_settings(&settings));
+    for timed in &script.acts {
+        if let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(&timed.act) {
+            setting.set(&mut settings, *amount);
+            features.extend(Feature::of_settings(&settings));
+        }
+        features.extend(Feature::of_act(&timed.act));
+    }
+    features.into_iter().min().map(Feature::name)
+}
+
+impl Feature {
+    const fn of_act(act: &Act) -> Option<Self> {
+        if let Some((_, ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _))) = act.asks() {
+            return Some(Self::FastReads);
+        }
+
+        match ActKind::of(act) {
+            ActKind::Recovery(_) => Some(Self::Recovery),
+            ActKind::Edit(_) => Some(Self::Edits),
+            ActKind::Member(_) => Some(Self::Membership),
+            ActKind::Server(ServerAct::Wipe(_)) => Some(Self::ReplacedDisks),
+            ActKind::Server(ServerAct::Transfer(_)) => Some(Self::Transfer),
+            ActKind::Server(ServerAct::Compact(_)) => Some(Self::Snapshots),
+            ActKind::Server(_)
+            | ActKind::Link(_)
+            | ActKind::Message(_)
+            | ActKind::Disk(_)
+            | ActKind::Clock(_)
+            | ActKind::Client(_)
+            | ActKind::Caller(_)
+            | ActKind::Setting(_)
+            | ActKind::Trouble(_) => None,
+        }
+    }
+
+    const fn of_settings(settings: &Settings) -> Option<Self> {
+        let Settings {
+            raft,
+            // The simulator applies these, or they select a variant that a user server simply does not have.
+            servers: _,
+            election_timeout: _,
+            heartbeat: _,
+            link: _,
+            disk_sync: _,
+            group_wait: _,
+            batch_wait: _,
+            clients: _,
+            repairs_losses: _,
+            revision: _,
+            manual: _,
+            leader_noop: _,
+            early_step_down: _,
+            ignore_stale: _,
+            early_vote: _,
+            start: _,
+            sites: _,
+            own: _,
+        } = settings;
+
+        if raft.snapshot_every > 0 {
+            Some(Self::Snapshots)
+        } else if raft.pre_vote {
+            Some(Self::PreVote)
+        } else if raft.check_quorum {
+            Some(Self::CheckQuorum)
+        } else if raft.stickiness {
+            Some(Self::Stickiness)
+        } else if raft.paxos {
+            Some(Self::Paxos)
+        } else {
+            None
+        }
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Recovery => "forced recovery",
+            Self::Edits => "edits",
+            Self::Membership => "membership changes",
+            Self::ReplacedDisks => "replaced disks",
+            Self::Transfer => "leadership transfer",
+            Self::Snapshots => "snapshots",
+            Self::FastReads => "reads that bypass the log",
+            Self::PreVote => "pre-vote",
+            Self::CheckQuorum => "check-quorum",
+            Self::Stickiness => "leader stickiness",
+            Self::Paxos => "Paxos mode",
+        }
+    }
+}
