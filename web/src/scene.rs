@@ -383,9 +383,9 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
 }
 
 /// One of the votes that a candidate needs.
-fn vote(place: usize, needed: usize, is_connected: bool) -> Html {
+fn vote(place: usize, needed: usize, is_received: bool) -> Html {
     let x = vote_box_left(place, needed);
-    let vote_class = classes!("vote", (!is_connected).then_some("is-missing"));
+    let vote_class = classes!("vote", (!is_received).then_some("is-missing"));
     html! { <rect class={vote_class} x={x.to_string()} y="15" width="9" height="9" rx="2" /> }
 }
 

@@ -134,7 +134,7 @@ impl Source {
     }
 }
 
-/// True if a word is more likely a share link than a path. Without its `#`, a link is long base64url
+/// True if an argument is more likely a share link than a path. Without its `#`, a link is long base64url
 /// text that starts with the format version.
 fn resembles_link(argument: &str) -> bool {
     let is_bare = argument.starts_with(['A', 'B'])

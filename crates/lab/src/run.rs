@@ -54,7 +54,6 @@ fn print_text(
     let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
 
     // Only a finished run of the built-in Raft can be played ahead for a forecast.
-
     let (forecast, history) = if played.is_whole && server.is_none() {
         let playback = replay(source, played)?;
         let origin = playback.forecast_origin();

@@ -38,7 +38,7 @@ pub use state::files::Files;
 pub use state::lesson::{Answered, Lesson, Passage};
 pub use state::log::{OpenLog, record_of};
 pub use state::pair::Pair;
-pub use state::undo::UndoStack;
+pub use state::undo::Deeds;
 pub use update::actions::Done;
 pub use update::lesson::Next;
 pub use update::open::{GREETING_SEED, Opened, Opening};

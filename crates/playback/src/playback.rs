@@ -6,7 +6,7 @@ use crate::state::lesson::Lesson;
 use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
 use crate::state::seek_target::SeekTarget;
-use crate::state::undo::UndoStack;
+use crate::state::undo::Deeds;
 use raft::RuleSet;
 use scenario::link::{LinkError, ShareLink};
 use scenario::{Change, Comparison, Moment, Pin, Scenario};
@@ -36,7 +36,7 @@ pub struct Playback {
     pub(crate) pins: Option<(Option<Moment>, Vec<Pin>)>,
     pub(crate) explanation: Explanation,
     pub(crate) names: Sorted<BranchId, String>,
-    pub(crate) undo_stack: UndoStack,
+    pub(crate) undo_stack: Deeds,
 }
 
 impl Playback {
@@ -59,7 +59,7 @@ impl Playback {
             pins: None,
             explanation: Explanation::default(),
             names: Sorted::new(),
-            undo_stack: UndoStack::default(),
+            undo_stack: Deeds::default(),
         }
     }
 
@@ -305,7 +305,7 @@ impl Playback {
         }
         let mut beside = self.clone();
         beside.forget_explanation();
-        beside.undo_stack = UndoStack::default();
+        beside.undo_stack = Deeds::default();
         let change = Change::Setting(rules, Amount::Rules(RuleSet::NONE));
         beside.compare(Comparison { from: None, change }).ok()?;
         beside.turn();

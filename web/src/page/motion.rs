@@ -48,7 +48,7 @@ impl Mover {
 
     /// Notes that the page was redrawn, so that elements may be new.
     pub(crate) fn redrawn(&mut self) {
-        self.handles.forget_disconnected();
+        self.handles.forget_stale();
         // The drawings of the timers and the veil have these attributes too, so Yew may have set them.
         self.handles.forget_values(&["stroke-dashoffset", "width"]);
         self.messages.retain(|_, drawn| drawn.is_connected());
@@ -128,7 +128,7 @@ fn move_slider(thumb: &mut Handle, x: f64, scene: &Scene) {
     thumb.set("transform", translate(Point::new(x, 0.0)));
 
     // While the run plays, a screen reader could not keep up.
-    if !scene.is_playing || !thumb.has_attribute("aria-valuenow") {
+    if !scene.is_playing || !thumb.has_set("aria-valuenow") {
         thumb.set("aria-valuenow", (scene.motion.now.0 / 1_000).to_string());
         thumb.set("aria-valuetext", scene.motion.clock.clone());
     }

@@ -49,7 +49,7 @@ impl Handle {
     }
 
     /// True if this attribute has been set.
-    pub(crate) fn has_attribute(&self, name: &str) -> bool {
+    pub(crate) fn has_set(&self, name: &str) -> bool {
         self.values.iter().any(|(known, _)| *known == name)
     }
 
@@ -92,11 +92,11 @@ impl Handles {
 
     /// Forgets the last values of these attributes, so that they are set again.
     pub(crate) fn forget_values(&mut self, attributes: &[&str]) {
-        self.by_name.retain(|_, handle| !attributes.iter().any(|name| handle.has_attribute(name)));
+        self.by_name.retain(|_, handle| !attributes.iter().any(|name| handle.has_set(name)));
     }
 
     /// Forgets the elements that are no longer in the document, or have become others.
-    pub(crate) fn forget_disconnected(&mut self) {
+    pub(crate) fn forget_stale(&mut self) {
         self.by_name.retain(|name, handle| {
             handle.is_connected() && handle.element.get_attribute(NAME).as_ref() == Some(name)
         });

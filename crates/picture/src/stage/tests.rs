@@ -67,7 +67,7 @@ const CHANGES: &[Change] = &[
     ("highlighted", |it| it.stage.servers[2].log[0].is_lit = true),
 ];
 
-type AnnotationChange = (&'static str, fn(&mut StageDetails));
+type DetailChange = (&'static str, fn(&mut StageDetails));
 
 fn line(fault: Option<&str>) -> Vec<LinkLine> {
     let fault = fault.map(str::to_owned);
@@ -85,7 +85,7 @@ fn clients(states: &[RequestState]) -> Option<Clients> {
     Some(Clients { name: "Client".into(), caption: String::new(), cards, idle: "no request" })
 }
 
-const ANNOTATION_CHANGES: &[AnnotationChange] = &[
+const DETAIL_CHANGES: &[DetailChange] = &[
     ("commit indexes", |it| it.commit_indexes = vec![Index(0); 3]),
     ("shortened", |it| it.is_shortened = true),
     ("working link", |it| it.links.lines = line(None)),
@@ -114,7 +114,7 @@ fn each_mark_changes_the_picture() {
         change(&mut staged.scene);
         all.push((name, staged));
     }
-    for (name, change) in ANNOTATION_CHANGES {
+    for (name, change) in DETAIL_CHANGES {
         let mut staged = plain.clone();
         change(&mut staged.details);
         all.push((name, staged));

@@ -6,7 +6,7 @@ use sim::{Act, BranchId, Time, Timeline};
 
 /// The actions that the user can undo.
 #[derive(Clone, Debug, Default)]
-pub struct UndoStack {
+pub struct Deeds {
     count: usize,
     /// The actions that were done together, each with its record.
     together: Vec<Vec<(u64, Act)>>,
@@ -17,7 +17,7 @@ pub struct UndoStack {
 /// The count of actions with the opening of an answer, and the branch, time and record of its question.
 pub(crate) type Question = (usize, usize, u64, u64);
 
-impl UndoStack {
+impl Deeds {
     /// For the browser's history.
     pub(crate) fn keep(&self) -> SavedActions {
         let written = |acts: &Vec<(u64, Act)>| {

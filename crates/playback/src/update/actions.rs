@@ -21,7 +21,8 @@ impl Playback {
         let mut performed = Vec::new();
         let mut refused = None;
         for act in acts {
-            // A changed setting keeps the later actions of the script; any other action replaces them.
+            // A changed setting keeps the script's later actions, unless it is a manual step or switches
+            // that mode. Any other action replaces them.
             let is_step = self.is_manual() || switches_manual(&act).is_some();
             let result = if matches!(ActKind::of(&act), ActKind::Setting(_)) && !is_step {
                 self.timeline.change(act.clone())

@@ -4,7 +4,7 @@
 use crate::playback::Playback;
 use crate::state::lesson::{Lesson, SavedProgress};
 use crate::state::pair::SavedPair;
-use crate::state::undo::{SavedActions, UndoStack};
+use crate::state::undo::{Deeds, SavedActions};
 use scenario::link::{self, Reached, ShareLink};
 use scenario::{Pin, Scenario};
 use serde::{Deserialize, Serialize};
@@ -335,7 +335,7 @@ impl Playback {
     #[must_use]
     pub fn reloaded(visit: &Visit) -> Option<Self> {
         let mut playback = Self::returned(visit)?;
-        playback.undo_stack = UndoStack::kept(&visit.own, playback.timeline.world().all());
+        playback.undo_stack = Deeds::kept(&visit.own, playback.timeline.world().all());
         Some(playback)
     }
 

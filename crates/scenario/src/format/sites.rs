@@ -239,7 +239,6 @@ impl SiteReader {
     }
 
     /// Checks that every `rtt` line names existing sites.
-
     fn check_names(&self) -> Result<(), ParseError> {
         for (name, error) in self.round_trips.iter().flat_map(|line| &line.ends) {
             if self.sites.iter().all(|site| !site.name.eq_ignore_ascii_case(name)) {

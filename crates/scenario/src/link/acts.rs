@@ -302,7 +302,7 @@ impl<'a> Acts<'a> {
         words.get(position as usize).copied().ok_or(bad("an unknown choice"))
     }
 
-    /// A server, by its position among the `initial_weight` ones or among the others.
+    /// A server, by its position among the `likely` ones or among the others.
     fn server(&mut self, likely: NodeSet, known: Option<NodeId>) -> Result<NodeId, LinkError> {
         if known.is_some_and(|server| !self.servers.contains(server)) {
             return Err(bad(NO_SERVER));

@@ -3,7 +3,7 @@
 use super::verb::{Kind, Operand, Prior, Several, Value, Verb, verbs, words_of};
 use crate::cluster::consequences::{Consequences, Rerouted};
 use crate::cluster::refusal::Refusal;
-use crate::cluster::state::{Cluster, are_connected};
+use crate::cluster::state::{Cluster, can_reach};
 use crate::network::message::{Fate, InFlight, MessageId};
 use crate::server::state::Server;
 use crate::time::Span;
@@ -141,7 +141,7 @@ impl MessageAct {
                 manual.released.retain(|id| queue.find(*id).is_some());
                 let has = |one: &InFlight| {
                     let InFlight { id, .. } = one;
-                    let connects = are_connected(partition, links, id.from, id.to);
+                    let connects = can_reach(partition, links, id.from, id.to);
                     several.has(one) && moves(one).is_ok() && connects
                 };
                 for flight in queue.take_all(&has) {

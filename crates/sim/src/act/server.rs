@@ -226,7 +226,6 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
 }
 
 /// Starts a server from its disk. With a corrupt entry there, it refuses to start.
-
 pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let config = cluster.config(id);
     let Some(position) = cluster.slot(id) else { return };

@@ -5,7 +5,7 @@ use crate::check::reads::missed_write;
 use crate::check::violation::{Property, Violation};
 use crate::client::request::{ClientOperation, Outcome, RequestLife, RequestStatus};
 use crate::cluster::consequences::Consequences;
-use crate::cluster::state::{Cluster, are_connected};
+use crate::cluster::state::{Cluster, can_reach};
 use crate::machine::key_values::is_write;
 use crate::time::Span;
 use alloc::vec::Vec;
@@ -58,7 +58,7 @@ impl Cluster {
             settings,
             servers,
             connects: |from, to| {
-                are_connected(partition, links, from, to)
+                can_reach(partition, links, from, to)
                     && links.of(from, to, settings) == &settings.link
             },
         };

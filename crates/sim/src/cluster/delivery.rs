@@ -3,7 +3,7 @@
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::results::StepResults;
-use crate::cluster::state::{Cluster, are_connected};
+use crate::cluster::state::{Cluster, can_reach};
 use crate::network::flight::MessageKind;
 use crate::network::message::{Fate, InFlight, MessageId};
 use raft::Input;
@@ -51,8 +51,7 @@ impl Cluster {
     pub(crate) fn drop_disconnected_messages(&mut self, consequences: &mut Consequences) {
         let Self { partition, links, queue, .. } = self;
         consequences.cut_off = queue.drop_all(&|flight| {
-            flight.fate != Fate::Waits
-                && !are_connected(partition, links, flight.id.from, flight.id.to)
+            flight.fate != Fate::Waits && !can_reach(partition, links, flight.id.from, flight.id.to)
         });
     }
 

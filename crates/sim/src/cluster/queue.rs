@@ -65,7 +65,7 @@ impl Alarm {
 /// The queue.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
-    /// The number of events so far, which orders those at the same time.
+    /// The number of events that were ever queued, which orders those at the same time.
     insertions: u64,
     /// The messages, in no order.
     flights: Vec<Option<InFlight>>,

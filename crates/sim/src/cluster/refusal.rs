@@ -38,7 +38,7 @@ pub enum Refusal {
     SameMembers,
     /// The change would leave no voter, or make a server both voter and learner.
     NotMembers,
-    /// The network has no partition.
+    /// The network has no partition and no faulty link, so there is nothing to heal.
     NotPartitioned,
     /// A partition needs two groups at least, none empty, and no server in two of them.
     NotGroups,

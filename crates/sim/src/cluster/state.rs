@@ -178,16 +178,11 @@ impl Cluster {
 
     /// True if messages from one server can reach the other.
     pub(crate) fn connects(&self, from: NodeId, to: NodeId) -> bool {
-        are_connected(&self.partition, &self.links, from, to)
+        can_reach(&self.partition, &self.links, from, to)
     }
 }
 
-/// True if neither a partition nor a cut link separates the two servers.
-pub(crate) fn are_connected(
-    partition: &Partition,
-    links: &Links,
-    from: NodeId,
-    to: NodeId,
-) -> bool {
+/// True if neither a partition nor a cut link stops messages in this direction.
+pub(crate) fn can_reach(partition: &Partition, links: &Links, from: NodeId, to: NodeId) -> bool {
     partition.connects(from, to) && !links.is_cut(from, to)
 }

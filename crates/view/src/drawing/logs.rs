@@ -110,7 +110,7 @@ pub struct LogsDrawing<'a> {
     pub logs: &'a Logs,
     /// The columns.
     pub table: &'a Table,
-    /// The facts about the run.
+    /// The values that the frame lacks.
     pub details: &'a PanelDetails,
     /// The pinned variables.
     pub pinned: &'a [PinnedVariable],

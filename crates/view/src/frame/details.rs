@@ -45,7 +45,7 @@ pub struct PanelDetails {
 }
 
 impl PanelDetails {
-    /// The facts at the moment that the store shows.
+    /// The details at the moment that the store shows.
     #[must_use]
     pub fn of(store: &Store) -> Self {
         let paused_messages =

@@ -42,7 +42,7 @@ pub struct StageDetails {
 }
 
 impl StageDetails {
-    /// The annotations of an embed or a picture, which follow the time.
+    /// The details of an embed or a picture, which follow the time.
     #[must_use]
     pub fn of_figure(store: &Store, scene: &Scene) -> Self {
         let mut details = Self::of_run(store, scene);
@@ -71,7 +71,7 @@ impl StageDetails {
         }
     }
 
-    /// The annotations of the page's scene, which in the lesson view follow its steps.
+    /// The details of the page's scene, which in the lesson view follow its steps.
     pub(crate) fn of(store: &Store, scene: &Scene) -> Self {
         let play = &store.play;
         let language = store.language;

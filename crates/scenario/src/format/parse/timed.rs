@@ -170,7 +170,7 @@ impl Reader {
         Ok(())
     }
 
-    /// The end of the run. An `end` line before the last timed line is recorded as a mistake.
+    /// The end of the run. One that is earlier than an action, a note or an expectation is recorded as a mistake.
     pub(super) fn finish_end(&mut self) -> Time {
         let Some(EndLine { time, error, length }) = self.end.take() else {
             return self.scenario.usual_end();
