@@ -14,7 +14,7 @@ pub use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
 pub use crate::play::departures::{HARMFUL_VARIANTS, PastDeparture, PastDepartures};
 pub use crate::play::faults::{LinkFault, NetworkFault, ServerFault};
 pub use crate::play::figures::{Disruptions, leaderless};
-pub use crate::play::recovery_cost::{AffectedWrite, NoCost, RecoveryCost};
+pub use crate::play::recovery_cost::{AffectedWrite, CostError, RecoveryCost};
 pub use crate::play::site_folds::site_folds;
 pub use crate::play::working_leader::WorkingLeader;
 pub use crate::records::mark::is_routine;

@@ -91,6 +91,10 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
 }
 
 fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html {
+    let label = language.part("panel", tool.id(), 0);
+    let tooltip = language.part("panel", tool.id(), 1);
+
+    // `Open` closes a tool that is open, so that tab has no handler.
     let is_open = tool == open;
     let msg = Msg::Drawer(DrawerMsg::Open(tool));
     let onclick = if is_open { None } else { Some(on_click(dispatch, msg)) };
@@ -99,12 +103,12 @@ fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html 
     html! {
         <button
             role="tab"
-            title={language.part("panel", tool.id(), 1)}
+            title={tooltip}
             class={button_class}
             aria-selected={is_open.to_string()}
             {onclick}
         >
-            { language.part("panel", tool.id(), 0) }
+            { label }
         </button>
     }
 }

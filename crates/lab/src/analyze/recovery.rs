@@ -4,7 +4,7 @@ use scenario::internal::explain_cost;
 use scenario::internal::typography::{colon, join, period};
 use scenario::{Language, say};
 use serde::Serialize;
-use sim::internal::{AffectedWrite, NoCost, Recovery, RecoveryStyle, recoveries};
+use sim::internal::{AffectedWrite, CostError, Recovery, RecoveryStyle, recoveries};
 use sim::{Refusal, World};
 
 /// The maximum number of writes in a sentence. The JSON lists have all of them.
@@ -16,9 +16,11 @@ pub(super) struct Cost {
     server: String,
     is_up: bool,
     style: &'static str,
+    /// True if the run accepts the action.
     possible: bool,
     kept_through: Option<u64>,
     lost: Option<Vec<Write>>,
+    /// The writes that only the recovery commits.
     forced: Option<Vec<Write>>,
     sentence: String,
 }
@@ -33,21 +35,28 @@ pub(super) fn costs(world: &World, language: Language) -> Vec<Cost> {
     let mut costs = Vec::new();
     for server in world.servers() {
         for style in RecoveryStyle::ALL {
-            costs.push(cost(world, server, style, language));
+            costs.push(recovery_row(world, server, style, language));
         }
     }
     costs
 }
 
-fn cost(world: &World, server: &sim::Server, style: RecoveryStyle, language: Language) -> Cost {
+/// The row for restarting this server alone as a new cluster, in the style of etcd or of hashicorp/raft.
+fn recovery_row(
+    world: &World,
+    server: &sim::Server,
+    style: RecoveryStyle,
+    language: Language,
+) -> Cost {
     let id = server.node().id();
-    let cost = Recovery { server: id, style }.cost(world);
-    let refusal = if let Err(NoCost::Refused(why)) = &cost { Some(why) } else { None };
+    let result = Recovery { server: id, style }.cost(world);
+    let refusal = if let Err(CostError::Refused(why)) = &result { Some(why) } else { None };
 
-    // An unknown log runs as an empty one, so neither a cost nor that refusal says anything about it.
+    // An unknown log runs as an empty one, which is refused as `NotOnDisk`. Neither that refusal nor a cost
+    // says anything about the real log.
     let depends_on_log = matches!(refusal, None | Some(Refusal::NotOnDisk(..)));
     let is_unknown = depends_on_log && world.settings().start.unknown().contains(id);
-    let known = if is_unknown { None } else { cost.as_ref().ok() };
+    let known = if is_unknown { None } else { result.as_ref().ok() };
 
     Cost {
         server: id.to_string(),
@@ -60,7 +69,7 @@ fn cost(world: &World, server: &sim::Server, style: RecoveryStyle, language: Lan
         sentence: if is_unknown {
             say!(language, "fate-unknown-logs").to_owned()
         } else {
-            explain_cost(&cost, MAX_WRITES, language)
+            explain_cost(&result, MAX_WRITES, language)
         },
     }
 }

@@ -128,7 +128,7 @@ impl LogFiles {
             self.read_within_limit(path, stdin().lock(), UNKNOWN_SIZE)?
         } else {
             let file = open(path)?;
-            let size = file.metadata().map_or(0, |metadata| metadata.len());
+            let size = file.metadata().map_or(UNKNOWN_SIZE, |metadata| metadata.len());
             self.read_within_limit(path, file, size)?
         };
 

@@ -42,7 +42,7 @@ fn unmet_requirements(settings: Settings) -> Vec<&'static str> {
         leader_noop,
         ignore_stale,
         start,
-        // These change only the timing, or matter only after a step that `translate` refuses.
+        // These change only the timing, or need a setting or a step that is refused.
         election_timeout: _,
         heartbeat: _,
         link: _,

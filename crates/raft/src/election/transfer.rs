@@ -28,11 +28,11 @@ impl Node {
         if !self.config.check_quorum {
             out.effect(Effect::Reset(Timer::Election));
         }
-        self.send_timeout_now(out);
+        self.maybe_send_timeout_now(out);
     }
 
     /// Sends TimeoutNow to the target once it has the leader's whole log.
-    pub(crate) fn send_timeout_now(&mut self, out: &mut impl Out) {
+    pub(crate) fn maybe_send_timeout_now(&mut self, out: &mut impl Out) {
         let last_index = self.persistent.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.told) else {

@@ -169,8 +169,8 @@ impl Node {
         }
     }
 
-    /// Completes a leader's step. `new` holds the entries appended in this step, and the index
-    /// before them.
+    /// Does the work that a leader has deferred to the end of its step. `new` holds the last index before this
+    /// step's entries, and those entries.
     #[inline]
     pub(crate) fn flush_leader(
         &mut self,
@@ -182,11 +182,15 @@ impl Node {
         if pending.check_commit || pending.start_round || !pending.send_to.is_empty() {
             self.commit_and_broadcast(pending, new, out);
         }
+
+        // A joining server may have caught up.
         if !pending.acknowledged.is_empty() {
             self.advance_catch_up(pending.acknowledged, out);
         }
+
+        // A follower whose progress has changed is in `send_to`, and may be the target of a transfer.
         if !pending.send_to.is_empty() {
-            self.send_timeout_now(out);
+            self.maybe_send_timeout_now(out);
         }
     }
 

@@ -7,21 +7,21 @@ use crate::say;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::internal::{AffectedWrite, NoCost, RecoveryCost};
+use sim::internal::{AffectedWrite, CostError, RecoveryCost};
 
 /// The cost of a recovery in one or two sentences, each of which lists at most `max_writes` writes.
 #[must_use]
 pub fn explain_cost(
-    cost: &Result<RecoveryCost, NoCost>,
+    cost: &Result<RecoveryCost, CostError>,
     max_writes: usize,
     language: Language,
 ) -> String {
     let cost = match cost {
         Ok(cost) => cost,
-        Err(NoCost::Refused(refusal)) => {
+        Err(CostError::Refused(refusal)) => {
             return say!(language, "recovery-impossible", reason = why_not(refusal, language));
         }
-        Err(NoCost::Diverged(property)) => {
+        Err(CostError::Diverged(property)) => {
             let property = language.part("property", property.id(), 0);
             return say!(language, "recovery-unknown", property = property);
         }

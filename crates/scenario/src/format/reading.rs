@@ -30,20 +30,22 @@ pub(crate) fn read_language(words: &mut Words<'_>) -> Language {
     Language::ENGLISH
 }
 
-/// Adds the rest of the line to a text.
+/// Adds the rest of the line to a text. Fails if that rest is empty, or would make the text too long.
 pub(crate) fn add_text(
     text: &mut Text,
     language: Language,
     words: &Words<'_>,
 ) -> Result<(), ParseError> {
-    let error = words.error(words.peek(), phrase!("wants-text", most = LONGEST_TEXT));
+    let expected = phrase!("wants-text", most = LONGEST_TEXT);
     let rest = words.clone().rest();
-    let length = rest.len() + text.get(language).map_or(0, |text| text.len() + 1);
-
     if rest.is_empty() {
-        return Err(error);
+        return Err(words.error(words.peek(), expected));
     }
+
+    // A space may join the line to the earlier ones.
+    let length = rest.len() + text.get(language).map_or(0, |earlier| earlier.len() + 1);
     if length > LONGEST_TEXT {
+        let error = words.error(words.peek(), expected);
         return Err(error.with_found(phrase!("found-bytes", count = length)));
     }
 

@@ -1,4 +1,7 @@
 //! The initial state in a link.
+//!
+//! Each function both encodes and decodes. A writer writes the `known` value, and a reader ignores it; both return
+//! the value that the link holds.
 
 use crate::link::coder::{Coder, Number};
 use crate::link::error::LinkError;
@@ -43,18 +46,18 @@ pub(super) fn initial(
     };
     let mut rows = Vec::new();
     for known in known.copied().unwrap_or_default().rows(servers) {
-        let row = row_coder.terms(&known)?;
-        rows.push(if field == DETAILS { row_coder.details(row, &known)? } else { row });
+        let row = row_coder.code_terms(&known)?;
+        rows.push(if field == DETAILS { row_coder.code_details(row, &known)? } else { row });
     }
     InitialLogs::from_rows(&rows).ok_or(BAD)
 }
 
 impl RowCoder<'_> {
-    fn byte(&mut self, value: u8) -> Result<u8, LinkError> {
+    fn code_byte(&mut self, value: u8) -> Result<u8, LinkError> {
         u8::try_from(self.number.code(self.coder, value.into())?).map_err(|_| BAD)
     }
 
-    fn optional(&mut self, value: Option<u8>) -> Result<Option<u8>, LinkError> {
+    fn code_optional(&mut self, value: Option<u8>) -> Result<Option<u8>, LinkError> {
         // 0 stands for none, and any other number for its predecessor.
         let coded = self.number.code(self.coder, value.map_or(0, |value| u64::from(value) + 1))?;
         if coded == 0 {
@@ -65,27 +68,33 @@ impl RowCoder<'_> {
         Ok(Some(value))
     }
 
-    fn text(&mut self, known: &str) -> Result<String, LinkError> {
+    fn code_text(&mut self, known: &str) -> Result<String, LinkError> {
         self.strings.code(self.coder, &mut self.letters, known)
     }
 
-    /// The server's term, and its log as runs of equal terms.
-    fn terms(&mut self, known: &InitialRow) -> Result<InitialRow, LinkError> {
-        let mut row = InitialRow { term: self.optional(known.term)?, ..InitialRow::default() };
-        let mut runs = known.entries.chunk_by(|a, b| a.0 == b.0);
-        while row.entries.len() <= InitialLogs::MAX_ENTRIES {
+    /// Codes the server's term, and then its log as runs of equal terms: each a length and a term. The length 0
+    /// ends the log.
+    fn code_terms(&mut self, known: &InitialRow) -> Result<InitialRow, LinkError> {
+        let mut row = InitialRow { term: self.code_optional(known.term)?, ..InitialRow::default() };
+        let mut runs = known.entries.chunk_by(|(term, _), (next_term, _)| term == next_term);
+
+        loop {
+            // No run is longer than `MAX_ENTRIES`, so its length fits a byte.
             let run = runs.next().unwrap_or_default();
-            let length = self.byte(run.len() as u8)?;
+            let length = self.code_byte(run.len() as u8)?;
             if length == 0 {
                 return Ok(row);
             }
-            let term = self.byte(run.first().map_or(0, |entry| entry.0))?;
+
+            let term = self.code_byte(run.first().map_or(0, |(term, _)| *term))?;
             row.entries.extend(core::iter::repeat_n((term, String::new()), length.into()));
+            if row.entries.len() > InitialLogs::MAX_ENTRIES {
+                return Err(BAD);
+            }
         }
-        Err(BAD)
     }
 
-    fn details(
+    fn code_details(
         &mut self,
         mut row: InitialRow,
         known: &InitialRow,
@@ -98,11 +107,11 @@ impl RowCoder<'_> {
             *flag = self.coder.even_bits(1, known.into())? == 1;
         }
 
-        row.commit_index = self.byte(known.commit_index)?;
-        row.next_index = self.optional(known.next_index)?;
-        row.label = self.text(&known.label)?;
+        row.commit_index = self.code_byte(known.commit_index)?;
+        row.next_index = self.code_optional(known.next_index)?;
+        row.label = self.code_text(&known.label)?;
         for (position, entry) in row.entries.iter_mut().enumerate() {
-            entry.1 = self.text(known.entries.get(position).map_or("", |entry| &entry.1))?;
+            entry.1 = self.code_text(known.entries.get(position).map_or("", |entry| &entry.1))?;
         }
         Ok(row)
     }

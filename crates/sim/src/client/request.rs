@@ -192,11 +192,11 @@ pub struct RequestLife {
     pub target: Target,
     /// The server that it reached.
     pub server: NodeId,
-    /// The content.
+    /// The operation that the client requests.
     pub wish: ClientOperation,
     /// The last acknowledged write of any client when the request was sent.
     pub known: Index,
-    /// The state.
+    /// The status: pending, watching, or settled with an outcome.
     pub life: RequestStatus,
 }
 

@@ -32,8 +32,8 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
-        let ineffective_rule = if let Input::Receive(message) = &input {
-            self.ineffective_rule(message)
+        let explanation_marker = if let Input::Receive(message) = &input {
+            self.explanation_marker(message)
         } else {
             None
         };
@@ -63,7 +63,7 @@ impl Cluster {
             }
             _ => {
                 server.node.step(now, input, output);
-                if let Some(rule) = ineffective_rule {
+                if let Some(rule) = explanation_marker {
                     debug_assert!(!rule.can_be_off(), "it would be taken for a disabled rule");
                     output.passed_over = output.passed_over.or(raft::internal::set_of(rule));
                 }
@@ -133,7 +133,7 @@ impl Cluster {
         }
 
         // Requests that waited for a session are sent in the same record. The digest depends on this order.
-        for request in core::mem::take(&mut results.released) {
+        for request in core::mem::take(&mut results.unblocked_requests) {
             self.deliver_request(request, results, consequences);
         }
 

@@ -1,18 +1,19 @@
-//! Responses for which the fired rules alone would give a false explanation.
+//! Markers for two responses whose fired rules alone would give a false explanation: a duplicated vote, which is
+//! not counted, and a rejection by a follower that has lost entries, which the leader takes for a stale one.
 //!
-//! Digests hash the fired rules, so those cannot change. They do not hash the rules that a record passes
-//! over, which therefore also name a rule that a reader would expect here, and that has no effect.
+//! The fired rules are part of a run's digest, so they cannot change. The marker is therefore a rule in
+//! `Consequences::passed_over`, which is not hashed. `Record::is_about_lost_entries` reads the second kind.
 
 use crate::cluster::state::Cluster;
 use raft::{Body, Index, Message, Role, Rule, Verdict};
 
 impl Cluster {
-    /// The rule that a reader would expect this message to trigger, but that will have no effect, such as the
-    /// counting of a duplicated vote. It is never one that can be disabled.
-    pub(super) fn ineffective_rule(&self, message: &Message) -> Option<Rule> {
+    /// The marker for a message that is about to be delivered, judged before its receiver's step. It is a rule
+    /// that cannot be disabled, so it is never mistaken for a disabled one.
+    pub(super) fn explanation_marker(&self, message: &Message) -> Option<Rule> {
         if let Body::AppendEntriesResponse { verdict, .. } = message.body {
             let Verdict::Refused { previous, .. } = verdict else { return None };
-            return self.ineffective_rule_for_rejection(message, previous);
+            return self.lost_entries_marker(message, previous);
         }
 
         let (tally, rule) = match (self.server(message.to)?.node.role(), &message.body) {
@@ -30,8 +31,8 @@ impl Cluster {
         if tally.votes.contains(message.from) { Some(rule) } else { None }
     }
 
-    /// The ineffective rule, if a follower rejects an index that it has acknowledged and has lost since.
-    fn ineffective_rule_for_rejection(&self, rejection: &Message, previous: Index) -> Option<Rule> {
+    /// The marker for a follower that rejects a `prevLogIndex` which it has acknowledged and has lost since.
+    fn lost_entries_marker(&self, rejection: &Message, previous: Index) -> Option<Rule> {
         let node = &self.server(rejection.to)?.node;
         let Role::Leader(leader) = node.role() else { return None };
         let progress = leader.peers.iter().find(|peer| peer.id == rejection.from)?;
@@ -39,7 +40,7 @@ impl Cluster {
             return None;
         }
 
-        // A rejection that was only delayed is stale indeed.
+        // If the follower still has the entry, the rejection was only delayed.
         let follower = &self.server(rejection.from)?.node;
         if follower.log().holds(previous, node.log().term_at(previous)?) {
             return None;

@@ -14,7 +14,7 @@ pub(crate) struct StepResults {
     /// The requested states of the state machine, by the last applied index.
     pub(crate) snapshots: Vec<(Index, Arc<[u8]>)>,
     /// The requests whose clients have received their sessions, and can be sent.
-    pub(crate) released: Vec<RequestId>,
+    pub(crate) unblocked_requests: Vec<RequestId>,
     /// The note of the received message.
     pub(crate) note: Option<Note>,
 }

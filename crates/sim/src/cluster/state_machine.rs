@@ -123,7 +123,10 @@ impl Cluster {
             Answer::Refused => Outcome::Refused,
             Answer::Unknown => Outcome::Unknown,
         };
-        results.released.extend(self.complete_request(request, outcome, consequences));
+
+        // A registered session unblocks the requests that waited for it.
+        let unblocked = self.complete_request(request, outcome, consequences);
+        results.unblocked_requests.extend(unblocked);
     }
 
     /// The answer to a read, from a state machine that has applied at least the entry at `index`.

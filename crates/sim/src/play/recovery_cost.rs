@@ -35,7 +35,7 @@ pub struct RecoveryCost {
 
 /// The reason why a forced recovery has no cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NoCost {
+pub enum CostError {
     /// The recovery is not possible, even if the server stops first.
     Refused(Refusal),
     /// This property was violated, so an index and a term no longer identify one history.
@@ -52,12 +52,12 @@ impl Recovery {
     ///
     /// # Errors
     /// The recovery is impossible, or its cost cannot be known.
-    pub fn cost(self, world: &World) -> Result<RecoveryCost, NoCost> {
-        let server = world.cluster.survivor(self.server).map_err(NoCost::Refused)?;
+    pub fn cost(self, world: &World) -> Result<RecoveryCost, CostError> {
+        let server = world.cluster.survivor(self.server).map_err(CostError::Refused)?;
         let mut violated = world.broken().iter().map(|(_, it)| it.property);
         let diverges =
             |it: &Property| Property::FIGURE_3.contains(it) && *it != Property::LeaderCompleteness;
-        violated.find(diverges).map_or(Ok(()), |it| Err(NoCost::Diverged(it)))?;
+        violated.find(diverges).map_or(Ok(()), |it| Err(CostError::Diverged(it)))?;
 
         let checks = &world.cluster.checks;
         let disk = server.disk.durable();

@@ -2,7 +2,7 @@
 
 use crate::common::{Dice, ask, does, on, put, server, set};
 use raft::{Index, NodeId};
-use sim::internal::{AffectedWrite, NoCost, Recovery, RecoveryStyle};
+use sim::internal::{AffectedWrite, CostError, Recovery, RecoveryStyle};
 use sim::{
     Act, ClientOperation, ClientSettings, Command, DiskAct, LinkAct, MemberAct, Outcome, Property,
     Refusal, RequestStatus, Script, ServerAct, Settings, Span, Target, Timeline, World,
@@ -91,7 +91,7 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
         for (id, style) in world.all().iter().flat_map(|id| RecoveryStyle::ALL.map(|it| (id, it))) {
             let (recovery, case) = (Recovery { server: id, style }, (seed, id, style));
             let cost = match recovery.cost(world) {
-                Err(NoCost::Refused(Refusal::NotOnDisk(..))) => continue,
+                Err(CostError::Refused(Refusal::NotOnDisk(..))) => continue,
                 other => other.expect("a cost"),
             };
             let mut after = before.clone();
@@ -192,7 +192,7 @@ fn old_members_form_a_second_cluster_and_the_recovery_is_among_the_causes() {
         assert!(steps.iter().any(|it| it.record.act() == Some(&recovery.act())), "{violation:?}");
     }
     assert!(
-        matches!(recovery.cost(world), Err(NoCost::Diverged(it)) if Property::FIGURE_3.contains(&it))
+        matches!(recovery.cost(world), Err(CostError::Diverged(it)) if Property::FIGURE_3.contains(&it))
     );
 }
 

@@ -56,14 +56,14 @@ impl Store {
     /// Handles a message or an intent, and returns what the browser must do.
     #[doc(hidden)]
     pub fn dispatch(&mut self, intent: impl Into<Intent>) -> Vec<Effect> {
-        self.handle(intent.into())
+        self.dispatch_intent(intent.into())
     }
 
-    fn handle(&mut self, intent: Intent) -> Vec<Effect> {
+    fn dispatch_intent(&mut self, intent: Intent) -> Vec<Effect> {
         let screen = self.screen();
         let followed_log = self.follows_log();
         let mut effects = match self.admit(intent) {
-            Some(intent) => self.apply(intent),
+            Some(intent) => self.handle_and_follow_up(intent),
             None => Vec::new(),
         };
 
@@ -111,7 +111,7 @@ impl Store {
     }
 
     /// Runs the handler, and updates everything that depends on its result.
-    fn apply(&mut self, intent: Intent) -> Vec<Effect> {
+    fn handle_and_follow_up(&mut self, intent: Intent) -> Vec<Effect> {
         let Class { kind, edits_draft, is_background, .. } = intent.class();
         let undo_checkpoint = self.checkpoint(&intent);
         let old_revision = self.past.revision;
@@ -212,6 +212,8 @@ impl Store {
         }
     }
 
+    /// Calls the handler of an intent. `Msg` has the released messages, and `Intent` adds all later ones. An
+    /// intent that is delegated to a tool waits until that tool is installed.
     fn handle_intent(&mut self, intent: Intent, requests: &mut Vec<Request>) {
         match intent {
             Intent::Msg(msg) => self.handle_msg(msg, requests),
@@ -260,7 +262,7 @@ impl Store {
             Intent::Edit(_) => requests.extend(self.delegate(ToolId::Table, intent)),
             Intent::Search(_) => requests.extend(self.delegate(ToolId::Find, intent)),
             Intent::Trials(_) => requests.extend(self.delegate(ToolId::Compare, intent)),
-            // `admit` has replaced these.
+            // `admit` has replaced these, unless an imported log is open, for which they mean nothing.
             Intent::Press(_) | Intent::PressLink(..) | Intent::Advance => {}
         }
     }

@@ -6,7 +6,7 @@ use raft::NodeId;
 use scenario::internal::explain_cost;
 use scenario::internal::typography::join;
 use scenario::{Language, say};
-use sim::internal::{NoCost, Recovery, RecoveryStyle};
+use sim::internal::{CostError, Recovery, RecoveryStyle};
 use sim::{ServerAct, World};
 
 /// The maximum number of writes in one list.
@@ -48,8 +48,8 @@ fn row(world: &World, recovery: Recovery, is_up: bool, language: Language) -> Ro
     let cost = recovery.cost(world);
     let stop = is_up.then(|| ServerAct::Crash(recovery.server).into());
     let (hint, refusal) = match &cost {
-        Err(NoCost::Refused(why)) => (String::new(), Some(scenario::why_not(why, language))),
-        Ok(_) | Err(NoCost::Diverged(_)) => (explain_cost(&cost, MAX_WRITES, language), None),
+        Err(CostError::Refused(why)) => (String::new(), Some(scenario::why_not(why, language))),
+        Ok(_) | Err(CostError::Diverged(_)) => (explain_cost(&cost, MAX_WRITES, language), None),
     };
     let stop = if refusal.is_none() { stop } else { None };
     let acts = stop.into_iter().chain([recovery.act()]);
