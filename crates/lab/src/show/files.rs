@@ -109,7 +109,8 @@ impl LogFiles {
                 }
             } else if !is_log(&path_text) {
                 self.skip(&path_text, Skipped::Name);
-            } else if path.is_file() && File::open(&path).is_ok() {
+            } else if path.is_file() && File::open(&path_text).is_ok() {
+                // A name that is not Unicode cannot be opened by its text, and is skipped below.
                 paths.push(path_text);
             } else {
                 self.skip(&path_text, Skipped::Unreadable);
@@ -197,7 +198,8 @@ impl LogFiles {
             let inner = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
             let name = format!("{path}/{}", inner.trim_start_matches("./"));
             // macOS stores a file's attributes beside it, under a name that starts with `._`.
-            if !entry.header().entry_type().is_file() || name.contains("/._") {
+            let is_attributes = inner.split('/').any(|part| part.starts_with("._"));
+            if !entry.header().entry_type().is_file() || is_attributes {
                 continue;
             }
             if !is_log(&name) {

@@ -421,3 +421,29 @@ fn a_server_whose_own_log_changes_is_named_once() {
         assert!(code == 1 && said.contains(sentence), "{said}");
     }
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn an_odd_name_beside_or_above_a_log_does_not_hide_it() {
+    use std::os::unix::ffi::OsStrExt;
+
+    let log = wins(1, "S1", 1);
+    let mut header = tar::Header::new_gnu();
+    header.set_size(log.len() as u64);
+    let mut archive = tar::Builder::new(Vec::new());
+    archive.append_data(&mut header, "raft.log", log.as_bytes()).unwrap();
+
+    let logs = folder(
+        "odd-names",
+        &[("._old/a.tar", &archive.into_inner().unwrap()), ("raft.log", log.as_bytes())],
+    );
+    std::fs::write(logs.join(std::ffi::OsStr::from_bytes(b"caf\xe9.log")), &log).unwrap();
+
+    for (path, skipped) in [(logs.join("._old/a.tar"), 0), (logs, 1)] {
+        let (code, output, errors) = lab(&["show", "--json", path.to_str().unwrap()], "");
+        assert_eq!(code, 0, "{errors}");
+        let report: Value = serde_json::from_str(&output).unwrap();
+        assert_eq!(report["clusters"][0]["leaders"][0]["server"], "S1");
+        assert_eq!(report["skipped"].as_array().unwrap().len(), skipped);
+    }
+}
