@@ -1,7 +1,8 @@
 //! The page's state and behaviour, without a browser.
 //!
-//! A [`msg::Msg`] changes the [`store::Store`], and a [`frame::Frame`] says what there is to show;
-//! `drawing` lays it out as shapes. The page translates those to Yew, and `picture` to SVG.
+//! An `Intent` changes the [`store::Store`], and a `Page` says what there is to show. They contain
+//! the released [`msg::Msg`] and [`frame::Frame`]. `drawing` lays the panels out as shapes.
+//! The page translates those to Yew, and `picture` to SVG.
 //!
 //! # Layout
 //!
@@ -12,7 +13,7 @@
 //! (`each_mark_changes_the_picture`). Both take their layout from `stage/measures.rs`.
 //!
 //! The store's fields are private. State changes go through `Store::dispatch`, apart from
-//! `return_to`, `show_words`, `hold_still`, `install`, `cancel_missing_tools` and
+//! `return_to`, `show_words`, `hold_still`, `install`, `cancel_missing_tools`, `merge_learned` and
 //! `of_other`. `state/kind.rs` declares what each message requires and changes.
 //!
 //! # Where a shown value belongs
@@ -32,8 +33,9 @@
 //!
 //! - Released exhaustive types cannot grow, so new messages go in `Intent`, and new requests in
 //!   `Effect` (`cargo xtask test released`).
-//! - Undo reverses the last change, Back closes the last view, and a reload changes nothing. All
-//!   three restore a `Visit`; `update/history.rs` compares the state before and after each message,
+//! - Undo reverses the last change, Back closes the last view, and a reload keeps the run and its
+//!   `SavedView`. All three restore a `Visit`;
+//!   `update/history.rs` compares the state before and after each message,
 //!   so handlers record nothing (`tests/suite/history.rs`).
 //! - A frame is a pure function of the state (`tests/suite/store`).
 //! - Every address produces a page (`no_address_and_no_query_breaks_the_page`).
