@@ -45,11 +45,7 @@ pub(crate) fn from_dist() -> Outcome {
 
     website()?;
 
-    // Cargo omits link-time optimization for a crate that is also built as an `rlib`.
-    for package in ["playground", "figure"] {
-        let mut build = run::cargo(&["rustc", "--release", "--lib", "--crate-type", "cdylib"]);
-        run::succeed(build.args(["--target", setup::wasm_target()?, "--package", package]))?;
-    }
+    compile_modules()?;
 
     // `wasm-opt` and the linking of `raft-lab` each use one processor for a minute.
     thread::scope(|scope| {
@@ -57,6 +53,16 @@ pub(crate) fn from_dist() -> Outcome {
         lab()?;
         for_npm.join().map_err(|_| "the build of the npm packages panicked")?
     })
+}
+
+/// Compiles the WebAssembly of the npm packages, which does not need the page.
+pub(crate) fn compile_modules() -> Outcome {
+    // Cargo omits link-time optimization for a crate that is also built as an `rlib`.
+    for package in ["playground", "figure"] {
+        let mut build = run::cargo(&["rustc", "--release", "--lib", "--crate-type", "cdylib"]);
+        run::succeed(build.args(["--target", setup::wasm_target()?, "--package", package]))?;
+    }
+    Ok(())
 }
 
 /// Installs `raft-lab` as `cargo install` does, and the page where it looks for it.

@@ -102,7 +102,7 @@ fn run(
         Step::Others => native::others(counts)?,
         Step::Peers => native::peers(counts)?,
         Step::Planted => planted::find(counts)?,
-        Step::Page => site::build(&site::Options::default())?,
+        Step::Page => build_page(plan)?,
         Step::Browser => browser::page(&plan.files, plan.profile(), counts)?,
         Step::Package => package::from_dist()?,
         Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare()?,
@@ -111,6 +111,20 @@ fn run(
         Step::Browsers => browser::other_browsers(counts)?,
     }
     Ok(Verdict::Passed)
+}
+
+/// Builds the site. That leaves a processor idle for minutes, which meanwhile compiles for the step `package`.
+fn build_page(plan: &Plan) -> Outcome {
+    // Two threads must not both install the target.
+    setup::wasm_target()?;
+
+    std::thread::scope(|scope| {
+        if plan.steps.contains(&Step::Package) {
+            // That step repeats the command, and reports any failure.
+            scope.spawn(package::compile_modules);
+        }
+        site::build(&site::Options::default())
+    })
 }
 
 /// Fails a step that did not run, or in which a test lacked a program. Ignored tests do not count: another step or a
