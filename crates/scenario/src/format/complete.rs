@@ -22,7 +22,7 @@ pub struct Completion {
 /// the word is complete.
 #[must_use]
 pub fn complete(line: &str, language: Language) -> Vec<Completion> {
-    let start = line.rfind(char::is_whitespace).map_or(0, |space| space + 1);
+    let start = line.trim_end_matches(|character: char| !character.is_whitespace()).len();
     let before: Vec<&str> = line[..start].split_whitespace().collect();
 
     let mut completions = match before.as_slice() {

@@ -623,3 +623,12 @@ fn a_later_language_code_leaves_older_english_texts_as_they_are() {
     let long = "S1 在任期 1 提交了条目，然后（立即）宕机。".repeat(9);
     assert_eq!(note(&format!("note zh {long}")), ["", &long]);
 }
+
+#[test]
+fn a_word_is_completed_after_any_kind_of_space() {
+    for space in [' ', '\t', '\u{a0}', '\u{3000}'] {
+        let found = scenario::complete(&format!("at 1s{space}cra"), Language::ENGLISH);
+        let words: Vec<_> = found.iter().map(|completion| completion.word).collect();
+        assert_eq!(words, ["crash"], "{space:?}");
+    }
+}
