@@ -11,13 +11,15 @@ pub use crate::cluster::editing::EditRefusal;
 pub use crate::cluster::initial::{missing_revision, revised};
 pub use crate::cluster::manual::STEP;
 pub use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
+pub use crate::network::fault::LinkFault;
 pub use crate::play::departures::{HARMFUL_VARIANTS, PastDeparture, PastDepartures};
-pub use crate::play::faults::{LinkFault, NetworkFault, ServerFault};
+pub use crate::play::faults::NetworkFault;
 pub use crate::play::figures::{Disruptions, leaderless};
 pub use crate::play::recovery_cost::{AffectedWrite, CostError, RecoveryCost};
 pub use crate::play::site_folds::site_folds;
 pub use crate::play::working_leader::WorkingLeader;
 pub use crate::records::mark::is_routine;
+pub use crate::server::fault::ServerFault;
 pub use crate::server::state::Summary;
 pub use crate::settings::initial::InitialRow;
 

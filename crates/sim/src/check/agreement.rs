@@ -54,7 +54,7 @@ impl AgreementWatch {
     /// the index that it lacks.
     pub(crate) fn check(
         &mut self,
-        cluster: &ClusterView<'_, impl Fn(NodeId, NodeId) -> bool>,
+        cluster: &ClusterView<'_>,
         leader: &Server,
         quiet_since: Time,
     ) -> Option<(NodeId, Index)> {
@@ -115,14 +115,14 @@ impl AgreementWatch {
 
 /// The server `id`, if its commit index is behind the leader's although no fault holds it back.
 fn lagging_follower<'a>(
-    cluster: &ClusterView<'a, impl Fn(NodeId, NodeId) -> bool>,
+    cluster: &ClusterView<'a>,
     leader: &Server,
     id: NodeId,
 ) -> Option<&'a Server> {
     let follower = cluster.servers.iter().find(|server| server.node.id() == id)?;
     let is_lagging = follower.node.commit_index() < leader.node.commit_index()
         && is_healthy(follower)
-        && (cluster.connects)(leader.node.id(), id)
-        && (cluster.connects)(id, leader.node.id());
+        && cluster.is_timely_link(leader.node.id(), id)
+        && cluster.is_timely_link(id, leader.node.id());
     if is_lagging { Some(follower) } else { None }
 }

@@ -2,8 +2,10 @@
 //! twenty election timeouts. Raft promises it under the timing requirement of §5.6 only.
 
 use crate::check::violation::Property;
-use crate::server::clock::Clock;
-use crate::server::disk::{DiskFaults, DiskState};
+use crate::network::fault::{LinkFault, link_faults};
+use crate::network::links::Links;
+use crate::network::message::Partition;
+use crate::server::fault::ServerFault;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Status};
 use crate::settings::values::Settings;
@@ -30,12 +32,20 @@ impl Default for LeaderWatch {
 const MAX_LEADERLESS_TIMEOUTS: u64 = 20;
 
 /// The part of the cluster that the check reads.
-pub(crate) struct ClusterView<'a, C> {
+pub(crate) struct ClusterView<'a> {
     pub(crate) now: Time,
     pub(crate) settings: &'a Settings,
     pub(crate) servers: &'a [Server],
-    /// True if messages from one server reach the other, as on a normal link.
-    pub(crate) connects: C,
+    pub(crate) partition: &'a Partition,
+    pub(crate) links: &'a Links,
+}
+
+impl ClusterView<'_> {
+    /// True if messages from one server reach the other, as on a link without faults.
+    pub(crate) fn is_timely_link(&self, from: NodeId, to: NodeId) -> bool {
+        let faults = link_faults(self.partition, self.links, self.settings, from, to);
+        !faults.into_iter().any(LinkFault::breaks_timing)
+    }
 }
 
 impl LeaderWatch {
@@ -46,10 +56,7 @@ impl LeaderWatch {
 
     /// Checks for a leader. Called at each expired election timer, which happens repeatedly without
     /// a leader.
-    pub(crate) fn check(
-        &mut self,
-        cluster: &ClusterView<'_, impl Fn(NodeId, NodeId) -> bool>,
-    ) -> Option<Property> {
+    pub(crate) fn check(&mut self, cluster: &ClusterView<'_>) -> Option<Property> {
         let Span(longest_timeout) = cluster.settings.election_timeout.most;
         let timeouts = MAX_LEADERLESS_TIMEOUTS * cluster.settings.liveness_factor();
         let is_overdue = cluster.now.since(self.since).0 > longest_timeout.saturating_mul(timeouts);
@@ -69,10 +76,10 @@ impl LeaderWatch {
             let from = server.node.id();
             let mut others = healthy.iter().map(|other| other.node.id()).filter(|to| *to != from);
             let can_prevent_election = if is_healthy(server) {
-                others.any(|to| !(cluster.connects)(from, to))
+                others.any(|to| !cluster.is_timely_link(from, to))
             } else {
                 let can_send = matches!(server.status, Status::Up(_)) && !server.is_frozen();
-                can_send && others.any(|to| (cluster.connects)(from, to))
+                can_send && others.any(|to| cluster.is_timely_link(from, to))
             };
             if can_prevent_election {
                 return None;
@@ -102,13 +109,7 @@ fn is_quorum(healthy: &[&Server]) -> bool {
 
 /// True if the server is up and not frozen, and its disk and clock are normal.
 pub(crate) fn is_healthy(server: &Server) -> bool {
-    // Damage on a disk does not slow a running server down.
-    let DiskFaults { state, corrupt: _, is_torn: _ } = server.disk.faults();
-
-    matches!(server.status, Status::Up(_))
-        && !server.is_frozen()
-        && state == DiskState::Fine
-        && server.clock.rate_ppm() == Clock::USUAL
+    !ServerFault::of(server).into_iter().any(ServerFault::breaks_timing)
 }
 
 #[cfg(test)]

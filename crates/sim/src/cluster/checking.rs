@@ -5,7 +5,7 @@ use crate::check::reads::missed_write;
 use crate::check::violation::{Property, Violation};
 use crate::client::request::{ClientOperation, Outcome, RequestLife, RequestStatus};
 use crate::cluster::consequences::Consequences;
-use crate::cluster::state::{Cluster, can_reach};
+use crate::cluster::state::Cluster;
 use crate::machine::key_values::is_write;
 use crate::time::Span;
 use alloc::vec::Vec;
@@ -53,15 +53,7 @@ impl Cluster {
 
         let Some(position) = self.slot(id) else { return };
         let Self { settings, servers, partition, links, .. } = self;
-        let cluster = ClusterView {
-            now: self.now,
-            settings,
-            servers,
-            connects: |from, to| {
-                can_reach(partition, links, from, to)
-                    && links.of(from, to, settings) == &settings.link
-            },
-        };
+        let cluster = ClusterView { now: self.now, settings, servers, partition, links };
         let Some(server) = servers.get(position) else { return };
         let term = server.node.current_term();
 

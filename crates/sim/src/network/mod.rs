@@ -1,5 +1,6 @@
 //! The network: messages in flight, links that are cut or differ from the default, and traffic.
 
+pub(crate) mod fault;
 pub(crate) mod flight;
 pub(crate) mod links;
 pub(crate) mod message;

@@ -3,7 +3,7 @@
 use crate::cluster::edit::PastEdit;
 use crate::cluster::recovery::PastRecovery;
 use crate::cluster::state::Cluster;
-use crate::server::disk::DiskFaults;
+use crate::server::fault::ServerFault;
 use crate::settings::setting::Setting;
 use crate::settings::values::Settings;
 use crate::table::start::{impossible_start, needs_unknown_logs};
@@ -150,9 +150,7 @@ impl Reversible {
         }
 
         for server in &cluster.servers {
-            // Only the loss of synced data is a departure.
-            let DiskFaults { corrupt, state: _, is_torn: _ } = server.disk.faults();
-            if server.disk.durable().replaced || corrupt.is_some() {
+            if ServerFault::of(server).into_iter().any(ServerFault::loses_synced_data) {
                 self.damaged_disks.insert(server.node.id());
             }
         }

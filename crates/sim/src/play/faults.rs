@@ -1,87 +1,20 @@
 //! The faults of a cluster at one moment, and the actions that end each one alone.
 //!
-//! The views match these lists in full, so a listed fault cannot be missing from any. The property
-//! checkers use none of them.
+//! The views match these lists in full, so a listed fault cannot be missing from any.
 
 use crate::act::{Act, ClockAct, DiskAct, LinkAct, ServerAct, SettingAct};
+use crate::cluster::state::Cluster;
+use crate::network::fault::{LinkFault, link_faults};
 use crate::play::world::World;
 use crate::server::clock::Clock;
-use crate::server::disk::{DiskFaults, DiskState};
-use crate::server::state::Server;
+use crate::server::disk::DiskState;
+use crate::server::fault::ServerFault;
 use crate::settings::link::LinkSelector;
 use crate::settings::setting::{Amount, Section, Setting};
 use alloc::vec::Vec;
-use raft::{Index, NodeId, NodeSet};
-
-/// A fault of one server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ServerFault {
-    /// The server has crashed, or refuses to start.
-    Down,
-    /// The server takes no steps, and its messages wait.
-    Frozen,
-    /// The entry at this index of the disk is corrupt.
-    CorruptDisk(Index),
-    /// The disk is slow.
-    SlowDisk,
-    /// The disk completes no write.
-    StalledDisk,
-    /// The disk is full.
-    FullDisk,
-    /// The last write was torn.
-    TornWrite,
-    /// The disk was wiped.
-    WipedDisk,
-    /// The clock runs at this rate, in parts per million.
-    ClockRate(u32),
-    /// The clock has jumped by so many microseconds.
-    ClockJump(i64),
-}
+use raft::{NodeId, NodeSet};
 
 impl ServerFault {
-    /// All faults of a server: those of its process, its disk and its clock, each with the worst first.
-    #[must_use]
-    pub fn of(server: &Server) -> Vec<Self> {
-        let mut faults = Vec::new();
-        if server.is_frozen() {
-            faults.push(Self::Frozen);
-        } else if server.running().is_none() {
-            faults.push(Self::Down);
-        }
-
-        let DiskFaults { state, corrupt, is_torn } = server.disk().faults();
-        if let Some(index) = corrupt {
-            faults.push(Self::CorruptDisk(index));
-        }
-        match state {
-            DiskState::Fine => {}
-            DiskState::Slow => faults.push(Self::SlowDisk),
-            DiskState::Stalled => faults.push(Self::StalledDisk),
-            DiskState::Full => faults.push(Self::FullDisk),
-        }
-        if is_torn {
-            faults.push(Self::TornWrite);
-        }
-        if server.disk().durable().replaced {
-            faults.push(Self::WipedDisk);
-        }
-
-        let clock = server.clock();
-        if clock.rate_ppm() != Clock::USUAL {
-            faults.push(Self::ClockRate(clock.rate_ppm()));
-        }
-        if clock.jumped() != 0 {
-            faults.push(Self::ClockJump(clock.jumped()));
-        }
-        faults
-    }
-
-    /// True if the disk takes no writes because of it.
-    #[must_use]
-    pub const fn blocks_disk(self) -> bool {
-        matches!(self, Self::StalledDisk | Self::FullDisk)
-    }
-
     /// The action that ends it; none for damage that cannot be undone.
     #[must_use]
     pub fn repair(self, server: NodeId) -> Option<Act> {
@@ -97,34 +30,12 @@ impl ServerFault {
     }
 }
 
-/// A fault of the link from one server to another.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LinkFault {
-    /// A partition separates its ends.
-    Partition,
-    /// The link is cut.
-    Cut,
-    /// The link has a value of its own for a setting of the network.
-    Setting(&'static Setting, Amount),
-}
-
 impl LinkFault {
     /// The faults of one link, without those that the network's settings give to all.
     #[must_use]
     pub fn of(world: &World, from: NodeId, to: NodeId) -> Vec<Self> {
-        let mut faults = Vec::new();
-        if world.groups().iter().any(|group| group.contains(from) != group.contains(to)) {
-            faults.push(Self::Partition);
-        }
-        if world.is_cut(from, to) {
-            faults.push(Self::Cut);
-        }
-        for &(setting, amount) in world.dials(from, to) {
-            if amount != setting.get(world.settings()) {
-                faults.push(Self::Setting(setting, amount));
-            }
-        }
-        faults
+        let Cluster { partition, links, settings, .. } = &world.cluster;
+        link_faults(partition, links, settings, from, to)
     }
 
     /// The faults of all links, each once.

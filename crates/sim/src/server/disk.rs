@@ -18,8 +18,7 @@ pub struct Disk {
     faults: DiskFaults,
 }
 
-/// The faults of a disk. `ServerFault::of`, `is_healthy` and `PastDepartures` name every field, so that the
-/// compiler asks them about a new one.
+/// The faults of a disk. `ServerFault::of` names every field, so that the compiler asks it about a new one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DiskFaults {
     pub(crate) state: DiskState,
