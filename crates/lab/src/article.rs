@@ -2,11 +2,11 @@
 
 use crate::arguments::Article;
 use crate::input::Source;
-use crate::{Outcome, built, print};
+use crate::{Result, built, print};
 use course::internal::{Publication, publish};
 use std::process::ExitCode;
 
-pub(crate) fn article(args: &Article) -> Outcome<ExitCode> {
+pub(crate) fn article(args: &Article) -> Result<ExitCode> {
     if args.lesson.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md")) {
         let found = args.lesson.display();
         return Err(format!("expected the lesson first: raft-lab article LESSON.raft {found}"));

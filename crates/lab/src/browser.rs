@@ -1,6 +1,6 @@
 //! Showing the page in the user's browser.
 
-use crate::{Outcome, print};
+use crate::{Result, print};
 use std::env;
 use std::ffi::OsStr;
 use std::path::Path;
@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 const PORT: u16 = 8080;
 
 /// Serves the built page on this machine until the program is ended, and opens the run in it.
-pub(crate) fn serve_and_open(folder: &Path, fragment: &str) -> Outcome {
+pub(crate) fn serve_and_open(folder: &Path, fragment: &str) -> Result<()> {
     let (listener, port) = static_host::listen(PORT)?;
     let address = format!("http://127.0.0.1:{port}/#{fragment}");
 

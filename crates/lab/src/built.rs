@@ -1,12 +1,12 @@
 //! The folder of the built page.
 
-use crate::Outcome;
+use crate::Result;
 use crate::arguments::PageOption;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The folder of the built page: as given, beside this program, in an installed player, or in a checkout.
-pub(crate) fn folder(args: &PageOption) -> Outcome<PathBuf> {
+pub(crate) fn folder(args: &PageOption) -> Result<PathBuf> {
     if let Some(folder) = &args.folder {
         if is_page(folder) {
             return Ok(folder.clone());

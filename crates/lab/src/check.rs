@@ -5,13 +5,13 @@ use crate::input::Source;
 use crate::judge::{Checked, examine};
 use crate::own::Server;
 use crate::parallel::Workers;
-use crate::{Context, FAILED, Outcome, UNREADABLE, junit, own, print, processors};
+use crate::{Context, FAILED, Result, UNREADABLE, junit, own, print, processors};
 use scenario::Language;
 use std::collections::BTreeSet;
 use std::process::ExitCode;
 use std::time::Instant;
 
-pub(crate) fn check(args: &Check) -> Outcome<ExitCode> {
+pub(crate) fn check(args: &Check) -> Result<ExitCode> {
     let sources = Source::all(&args.runs)?;
     let start = Instant::now();
     let server = match Server::load(args.server.as_deref()) {
@@ -65,7 +65,7 @@ pub(crate) fn check(args: &Check) -> Outcome<ExitCode> {
 }
 
 /// Writes the report that `--junit` asks for.
-fn write_junit(args: &Check, checked: &[Checked], start: Instant) -> Outcome {
+fn write_junit(args: &Check, checked: &[Checked], start: Instant) -> Result<()> {
     let Some(file) = &args.junit else { return Ok(()) };
     std::fs::write(file, junit::report(checked, start.elapsed())).context(file.display())
 }
@@ -85,7 +85,7 @@ fn totals(checked: &[Checked], start: Instant) -> String {
     format!("{passed} passed, {failed} failed{undecided}; {count} {noun} in {seconds:.1} s\n")
 }
 
-fn print_remarks<'a>(cases: impl Iterator<Item = &'a Checked>) -> Outcome<()> {
+fn print_remarks<'a>(cases: impl Iterator<Item = &'a Checked>) -> Result<()> {
     for case in cases {
         for remark in &case.remarks {
             print(&format!("{}: {remark}\n", case.name))?;

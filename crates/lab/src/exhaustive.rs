@@ -1,6 +1,6 @@
 //! Running a search from a moment for a given time, and its result as JSON.
 
-use crate::{Outcome, interrupt};
+use crate::{Result, interrupt};
 use explore::internal::{Answer, Bound, Bounds, Report};
 use scenario::Language;
 use serde::Serialize;
@@ -34,7 +34,7 @@ pub(crate) struct Summary {
 }
 
 /// Calls `step` until it says that the answer is final, the time is up or the user interrupts. Returns the time taken.
-pub(crate) fn advance_for(mut step: impl FnMut() -> bool, seconds: u64) -> Outcome<Duration> {
+pub(crate) fn advance_for(mut step: impl FnMut() -> bool, seconds: u64) -> Result<Duration> {
     interrupt::install()?;
     let start = Instant::now();
     let limit = Duration::from_secs(seconds);

@@ -8,7 +8,7 @@ mod report;
 
 use crate::arguments::Find;
 use crate::input::Source;
-use crate::{FAILED, Outcome, blame, interrupt, own, print, processors};
+use crate::{FAILED, Result, blame, interrupt, own, print, processors};
 use campaign::Campaign;
 use explore::{Mix, Wanted};
 use finding::Finding;
@@ -24,7 +24,7 @@ const SEARCHES_PER_RULE: u64 = 3;
 /// The distance between their seeds.
 const SEED_STRIDE: u64 = 1_000;
 
-pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
+pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     if !args.merge.is_empty() {
         return merge::merge(&args.merge);
     }
@@ -101,7 +101,7 @@ pub(crate) fn find(args: &Find) -> Outcome<ExitCode> {
 }
 
 /// Refuses a moment from which the search cannot continue.
-fn check_start(campaign: &Campaign, has_user_server: bool) -> Outcome {
+fn check_start(campaign: &Campaign, has_user_server: bool) -> Result<()> {
     if campaign.search(0).is_some() {
         return Ok(());
     }
@@ -120,7 +120,7 @@ fn check_start(campaign: &Campaign, has_user_server: bool) -> Outcome {
 }
 
 /// Refuses initial logs from which a violation would prove nothing.
-fn check_initial_logs(settings: &sim::Settings) -> Outcome {
+fn check_initial_logs(settings: &sim::Settings) -> Result<()> {
     if let Some((logs, flaw)) = sim::internal::table::impossible_start(settings) {
         let flaw = playback::internal::table::flaw(&logs, flaw, Language::ENGLISH);
         return Err(format!(
@@ -134,7 +134,7 @@ fn check_initial_logs(settings: &sim::Settings) -> Outcome {
 }
 
 /// Plays the prepared runs and then the campaign, and prints the shortest failure.
-fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Outcome<ExitCode> {
+fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> Result<ExitCode> {
     let start = Instant::now();
     let code = server.map_or("", |server| &server.code);
 
@@ -180,7 +180,7 @@ fn search(args: &Find, mut campaign: Campaign, server: Option<&own::Server>) -> 
 }
 
 /// Reports a finding while the search continues.
-fn announce(args: &Find, finding: &Finding, elapsed: Duration, code: &str) -> Outcome {
+fn announce(args: &Find, finding: &Finding, elapsed: Duration, code: &str) -> Result<()> {
     if args.json {
         return print(&report::json_line(finding, elapsed, code));
     }
@@ -189,7 +189,7 @@ fn announce(args: &Find, finding: &Finding, elapsed: Duration, code: &str) -> Ou
 }
 
 /// The subject of the search: these settings, or any settings.
-fn search_target(args: &Find, given: Option<Settings>) -> Outcome<Wanted> {
+fn search_target(args: &Find, given: Option<Settings>) -> Result<Wanted> {
     let mut settings = given.unwrap_or_default();
     for id in &args.off {
         settings.raft.off = settings.raft.off.with(parse_rule(id)?);
@@ -207,7 +207,7 @@ fn search_target(args: &Find, given: Option<Settings>) -> Outcome<Wanted> {
     Ok(Wanted { settings, property, varies_settings: given.is_none(), mix })
 }
 
-fn parse_rule(id: &str) -> Outcome<Rule> {
+fn parse_rule(id: &str) -> Result<Rule> {
     let optional = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off());
     if let Some(rule) = optional.clone().find(|rule| rule.id().eq_ignore_ascii_case(id)) {
         return Ok(rule);
@@ -217,7 +217,7 @@ fn parse_rule(id: &str) -> Outcome<Rule> {
     Err(format!("--off {id}: expected one of {}", all.join(", ")))
 }
 
-fn parse_property(id: &str) -> Outcome<Property> {
+fn parse_property(id: &str) -> Result<Property> {
     let found =
         Property::ALL.iter().copied().find(|property| property.id().eq_ignore_ascii_case(id));
     found.ok_or_else(|| {
@@ -228,7 +228,7 @@ fn parse_property(id: &str) -> Outcome<Property> {
 
 /// Disables each rule in turn, and prints how soon a failing run is found and how short it gets. Each search
 /// has the whole time limit. The command line does not allow `--off` beside it.
-fn search_without_each_rule(campaign: &Campaign) -> Outcome<ExitCode> {
+fn search_without_each_rule(campaign: &Campaign) -> Result<ExitCode> {
     print(&report::table_head())?;
     for rule in Rule::ALL.iter().copied().filter(|rule| rule.can_be_off()) {
         let mut wanted = campaign.wanted;

@@ -2,12 +2,12 @@
 
 use crate::arguments::Fmt;
 use crate::input::Source;
-use crate::{Context, FAILED, Outcome, print};
+use crate::{Context, FAILED, Result, print};
 use scenario::Language;
 use std::fs;
 use std::process::ExitCode;
 
-pub(crate) fn format(args: &Fmt) -> Outcome<ExitCode> {
+pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
     let stdin = vec!["-".to_owned()];
     let sources = Source::all(if args.files.is_empty() { &stdin } else { &args.files })?;
 
@@ -44,7 +44,7 @@ pub(crate) fn format(args: &Fmt) -> Outcome<ExitCode> {
     Ok(if unformatted == 0 { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }
 
-fn tidied(source: &Source) -> Outcome<String> {
+fn tidied(source: &Source) -> Result<String> {
     let name = &source.name;
     let text = scenario::decode(&source.bytes)
         .map_err(|error| error.say_in_full(Language::ENGLISH))

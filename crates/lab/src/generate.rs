@@ -1,14 +1,14 @@
 //! The man pages and completions, written into a folder for packages.
 
 use crate::arguments::Arguments;
-use crate::{Context, Outcome};
+use crate::{Context, Result};
 use clap::{CommandFactory, ValueEnum};
 use clap_complete::Shell;
 use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
 
-pub(crate) fn generate(folder: &Path) -> Outcome<ExitCode> {
+pub(crate) fn generate(folder: &Path) -> Result<ExitCode> {
     write_files(folder).context(folder.display())?;
     Ok(ExitCode::SUCCESS)
 }

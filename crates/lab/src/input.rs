@@ -1,6 +1,6 @@
 //! Runs from files, folders, the standard input and links.
 
-use crate::{Context, Outcome};
+use crate::{Context, Result};
 use playback::{Opened, Playback};
 use scenario::limits::MAX_BYTES;
 use scenario::{Language, OpenError, OpenedRun, Run, Scenario};
@@ -20,7 +20,7 @@ pub(crate) struct Source {
 
 impl Source {
     /// The source that an argument names. One that is no existing file is itself the run, such as a link.
-    pub(crate) fn of(argument: &str) -> Outcome<Self> {
+    pub(crate) fn of(argument: &str) -> Result<Self> {
         if argument == "-" {
             let bytes = read_limited(stdin()).map_err(|why| format!("standard input: {why}"))?;
             return Ok(Self { name: "-".to_owned(), bytes, file: None });
@@ -36,7 +36,7 @@ impl Source {
     }
 
     /// Like [`Self::of`], and prints the source's warnings.
-    pub(crate) fn read_and_warn(argument: &str) -> Outcome<Self> {
+    pub(crate) fn read_and_warn(argument: &str) -> Result<Self> {
         let source = Self::of(argument)?;
         source.print_warnings();
         Ok(source)
@@ -58,7 +58,7 @@ impl Source {
         }
     }
 
-    fn file(path: &Path) -> Outcome<Self> {
+    fn file(path: &Path) -> Result<Self> {
         let name = path.display().to_string();
         let bytes =
             fs::File::open(path).and_then(read_limited).map_err(|why| format!("{name}: {why}"))?;
@@ -66,7 +66,7 @@ impl Source {
     }
 
     /// The sources of several arguments. A folder stands for the `.raft` files in it.
-    pub(crate) fn all(arguments: &[String]) -> Outcome<Vec<Self>> {
+    pub(crate) fn all(arguments: &[String]) -> Result<Vec<Self>> {
         let mut found = Vec::new();
         for argument in arguments {
             if Path::new(argument).is_dir() {
@@ -87,7 +87,7 @@ impl Source {
     }
 
     /// The run in it.
-    pub(crate) fn open(&self) -> Outcome<OpenedRun> {
+    pub(crate) fn open(&self) -> Result<OpenedRun> {
         match scenario::open(&self.bytes) {
             // The addresses in a log pass for a link without a run.
             Ok(OpenedRun { run: Run::Greeting, .. }) | Err(_) if self.is_log() => Err(format!(
@@ -104,7 +104,7 @@ impl Source {
     }
 
     /// The run in it as a scenario.
-    pub(crate) fn scenario(&self) -> Outcome<Scenario> {
+    pub(crate) fn scenario(&self) -> Result<Scenario> {
         let opened = self.open()?;
         match opened.run {
             Run::Scenario(scenario) => Ok(*scenario),
@@ -144,7 +144,7 @@ fn resembles_link(argument: &str) -> bool {
 }
 
 /// The run, played to its moment.
-pub(crate) fn open_at_moment(run: Run) -> Outcome<Playback> {
+pub(crate) fn open_at_moment(run: Run) -> Result<Playback> {
     let Opened { mut playback, remark, .. } = Playback::open(run);
     match remark.or_else(|| playback.arrive()) {
         Some(remark) => Err(remark.say(Language::ENGLISH)),
@@ -167,7 +167,7 @@ fn read_limited(input: impl Read) -> std::io::Result<Vec<u8>> {
 }
 
 /// The `.raft` files below a folder, sorted by their paths.
-fn scenarios_in(folder: &Path) -> Outcome<Vec<PathBuf>> {
+fn scenarios_in(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut entries = Vec::new();
     for entry in fs::read_dir(folder).context(folder.display())? {
         entries.push(entry.context(folder.display())?);

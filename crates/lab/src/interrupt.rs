@@ -1,12 +1,12 @@
 //! Ctrl-C and SIGTERM end a search, which still prints what it found.
 
-use crate::Outcome;
+use crate::Result;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 static IS_REQUESTED: AtomicBool = AtomicBool::new(false);
 
 /// Installs the handler for interrupts.
-pub(crate) fn install() -> Outcome {
+pub(crate) fn install() -> Result<()> {
     match ctrlc::set_handler(on_interrupt) {
         Ok(()) | Err(ctrlc::Error::MultipleHandlers) => Ok(()),
         Err(why) => Err(format!("cannot install the interrupt handler: {why}")),

@@ -2,8 +2,8 @@
 
 use crate::input::Source;
 use crate::own::{self, Server};
-use crate::{Outcome, blame};
-use ::own::internal::{Judgement, Outcome as Judged, unsupported};
+use crate::{Result, blame};
+use ::own::internal::{Judgement, Outcome, unsupported};
 use explore::internal::is_limit;
 use scenario::internal::{Solutions, Warning};
 use scenario::limits::MAX_RECORDS;
@@ -126,7 +126,7 @@ pub(crate) fn examine(
     source: &Source,
     given: Option<&Server>,
     language: Language,
-) -> Outcome<Examined> {
+) -> Result<Examined> {
     let scenario = source.scenario()?;
     let server = Server::for_scenario(source, &scenario, given)?;
     if server.is_some() && !scenario.script.settings.start.is_empty() {
@@ -141,7 +141,7 @@ pub(crate) fn examine(
     // A run ends with its first exception: each further server might run into the time limit too.
     let mut until_exception = None;
     if let Some(judgement) = &judgement
-        && matches!(judgement.outcome, Judged::Stopped { .. })
+        && matches!(judgement.outcome, Outcome::Stopped { .. })
     {
         until_exception =
             Some(Scenario { end: judgement.at.0, expects: Vec::new(), ..scenario.clone() });
@@ -201,30 +201,30 @@ impl Examined {
         let replaces_program = is_server_given && !scenario.program.is_empty();
 
         match judgement.outcome {
-            Judged::Stopped { server: id, fault, .. } => {
+            Outcome::Stopped { server: id, fault, .. } => {
                 let text = server.exception_sentence(id, judgement.at.0, &fault);
                 *failures = vec![Failed::stopped(&fault, text)];
             }
-            Judged::Unsupported(feature) => *failures = vec![Failed::unsupported(feature)],
-            Judged::Stalled(stall) => {
+            Outcome::Unsupported(feature) => *failures = vec![Failed::unsupported(feature)],
+            Outcome::Stalled(stall) => {
                 let found = format!("none: {}", blame::stall_sentence(stall));
                 failures.push(Failed::new(None, "progress", found));
             }
-            Judged::Violation(_) => {
+            Outcome::Violation(_) => {
                 // The judge stops at the violation, so it has not seen a later exception.
                 if let Some(fault) = sim::internal::faults(&played.world).first() {
                     let text = server.exception_sentence(fault.server, fault.time, &fault.value);
                     failures.push(Failed::stopped(&fault.value, text));
                 }
             }
-            Judged::TooLong => failures.retain(|failure| failure.has_no_verdict),
-            Judged::Passed if failures.is_empty() => {}
-            Judged::Passed if replaces_program && expects_violation => {
+            Outcome::TooLong => failures.retain(|failure| failure.has_no_verdict),
+            Outcome::Passed if failures.is_empty() => {}
+            Outcome::Passed if replaces_program && expects_violation => {
                 remarks.push(
                     "this run was found with another server; yours does not fail in it".into(),
                 );
             }
-            Judged::Passed => {
+            Outcome::Passed => {
                 if let Some(feature) = unsupported(&scenario.script) {
                     *failures = vec![Failed::unsupported(feature)];
                 }

@@ -2,7 +2,7 @@
 
 use crate::arguments::{Link, Text};
 use crate::input::{self, Source};
-use crate::{Outcome, browser, built, print};
+use crate::{Result, browser, built, print};
 use picture::internal::Moment;
 use playback::Destination;
 use scenario::{Language, Run};
@@ -11,7 +11,7 @@ use std::process::ExitCode;
 const NO_HOST: &str = "hint: this link has no host. Name one with --playground or RAFT_PLAYGROUND_URL, or send the \
     file that `raft-lab page` writes. In a shell, quote the link, because # starts a comment.";
 
-pub(crate) fn link(args: &Link) -> Outcome<ExitCode> {
+pub(crate) fn link(args: &Link) -> Result<ExitCode> {
     let fragment = match args.at {
         Some(at) => fragment_at(&args.run, at)?,
         None => fragment(&args.run)?,
@@ -33,7 +33,7 @@ pub(crate) fn link(args: &Link) -> Outcome<ExitCode> {
 }
 
 /// The part of a run's link after `#`.
-pub(crate) fn fragment(run: &str) -> Outcome<String> {
+pub(crate) fn fragment(run: &str) -> Result<String> {
     let opened = Source::read_and_warn(run)?.open()?;
     Ok(match &opened.run {
         Run::Lesson(lesson) => format!("lesson/{}", lesson.name),
@@ -46,7 +46,7 @@ pub(crate) fn fragment(run: &str) -> Outcome<String> {
 }
 
 /// Like [`fragment`], for a link that opens at this moment.
-fn fragment_at(run: &str, moment: Moment) -> Outcome<String> {
+fn fragment_at(run: &str, moment: Moment) -> Result<String> {
     let opened = Source::read_and_warn(run)?.open()?;
     let at = moment.time_in(&opened)?;
 
@@ -58,7 +58,7 @@ fn fragment_at(run: &str, moment: Moment) -> Outcome<String> {
     playback.link().map_err(|error| scenario::explain_link_error(&error, Language::ENGLISH))
 }
 
-pub(crate) fn text(args: &Text) -> Outcome<ExitCode> {
+pub(crate) fn text(args: &Text) -> Result<ExitCode> {
     let source = Source::read_and_warn(&args.run)?;
     let text = match source.open()?.run {
         Run::Lesson(lesson) => lesson.text.to_owned(),

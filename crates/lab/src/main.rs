@@ -54,15 +54,15 @@ use std::io::{self, BufWriter, ErrorKind, Write};
 use std::process::ExitCode;
 
 /// The result of a command. An error is a sentence for the user who started it.
-type Outcome<T = ()> = Result<T, String>;
+type Result<T, E = String> = std::result::Result<T, E>;
 
 /// Turns an error into a sentence that starts with its location, such as a file's name.
 trait Context<T> {
-    fn context(self, location: impl Display) -> Outcome<T>;
+    fn context(self, location: impl Display) -> Result<T>;
 }
 
 impl<T, E: Display> Context<T> for Result<T, E> {
-    fn context(self, location: impl Display) -> Outcome<T> {
+    fn context(self, location: impl Display) -> Result<T> {
         self.map_err(|why| format!("{location}: {why}"))
     }
 }
@@ -82,7 +82,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn run_command(command: Command) -> Outcome<ExitCode> {
+fn run_command(command: Command) -> Result<ExitCode> {
     match command {
         Command::Run(args) => run::run(&args),
         Command::Trace(args) => trace::trace(&args),
@@ -124,12 +124,12 @@ fn is_terminal_control(letter: char) -> bool {
 }
 
 /// Writes a text to the standard output.
-fn print(text: &str) -> Outcome {
+fn print(text: &str) -> Result<()> {
     stream(|out| out.write_all(printable(text).as_bytes()))
 }
 
 /// Lets `write` fill the standard output. A reader that has seen enough, such as `head`, is no error.
-fn stream(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Outcome {
+fn stream(write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
     let mut out = BufWriter::new(io::stdout().lock());
     match write(&mut out).and_then(|()| out.flush()) {
         Err(why) if why.kind() != ErrorKind::BrokenPipe => Err(format!("standard output: {why}")),

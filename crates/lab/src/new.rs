@@ -1,14 +1,14 @@
 //! `raft-lab new`: a scenario or a server to start from.
 
 use crate::arguments::New;
-use crate::{Context, Outcome, print};
+use crate::{Context, Result, print};
 use own::internal::COURSE;
 use std::fs::OpenOptions;
 use std::io::{ErrorKind, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-pub(crate) fn new(args: &New) -> Outcome<ExitCode> {
+pub(crate) fn new(args: &New) -> Result<ExitCode> {
     let exercise = COURSE
         .iter()
         .map(|exercise| exercise.files)
@@ -57,7 +57,7 @@ pub(crate) fn new(args: &New) -> Outcome<ExitCode> {
 }
 
 /// Writes a new file, and refuses to overwrite one.
-fn create(file: &Path, text: &str) -> Outcome {
+fn create(file: &Path, text: &str) -> Result<()> {
     match OpenOptions::new().write(true).create_new(true).open(file) {
         Ok(mut created) => created.write_all(text.as_bytes()).context(file.display()),
         Err(why) if why.kind() == ErrorKind::AlreadyExists => {

@@ -1,7 +1,7 @@
 //! A user's server in the place of the built-in Raft.
 
 use crate::input::Source;
-use crate::{Context, Outcome};
+use crate::{Context, Result};
 use own::internal::{Definition, Judgement, Mistake, Session};
 use raft::NodeId;
 use scenario::Scenario;
@@ -19,13 +19,13 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    fn new(name: String, code: String) -> Outcome<Self> {
+    fn new(name: String, code: String) -> Result<Self> {
         let session = Session::new(&code).map_err(|why| format!("{name}: {}", why.error))?;
         Ok(Self { name, code, definition: session.definition() })
     }
 
     /// The server of `--server`, if it is given.
-    pub(crate) fn load(file: Option<&Path>) -> Outcome<Option<Self>> {
+    pub(crate) fn load(file: Option<&Path>) -> Result<Option<Self>> {
         let Some(file) = file else { return Ok(None) };
         let name = file.display().to_string();
         let bytes = fs::read(file).context(&name)?;
@@ -38,7 +38,7 @@ impl Server {
         source: &Source,
         scenario: &Scenario,
         given: Option<&Self>,
-    ) -> Outcome<Option<Self>> {
+    ) -> Result<Option<Self>> {
         if given.is_some() || scenario.program.is_empty() {
             return Ok(given.cloned());
         }
@@ -49,7 +49,7 @@ impl Server {
         format!("{}: {}", self.name, why.error)
     }
 
-    pub(crate) fn session(&self) -> Outcome<Session> {
+    pub(crate) fn session(&self) -> Result<Session> {
         Session::new(&self.code).map_err(|why| self.load_error(&why))
     }
 
@@ -58,7 +58,7 @@ impl Server {
         script: &sim::Script,
         end: Time,
         max_records: u64,
-    ) -> Outcome<Judgement> {
+    ) -> Result<Judgement> {
         own::internal::judge(&self.code, script, end, max_records)
             .map_err(|why| self.load_error(&why))
     }
@@ -87,7 +87,7 @@ pub(crate) fn with_server<T>(
     server: Option<&Server>,
     scenario: &Scenario,
     play: impl FnOnce(&Scenario) -> T,
-) -> Outcome<T> {
+) -> Result<T> {
     let Some(server) = server else { return Ok(play(scenario)) };
     let session = server.session()?;
 

@@ -1,14 +1,14 @@
 //! `raft-lab page`: the page and a run in one file.
 
 use crate::arguments::{Page, PageOption};
-use crate::{Context, Outcome, built, link, print};
+use crate::{Context, Result, built, link, print};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
 
-pub(crate) fn page(args: &Page) -> Outcome<ExitCode> {
+pub(crate) fn page(args: &Page) -> Result<ExitCode> {
     let run = link::fragment(&args.run)?;
     let page = single_file(&args.page, &run, args.host.playground_url()?)?;
     match &args.output {
@@ -19,7 +19,7 @@ pub(crate) fn page(args: &Page) -> Outcome<ExitCode> {
 }
 
 /// The built page with this run, in one file.
-pub(crate) fn single_file(built: &PageOption, run: &str, home: &str) -> Outcome<String> {
+pub(crate) fn single_file(built: &PageOption, run: &str, home: &str) -> Result<String> {
     let folder = built::folder(built)?;
     let index = String::from_utf8(read(&folder.join("index.html"))?);
     let index = index.map_err(|why| format!("{}/index.html: {why}", folder.display()))?;
@@ -33,10 +33,10 @@ pub(crate) fn single_file(built: &PageOption, run: &str, home: &str) -> Outcome<
     Ok(view::portable::page(&index, &contents, run, home))
 }
 
-pub(crate) fn write(file: &Path, text: &str) -> Outcome {
+pub(crate) fn write(file: &Path, text: &str) -> Result<()> {
     fs::write(file, text).context(file.display())
 }
 
-fn read(file: &Path) -> Outcome<Vec<u8>> {
+fn read(file: &Path) -> Result<Vec<u8>> {
     fs::read(file).context(file.display())
 }

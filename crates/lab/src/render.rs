@@ -1,7 +1,7 @@
 //! `raft-lab render`: pictures for the embeds of a built site. `web/player/render.js` does the same I/O for npm.
 
 use crate::arguments::Render;
-use crate::{Context, FAILED, Outcome, print};
+use crate::{Context, FAILED, Result, print};
 use figure::internal::render_page;
 use std::collections::BTreeSet;
 use std::fs;
@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 /// Renders all pages, and writes them only if none has an error.
-pub(crate) fn render(args: &Render) -> Outcome<ExitCode> {
+pub(crate) fn render(args: &Render) -> Result<ExitCode> {
     let (root, pages) = if args.site.is_file() {
         let folder = args.site.parent().filter(|folder| *folder != Path::new(""));
         (folder.unwrap_or(Path::new(".")), Vec::from_iter(args.site.file_name().map(PathBuf::from)))
@@ -64,7 +64,7 @@ pub(crate) fn render(args: &Render) -> Outcome<ExitCode> {
 }
 
 /// The HTML files below `folder`, relative to `root`. Links, hidden folders and `node_modules` are skipped.
-fn html_files(root: &Path, folder: &Path) -> Outcome<Vec<PathBuf>> {
+fn html_files(root: &Path, folder: &Path) -> Result<Vec<PathBuf>> {
     let full_path = root.join(folder);
     let mut found = Vec::new();
     for entry in fs::read_dir(&full_path).context(full_path.display())? {

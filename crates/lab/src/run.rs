@@ -5,7 +5,7 @@ mod clients;
 use crate::arguments::Run;
 use crate::input::Source;
 use crate::judge::{Examined, examine};
-use crate::{FAILED, Outcome, own, print};
+use crate::{FAILED, Result, own, print};
 use playback::internal::{Forecast, Health, Narrator, StateReport, fault_label, network_labels};
 use playback::{Destination, Playback};
 use report::{ClusterState, ServerState};
@@ -23,7 +23,7 @@ const MAX_PENDING: usize = 5;
 /// The number of writes whose history is told.
 const MAX_WRITES: usize = 10;
 
-pub(crate) fn run(args: &Run) -> Outcome<ExitCode> {
+pub(crate) fn run(args: &Run) -> Result<ExitCode> {
     let given = own::Server::load(args.server.as_deref())?;
     let language = args.language.value;
     let source = Source::of(&args.run)?;
@@ -48,7 +48,7 @@ fn print_text(
     examined: &Examined,
     state: &ClusterState,
     language: Language,
-) -> Outcome {
+) -> Result<()> {
     let Examined { scenario, server, played, failures, remarks } = examined;
     let title = scenario.title.read(language);
     let title = if title.is_empty() { String::new() } else { format!("{title}\n\n") };
@@ -91,7 +91,7 @@ fn print_text(
 }
 
 /// The run as the page has it at its end.
-fn replay(source: &Source, played: &Played) -> Outcome<Playback> {
+fn replay(source: &Source, played: &Played) -> Result<Playback> {
     let mut playback = Playback::open(source.open()?.run).playback;
     playback.end_comparison();
     playback.go(Destination::Time(played.world.now()));

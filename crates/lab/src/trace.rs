@@ -2,7 +2,7 @@
 
 use crate::arguments::Trace;
 use crate::input::Source;
-use crate::{Outcome, own, print, shiviz, tla};
+use crate::{Result, own, print, shiviz, tla};
 use playback::clock;
 use playback::internal::Narrator;
 use raft::{Log, NodeId};
@@ -42,7 +42,7 @@ struct Line<'a> {
     exception: Option<&'a str>,
 }
 
-pub(crate) fn trace(args: &Trace) -> Outcome<ExitCode> {
+pub(crate) fn trace(args: &Trace) -> Result<ExitCode> {
     let source = Source::read_and_warn(&args.run)?;
     let given = own::Server::load(args.server.as_deref())?;
     let scenario = source.scenario()?;
@@ -65,7 +65,7 @@ pub(crate) fn trace(args: &Trace) -> Outcome<ExitCode> {
 }
 
 /// Prints the rows that Why has at the end of the run, the oldest first.
-fn print_story(scenario: &Scenario, language: Language) -> Outcome {
+fn print_story(scenario: &Scenario, language: Language) -> Result<()> {
     let mut timeline = Timeline::new(scenario.script.clone());
     let has_ended = timeline.seek_within(scenario.end, u64::MAX, MAX_RECORDS as usize);
 
@@ -93,7 +93,7 @@ fn too_long() -> String {
     format!("the run has more than {MAX_RECORDS} records")
 }
 
-fn print_json(scenario: &Scenario, args: &Trace) -> Outcome {
+fn print_json(scenario: &Scenario, args: &Trace) -> Result<()> {
     let language = args.language.value;
     let header = Header {
         format: "raft-lab",
@@ -136,7 +136,7 @@ fn log_change(world: &World, logs: &mut BTreeMap<NodeId, Log>) -> Option<LogChan
     Some(change)
 }
 
-fn json_line(value: &impl Serialize) -> Outcome<String> {
+fn json_line(value: &impl Serialize) -> Result<String> {
     let json = serde_json::to_string(value).map_err(|why| why.to_string())?;
     Ok(json + "\n")
 }

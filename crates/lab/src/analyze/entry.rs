@@ -1,6 +1,6 @@
 //! `analyze --entry` and `--violation`: the page's answers, with both searches where the logs do not decide.
 
-use crate::Outcome;
+use crate::Result;
 use crate::exhaustive::{DEFAULT_MB, Summary, advance_for};
 use explore::internal::{Combined, Goal};
 use playback::{Opening, Playback};
@@ -44,7 +44,7 @@ impl Entry {
         (id, index): (NodeId, Option<usize>),
         seconds: u64,
         language: Language,
-    ) -> Outcome<Self> {
+    ) -> Result<Self> {
         let server_count = timeline.world().servers().len();
         let Some(server) = timeline.world().server(id) else {
             return Err(format!(
@@ -101,7 +101,7 @@ impl Search {
         goal: Goal,
         seconds: u64,
         language: Language,
-    ) -> Outcome<Self> {
+    ) -> Result<Self> {
         let mut search = Combined::new(timeline, goal, usize::from(DEFAULT_MB) << 20)
             .map_err(|obstacle| playback::internal::search::obstacle(obstacle, language).0)?;
         let took = advance_for(

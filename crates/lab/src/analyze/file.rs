@@ -1,6 +1,6 @@
 //! A table of logs in a file, as the page's editor reads it.
 
-use crate::Outcome;
+use crate::Result;
 use crate::input::Source;
 use playback::internal::paste;
 use scenario::Language;
@@ -12,7 +12,7 @@ pub(super) fn read(
     source: &Source,
     reading: Option<usize>,
     language: Language,
-) -> Outcome<Option<Script>> {
+) -> Result<Option<Script>> {
     let is_text = source.file.is_some() || source.name == "-";
     let Ok(text) = scenario::decode(&source.bytes) else { return Ok(None) };
     if !is_text || text.contains("raft-scenario") {

@@ -6,7 +6,7 @@ mod recovery;
 
 use crate::arguments::Analyze;
 use crate::input::{Source, open_at_moment};
-use crate::{Outcome, print};
+use crate::{Result, print};
 use entry::{Entry, Search, vote_line};
 use explore::internal::{Fate, Goal, Occurrence, Question, Unsupported, refusal};
 use playback::internal::table;
@@ -61,7 +61,7 @@ struct Server {
     sentences: Vec<String>,
 }
 
-pub(crate) fn analyze(args: &Analyze) -> Outcome<ExitCode> {
+pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
     let playback = open(args)?;
     let language = args.language.value;
     let mut analysis = match Question::of(playback.timeline()) {
@@ -109,7 +109,7 @@ fn report(args: &Analyze, analysis: &Analysis, world: &World, home: &str) -> Str
 }
 
 /// The run at the given time, or else at its link's moment or after its last action.
-fn open(args: &Analyze) -> Outcome<Playback> {
+fn open(args: &Analyze) -> Result<Playback> {
     let source = Source::read_and_warn(&args.run)?;
     if source.open().is_err()
         && let Some(script) = file::read(&source, args.reading, args.language.value)?

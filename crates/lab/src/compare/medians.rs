@@ -1,7 +1,7 @@
 //! The figures of a scenario as it is written, over many seeds.
 
 use super::pair;
-use crate::Outcome;
+use crate::Result;
 use crate::parallel::Workers;
 use crate::table::aligned;
 use playback::internal::failover::{Options, percentile_rank};
@@ -25,13 +25,13 @@ const FIGURES: [Figure; 5] = [
 ];
 
 /// The medians and the 95th percentiles of each variant.
-pub(super) fn table(scenario: &Scenario, options: &Options, workers: &Workers) -> Outcome<String> {
+pub(super) fn table(scenario: &Scenario, options: &Options, workers: &Workers) -> Result<String> {
     let end = options.until.unwrap_or(scenario.end);
     let replays = workers.map(options.seeds as usize, |position| {
         let seed = scenario.script.seed.wrapping_add(position as u64);
         replay(Script { seed, ..scenario.script.clone() }, end, options)
     });
-    let replays: Vec<Vec<Figures>> = replays.into_iter().collect::<Outcome<_>>()?;
+    let replays: Vec<Vec<Figures>> = replays.into_iter().collect::<Result<_>>()?;
 
     let mut heads = vec![format!("{} seeds", options.seeds)];
     heads.push(options.original_name(&scenario.script.settings));
@@ -54,7 +54,7 @@ pub(super) fn table(scenario: &Scenario, options: &Options, workers: &Workers) -
 }
 
 /// The figures of the original and of each variant, with one seed.
-fn replay(script: Script, end: Time, options: &Options) -> Outcome<Vec<Figures>> {
+fn replay(script: Script, end: Time, options: &Options) -> Result<Vec<Figures>> {
     if options.changes.is_empty() {
         let mut timeline = Timeline::new(script);
         timeline.seek(end);

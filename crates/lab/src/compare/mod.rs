@@ -7,13 +7,13 @@ mod seeds;
 
 use crate::arguments::Compare;
 use crate::input::Source;
-use crate::{Outcome, own, print};
+use crate::{Result, own, print};
 use playback::internal::failover::Options;
 use scenario::{Change, Comparison, Scenario};
 use sim::Settings;
 use std::process::ExitCode;
 
-pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
+pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
     let source = Source::read_and_warn(&args.run)?;
     let scenario = source.scenario()?;
     let options = options(args, &source, &scenario)?;
@@ -50,7 +50,7 @@ pub(crate) fn compare(args: &Compare) -> Outcome<ExitCode> {
 }
 
 /// The options of a plot's link or the scenario's `compare` line. `--with` replaces their differences.
-fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Outcome<Options> {
+fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Result<Options> {
     let (mut options, _) = Options::from_words(&source.open()?.shown);
     if args.with.len() > Options::MAX_CHANGES {
         let most = Options::MAX_CHANGES;
@@ -58,7 +58,7 @@ fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Outcome<Opti
     }
 
     if !args.with.is_empty() {
-        options.changes = args.with.iter().map(|text| read_change(text)).collect::<Outcome<_>>()?;
+        options.changes = args.with.iter().map(|text| read_change(text)).collect::<Result<_>>()?;
         options.from = args.from;
     } else if let Some(comparison) = scenario.teaching.comparison
         && options.changes.is_empty()
@@ -75,14 +75,14 @@ fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Outcome<Opti
     Ok(options)
 }
 
-fn read_change(text: &str) -> Outcome<Change> {
+fn read_change(text: &str) -> Result<Change> {
     Change::read(text).map_err(|error| {
         let message = error.to_string();
         format!("--with: {}", message.strip_prefix("line 1, ").unwrap_or(&message))
     })
 }
 
-fn only_comparison(args: &Compare, options: &Options) -> Outcome<Comparison> {
+fn only_comparison(args: &Compare, options: &Options) -> Result<Comparison> {
     match options.changes[..] {
         [change] => Ok(Comparison { from: options.from, change }),
         [] => Err(format!(
@@ -95,7 +95,7 @@ fn only_comparison(args: &Compare, options: &Options) -> Outcome<Comparison> {
 }
 
 /// Refuses another number of servers among sites, and warns if it leaves out an initial log.
-fn check_servers(change: Change, before: &Settings) -> Outcome {
+fn check_servers(change: Change, before: &Settings) -> Result<()> {
     if !change.is_possible(before) {
         return Err(
             "--with: the sites decide the number of servers; change the site lines instead".into(),
@@ -116,7 +116,7 @@ fn check_servers(change: Change, before: &Settings) -> Outcome {
 }
 
 /// Refuses a difference that a user server would not notice, and warns if it would notice only a part.
-fn check_for_user_server(change: Change, settings: &Settings) -> Outcome {
+fn check_for_user_server(change: Change, settings: &Settings) -> Result<()> {
     let changed = change.amounts(settings);
     let mut ignored = Vec::new();
     for (setting, _) in &changed {

@@ -2,7 +2,7 @@
 
 use crate::arguments::Compare;
 use crate::table::aligned;
-use crate::{Outcome, print};
+use crate::{Result, print};
 use scenario::internal::{edit_label, why_not_act};
 use scenario::{Change, Comparison, Language, Scenario, described, told_apart, written};
 use serde_json::{Value, json};
@@ -76,7 +76,7 @@ impl RunResult {
 }
 
 /// Plays both runs, and prints their figures and their first difference.
-pub(super) fn report(args: &Compare, scenario: &Scenario, comparison: &Comparison) -> Outcome {
+pub(super) fn report(args: &Compare, scenario: &Scenario, comparison: &Comparison) -> Result<()> {
     let (mut timeline, baseline) = play(scenario.script.clone(), scenario.end, comparison)?;
     let pair = Pair::of(&mut timeline, comparison.change, &baseline).ok_or("nothing to compare")?;
     let text =
@@ -100,7 +100,7 @@ pub(super) fn play(
     script: Script,
     end: Time,
     comparison: &Comparison,
-) -> Outcome<(Timeline, Baseline)> {
+) -> Result<(Timeline, Baseline)> {
     let mut timeline = Timeline::new(script);
     let baseline = comparison.begin(&mut timeline).map_err(|_| "there are too many branches")?;
 

@@ -4,7 +4,7 @@ use super::{json, medians};
 use crate::arguments::Compare;
 use crate::parallel::Workers;
 use crate::table::aligned;
-use crate::{Outcome, print, processors, stream};
+use crate::{Result, print, processors, stream};
 use playback::internal::failover::{
     Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, measure_name,
     obstacle_reason,
@@ -15,7 +15,7 @@ use std::io::{self, Write};
 use view::choice::Theme;
 
 /// Plays the failover trials, and prints them in the format that the options choose.
-pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> Outcome {
+pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> Result<()> {
     let language = args.language.value;
     let home = args.host.playground_url()?;
     let mut study = match Study::new(scenario, options.clone()) {
@@ -67,7 +67,7 @@ fn without_trials(
     scenario: &Scenario,
     options: &Options,
     obstacle: Obstacle,
-) -> Outcome {
+) -> Result<()> {
     let language = args.language.value;
     let reason = obstacle_reason(obstacle, language);
     if !args.is_text() {

@@ -1,6 +1,6 @@
 //! A search on several processors.
 
-use crate::{Outcome, interrupt};
+use crate::{Result, interrupt};
 use explore::internal::{half_shortened, is_at_limit};
 use explore::{Found, Reached, Search, Wanted};
 use sim::{Script, Time};
@@ -60,7 +60,7 @@ fn shortness_key(found: &Found) -> (usize, u8, (u64, u64)) {
 
 impl Campaign {
     /// Searches, and passes on each run that is shorter than the last one.
-    pub(crate) fn run(&self, mut notify: impl FnMut(&Found) -> Outcome) -> Outcome<SearchResult> {
+    pub(crate) fn run(&self, mut notify: impl FnMut(&Found) -> Result<()>) -> Result<SearchResult> {
         let start = Instant::now();
         let shared = Shared::default();
         let (sender, finds) = mpsc::channel();

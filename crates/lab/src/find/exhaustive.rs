@@ -4,7 +4,7 @@ use super::finding::Finding;
 use super::report;
 use crate::arguments::Find;
 use crate::exhaustive::{Summary, advance_for};
-use crate::{FAILED, Outcome, print};
+use crate::{FAILED, Result, print};
 use explore::internal::{
     Answer, Bound, Bounds, Exhaustive, Goal, Obstacle, Plan, Report, small_cluster,
 };
@@ -24,7 +24,7 @@ pub(super) fn find(
     wanted: &Wanted,
     script: Option<Script>,
     has_user_server: bool,
-) -> Outcome<ExitCode> {
+) -> Result<ExitCode> {
     if has_user_server {
         return Err(refusal(Obstacle::Program));
     }
@@ -74,7 +74,7 @@ pub(super) fn find(
 }
 
 /// The moment from which to search. As in the random search, `--off` applies from there on.
-fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) -> Outcome<Timeline> {
+fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) -> Result<Timeline> {
     let off = settings.raft.off;
     let (script, at) = match (script, args.at) {
         (Some(script), Some(at)) => (script, at),

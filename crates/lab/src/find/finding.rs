@@ -1,8 +1,8 @@
 //! A found run, replayed in a fresh engine and put into words.
 
 use crate::own::Server;
-use crate::{Outcome, blame};
-use ::own::internal::{Blame, FailedRun, Judgement, Outcome as Judged, first_failure};
+use crate::{Result, blame};
+use ::own::internal::{Blame, FailedRun, Judgement, Outcome, first_failure};
 use explore::internal::is_limit;
 use explore::{Failure, Found, MAX_RECORDS};
 use scenario::Language;
@@ -24,12 +24,12 @@ impl Finding {
         found: Found,
         server: Option<&Server>,
         wanted: Option<Property>,
-    ) -> Outcome<Self> {
+    ) -> Result<Self> {
         let Some(server) = server else { return Ok(Self::without_blame(found)) };
         let judgement = server.judge(&found.script, found.at, MAX_RECORDS)?;
 
         // The blame is about the first violation, which may not be the wanted one.
-        if let Judged::Violation(first) = &judgement.outcome
+        if let Outcome::Violation(first) = &judgement.outcome
             && wanted.is_some_and(|property| property != first.property)
         {
             return Ok(Self::without_blame(found));
@@ -38,7 +38,7 @@ impl Finding {
     }
 
     /// The first prepared run that the server does not pass.
-    pub(super) fn of_exercise_tests(server: &Server) -> Outcome<Option<Self>> {
+    pub(super) fn of_exercise_tests(server: &Server) -> Result<Option<Self>> {
         let failed = first_failure(&server.code).map_err(|why| server.load_error(&why))?;
         let Some(FailedRun { run, judgement, .. }) = failed else { return Ok(None) };
 
@@ -64,7 +64,7 @@ impl Finding {
     }
 
     /// The finding for a judged run of a user server, cut off at its failure.
-    fn from_judgement(mut found: Found, server: &Server, judgement: Judgement) -> Outcome<Self> {
+    fn from_judgement(mut found: Found, server: &Server, judgement: Judgement) -> Result<Self> {
         let Judgement { outcome, at: (at, _), blame, .. } = judgement;
         found.script.acts.retain(|timed| timed.at <= at);
         found.at = at;
@@ -72,25 +72,25 @@ impl Finding {
         found.failure = Failure::Stuck;
 
         let (kind, explanation) = match outcome {
-            Judged::Violation(violation) => {
+            Outcome::Violation(violation) => {
                 found.failure = Failure::Broken(violation);
                 return Ok(Self { blame, ..Self::without_blame(found) });
             }
-            Judged::Stalled(stall) => ("no progress", blame::stall_sentence(stall).to_owned()),
-            Judged::Stopped { server: id, fault, .. } => (
+            Outcome::Stalled(stall) => ("no progress", blame::stall_sentence(stall).to_owned()),
+            Outcome::Stopped { server: id, fault, .. } => (
                 if is_limit(&fault) { "no verdict" } else { "exception" },
                 server.exception_sentence(id, at, &fault),
             ),
-            Judged::TooLong => (
+            Outcome::TooLong => (
                 "no verdict",
                 format!(
                     "the run has more than {MAX_RECORDS} records; check that not every reply causes a new request"
                 ),
             ),
-            Judged::Unsupported(feature) => {
+            Outcome::Unsupported(feature) => {
                 ("no verdict", format!("user servers do not support {feature}"))
             }
-            Judged::Passed => {
+            Outcome::Passed => {
                 let fix = "Keep all state in the server or in top-level variables, not on built-in objects";
                 return Err(format!(
                     "{}: no verdict: a run failed in the search and passed when replayed. {fix}.",

@@ -1,6 +1,6 @@
 //! Merges the results of the parts of a larger search.
 
-use crate::{Context, FAILED, Outcome, print};
+use crate::{Context, FAILED, Result, print};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -19,7 +19,7 @@ struct Line {
 }
 
 /// Prints the shortest run for each set of rules that are off. Finding nothing needs every part's summary.
-pub(crate) fn merge(files: &[PathBuf]) -> Outcome<ExitCode> {
+pub(crate) fn merge(files: &[PathBuf]) -> Result<ExitCode> {
     let mut shortest: BTreeMap<Vec<String>, (usize, String)> = BTreeMap::new();
     let mut clusters = 0_u64;
     let mut unfinished = Vec::new();

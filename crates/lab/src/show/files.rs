@@ -1,6 +1,6 @@
 //! Log files as people have them: several, in folders, compressed, or from the standard input.
 
-use crate::{Context, Outcome};
+use crate::{Context, Result};
 use flate2::read::MultiGzDecoder;
 use playback::internal::{Chunk, is_tar, refusal};
 use scenario::Language;
@@ -25,7 +25,7 @@ const MAX_NESTED: usize = 3;
 const UNKNOWN_SIZE: u64 = 0;
 
 /// Reads the files that these arguments name.
-pub(super) fn read_all(arguments: &[String], language: Language) -> Outcome<LogFiles> {
+pub(super) fn read_all(arguments: &[String], language: Language) -> Result<LogFiles> {
     let mut files = LogFiles::new(language);
     for path in files.list(arguments)? {
         files.read(&path)?;
@@ -34,7 +34,7 @@ pub(super) fn read_all(arguments: &[String], language: Language) -> Outcome<LogF
 }
 
 /// Opens a file that the user named.
-pub(super) fn open(path: &str) -> Outcome<File> {
+pub(super) fn open(path: &str) -> Result<File> {
     File::open(path).map_err(|why| {
         if why.kind() == ErrorKind::NotFound {
             format!("{path}: expected a file, found no such file")
@@ -59,7 +59,7 @@ impl LogFiles {
     }
 
     /// Returns the paths that these arguments stand for, each once. A folder stands for the logs below it.
-    pub(super) fn list(&mut self, arguments: &[String]) -> Outcome<Vec<String>> {
+    pub(super) fn list(&mut self, arguments: &[String]) -> Result<Vec<String>> {
         let mut paths = Vec::new();
         for argument in arguments {
             if !Path::new(argument).is_dir() {
@@ -90,7 +90,7 @@ impl LogFiles {
 
     /// Adds the readable files below a folder to `paths`, if their names suggest a log or an archive. Hidden
     /// entries are ignored, and all others are recorded as skipped.
-    fn list_folder(&mut self, folder: &Path, paths: &mut Vec<String>) -> Outcome {
+    fn list_folder(&mut self, folder: &Path, paths: &mut Vec<String>) -> Result<()> {
         let mut entries = Vec::new();
         for entry in fs::read_dir(folder).context(folder.display())? {
             entries.push(entry.context(folder.display())?);
@@ -124,7 +124,7 @@ impl LogFiles {
     }
 
     /// Reads a file or the standard input to its end.
-    pub(super) fn read(&mut self, path: &str) -> Outcome {
+    pub(super) fn read(&mut self, path: &str) -> Result<()> {
         let (bytes, error) = if path == "-" {
             self.read_within_limit(path, stdin().lock(), UNKNOWN_SIZE)?
         } else {
@@ -145,7 +145,7 @@ impl LogFiles {
         path: &str,
         from: impl Read,
         size: u64,
-    ) -> Outcome<(Vec<u8>, Option<std::io::Error>)> {
+    ) -> Result<(Vec<u8>, Option<std::io::Error>)> {
         // The size of a pipe or of compressed data is known only after reading.
         if size <= self.bytes_left {
             let mut bytes = Vec::with_capacity(size as usize);
@@ -159,7 +159,7 @@ impl LogFiles {
     }
 
     /// Adds a file, or the files in it if it is an archive.
-    fn add(&mut self, path: &str, bytes: Vec<u8>, depth: usize) -> Outcome {
+    fn add(&mut self, path: &str, bytes: Vec<u8>, depth: usize) -> Result<()> {
         let is_archive = is_gzip(&bytes) || is_tar(&bytes);
         if !is_archive || depth == 2 * MAX_NESTED {
             self.chunks.push(Chunk::whole(path.to_owned(), bytes));
@@ -187,7 +187,7 @@ impl LogFiles {
     }
 
     /// Adds the logs in a tar archive, each as `ARCHIVE/MEMBER`. Damage ends the archive, but is no error.
-    fn add_tar(&mut self, path: &str, bytes: &[u8], depth: usize) -> Outcome {
+    fn add_tar(&mut self, path: &str, bytes: &[u8], depth: usize) -> Result<()> {
         let mut archive = tar::Archive::new(bytes);
         for entry in archive.entries().map_err(|why| format!("{path}: {why}"))? {
             let Ok(entry) = entry else {

@@ -4,7 +4,7 @@ use super::files::{LogFiles, is_gzip, open};
 use super::tail::Tail;
 use super::text;
 use crate::arguments::Show;
-use crate::{Outcome, interrupt, print};
+use crate::{Result, interrupt, print};
 use playback::OpenLog;
 use playback::internal::{Diagnosis, Reading, guesses, is_tar, place, sentence, skipped_files};
 use scenario::{Language, say};
@@ -22,7 +22,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 const MAX_INITIAL_LEADERS: usize = 12;
 
 /// Reads on until an interrupt, or until all pipes have ended and there is no file.
-pub(crate) fn follow(args: &Show) -> Outcome<ExitCode> {
+pub(crate) fn follow(args: &Show) -> Result<ExitCode> {
     interrupt::install()?;
     let options = super::options(args)?;
     let mut files = LogFiles::new(args.language.value);

@@ -1,6 +1,6 @@
 //! The report of `raft-lab show --json`.
 
-use crate::Outcome;
+use crate::Result;
 use playback::OpenLog;
 use playback::internal::{
     Diagnosis, PROPERTIES, file_notes, guesses, lesson, named, sentence, skipped_id, violation,
@@ -164,7 +164,7 @@ struct Line<'a> {
 /// The most characters of a line that are quoted.
 const MAX_QUOTED: usize = 8_192;
 
-pub(super) fn report(log: &OpenLog, language: Language) -> Outcome<String> {
+pub(super) fn report(log: &OpenLog, language: Language) -> Result<String> {
     let clusters: Vec<Cluster<'_>> =
         log.clusters.iter().map(|trace| cluster(trace, language)).collect();
     let mut seen = BTreeSet::new();

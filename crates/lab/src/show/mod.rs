@@ -9,7 +9,7 @@ mod text;
 pub(crate) use follow::follow;
 
 use crate::arguments::Show;
-use crate::{Context, FAILED, Outcome, browser, page, print};
+use crate::{Context, FAILED, Result, browser, page, print};
 use playback::OpenLog;
 use playback::internal::{Reading, refusal};
 use playback::messages::broken_pattern;
@@ -18,7 +18,7 @@ use std::process::ExitCode;
 use trace::internal::{Assumption, Options, file_pattern};
 use trace::{Pattern, Unit};
 
-pub(crate) fn show(args: &Show) -> Outcome<ExitCode> {
+pub(crate) fn show(args: &Show) -> Result<ExitCode> {
     let options = options(args)?;
     let found = files::read_all(&args.log, args.language.value)?;
     let log = open(&mut Reading::new(found.chunks, &found.skipped, options), args)?;
@@ -36,7 +36,7 @@ pub(crate) fn show(args: &Show) -> Outcome<ExitCode> {
     Ok(exit_code(&log))
 }
 
-fn open(reading: &mut Reading, args: &Show) -> Outcome<OpenLog> {
+fn open(reading: &mut Reading, args: &Show) -> Result<OpenLog> {
     reading.open().map_err(|limit| refusal(limit, args.language.value)).context(args.log.join(" "))
 }
 
@@ -46,7 +46,7 @@ fn exit_code(log: &OpenLog) -> ExitCode {
 }
 
 /// Writes the page with the log into one file, and opens it if that is asked for.
-fn write_page(args: &Show, log: &OpenLog) -> Outcome {
+fn write_page(args: &Show, log: &OpenLog) -> Result<()> {
     let page = page::single_file(&args.page, "", args.host.playground_url()?)?;
     let page = view::portable::with_log(page, &log.name, log.trace.text());
 
@@ -63,7 +63,7 @@ fn write_page(args: &Show, log: &OpenLog) -> Outcome {
     Ok(())
 }
 
-fn options(args: &Show) -> Outcome<Options> {
+fn options(args: &Show) -> Result<Options> {
     let language = args.language.value;
     let mut patterns = Vec::new();
     for pattern in &args.pattern {

@@ -1,7 +1,7 @@
 //! The new bytes of a file or a pipe, across log rotation.
 
 use super::files::open;
-use crate::{Context, Outcome};
+use crate::{Context, Result};
 use playback::internal::Chunk;
 use std::fs::{self, File, Metadata};
 use std::io::{Read, Seek, SeekFrom, stdin};
@@ -35,7 +35,7 @@ const MAX_READ_BYTES: usize = 8 << 20;
 const COMPARED_SUFFIX_BYTES: usize = 256;
 
 impl Tail {
-    pub(super) fn of(path: &str) -> Outcome<Self> {
+    pub(super) fn of(path: &str) -> Result<Self> {
         let is_file =
             path != "-" && fs::metadata(path).ok().is_none_or(|metadata| metadata.is_file());
         let source =
@@ -49,7 +49,7 @@ impl Tail {
     }
 
     /// Returns what was written since the last call.
-    pub(super) fn read(&mut self) -> Outcome<Chunk> {
+    pub(super) fn read(&mut self) -> Result<Chunk> {
         let mut chunk = Chunk { path: self.path.clone(), ..Chunk::default() };
         match &mut self.source {
             Source::Ended => {}
@@ -96,7 +96,7 @@ impl Tail {
 }
 
 impl OpenFile {
-    fn of(path: &str) -> Outcome<Self> {
+    fn of(path: &str) -> Result<Self> {
         let file = open(path)?;
         let identity = identity(&file.metadata().map_err(|why| format!("{path}: {why}"))?);
         Ok(Self { file, identity, offset: 0, last: Vec::new() })

@@ -3,7 +3,7 @@
 use super::run_state::{RunState, index, spec_id};
 use super::spec::{Body, Id, Message, Received, Server, State};
 use super::translate::Behaviour;
-use crate::Outcome;
+use crate::Result;
 
 impl Behaviour {
     /// Takes the steps with which `i` processes a message of the run.
@@ -12,7 +12,7 @@ impl Behaviour {
         i: Id,
         run_state: &RunState,
         message: &raft::Message,
-    ) -> Outcome {
+    ) -> Result<()> {
         let j = spec_id(message.from);
         let term = message.term.0 + 1;
         let sent = self

@@ -12,13 +12,13 @@ mod run_state;
 mod spec;
 mod translate;
 
-use crate::Outcome;
+use crate::Result;
 use raft::RuleSet;
 use scenario::Scenario;
 use sim::Settings;
 
 /// The module for TLC.
-pub(crate) fn behaviour(scenario: &Scenario) -> Outcome<String> {
+pub(crate) fn behaviour(scenario: &Scenario) -> Result<String> {
     if scenario.script.acts.iter().any(|timed| sim::internal::Edit::of(&timed.act).is_some()) {
         return Err(
             "raft.tla has no step for an edit: remove the edit lines to export this run".into()

@@ -1,7 +1,7 @@
 //! The variables of raft.tla, as the servers of a run have them.
 
 use super::spec::{Entry, Id, Server, State};
-use crate::Outcome;
+use crate::Result;
 use raft::{Index, NodeId, Payload};
 use sim::{RoleKind, World};
 
@@ -49,7 +49,7 @@ pub(super) struct Reader {
 
 impl Reader {
     /// The variables of the server `i`.
-    pub(super) fn read(&mut self, world: &World, i: Id) -> Outcome<RunState> {
+    pub(super) fn read(&mut self, world: &World, i: Id) -> Result<RunState> {
         let server = world.servers().get(i).ok_or("it has three servers")?;
         let node = server.node();
         if node.log().compacted().index != Index::ZERO {
@@ -78,7 +78,7 @@ impl Reader {
         })
     }
 
-    fn value(&mut self, payload: &Payload) -> Outcome<usize> {
+    fn value(&mut self, payload: &Payload) -> Result<usize> {
         match payload {
             Payload::Noop => Ok(0),
             Payload::Configuration(_) => Err("its members never change".to_owned()),

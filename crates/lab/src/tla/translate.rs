@@ -2,12 +2,12 @@
 
 use super::run_state::{Reader, RunState, index, spec_id};
 use super::spec::{Body, Id, SERVERS, Spec, State, Step};
-use crate::Outcome;
+use crate::Result;
 use scenario::{Language, Scenario};
 use sim::{Action, Event, MessageKind, Record, RoleKind, Run, World};
 
 /// The steps, or the record that has none and why.
-pub(super) fn steps(scenario: &Scenario) -> Outcome<Vec<Step>> {
+pub(super) fn steps(scenario: &Scenario) -> Result<Vec<Step>> {
     let mut behaviour =
         Behaviour { spec: Spec::new(), reader: Reader::default(), down: [false; SERVERS] };
     let mut run = Run::new(&scenario.script);
@@ -32,7 +32,7 @@ pub(super) struct Behaviour {
 
 impl Behaviour {
     /// Takes the steps for one record, and checks that each server that acted then agrees with the run.
-    fn translate_record(&mut self, record: &Record, world: &World) -> Outcome {
+    fn translate_record(&mut self, record: &Record, world: &World) -> Result<()> {
         let mut kinds = record.followed.sent.iter().map(|flight| flight.kind);
         if let Some(kind) = kinds.find(|kind| !is_in_spec(*kind)) {
             return Err(format!("it has no {} message", kind.id()));
@@ -67,7 +67,7 @@ impl Behaviour {
         run_state: &RunState,
         record: &Record,
         world: &World,
-    ) -> Outcome {
+    ) -> Result<()> {
         if world.servers().get(i).is_some_and(|server| server.standing() == RoleKind::Down) {
             if self.spec.servers[i].log.len() > run_state.log.len()
                 || self.spec.servers[i].term != run_state.term
