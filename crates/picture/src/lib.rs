@@ -160,7 +160,7 @@ impl Picture {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.clone();
         // A new store explains a violation only after a message. This is also the first that the page sends.
-        store.dispatch(Intent::LogWidth(width as u32));
+        store.dispatch(Intent::SetLogWidth(width as u32));
         // The timeline of an embed already spans its run, as in the player.
         if self.panels.contains(&Panel::Timeline) && view::internal::panels(&store).embed.is_none()
         {
@@ -252,7 +252,7 @@ impl Picture {
 /// A copy of the store that has explained its violation, as a new one does only after a message.
 fn explained(store: &Store) -> Store {
     let mut store = store.clone();
-    store.dispatch(Intent::Hold(false));
+    store.dispatch(Intent::HoverMessage(false));
     store
 }
 

@@ -88,7 +88,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
     let pasted = sender.clone();
     let on_paste = move |event: Event| {
         if let Some(text) = is_for_editor().then(|| clipboard_text(&event)).flatten() {
-            pasted.emit(AppMsg::Intent(Intent::Edit(Edit::Paste(text))));
+            pasted.emit(AppMsg::Intent(Intent::EditTable(Edit::Paste(text))));
         }
     };
     let leave = sender.clone();
@@ -143,7 +143,7 @@ fn shortcut(event: &KeyboardEvent) -> Option<Intent> {
         ("z", true) => Some(Intent::Redo),
         // Cmd+Y opens the browser's history.
         ("y", false) if event.ctrl_key() => Some(Intent::Redo),
-        ("enter", false) if is_for_editor() => Some(Intent::Edit(Edit::Run)),
+        ("enter", false) if is_for_editor() => Some(Intent::EditTable(Edit::Run)),
         _ => None,
     }
 }

@@ -29,7 +29,7 @@ impl App {
         let language = self.page.frame.language;
         let dispatch = &self.dispatch;
         let stage_details = &self.page.stage_details;
-        let edit_logs = Intent::Edit(Edit::OpenInitial);
+        let edit_logs = Intent::EditTable(Edit::OpenInitial);
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
         let lines = if presents { None } else { self.page.note_lines };

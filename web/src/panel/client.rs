@@ -137,7 +137,7 @@ fn request(
     let overwrite = overwritten.iter().find(|(request, _)| *request == id);
     let overwrite = overwrite.map(|(_, event)| StoryMsg::Reveal(*event));
     let class = classes!(outcome_class(request.state), overwrite.map(|_| "has-trace"));
-    let pin = Intent::Pin(Pin::Reply(Some(id.0)));
+    let pin = Intent::TogglePin(Pin::Reply(Some(id.0)));
     let open = on_click(dispatch, Msg::OpenRequest(id));
 
     html! {

@@ -135,8 +135,8 @@ impl Drawing for Cluster {
                         <g
                             data-name={MESSAGES}
                             onpointerdown={select_by_pointer(dispatch)}
-                            onpointermove={dispatch.reform(|event: PointerEvent| Intent::Hold(event.pointer_type() != "touch"))}
-                            onpointerout={dispatch.reform(|_| Intent::Hold(false))}
+                            onpointermove={dispatch.reform(|event: PointerEvent| Intent::HoverMessage(event.pointer_type() != "touch"))}
+                            onpointerout={dispatch.reform(|_| Intent::HoverMessage(false))}
                             onkeydown={select_by_key(dispatch)}
                         />
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
@@ -195,7 +195,7 @@ fn head(cluster: &frame::Cluster, can_add: bool, language: Language, dispatch: &
                 class="small icon cluster-menu"
                 aria-label={say!(language, "cluster-menu")}
                 title={say!(language, "cluster-menu")}
-                onclick={on_click(dispatch, Intent::ClusterMenu)}
+                onclick={on_click(dispatch, Intent::ToggleClusterMenu)}
             >
                 { "⋯" }
             </button>
@@ -260,7 +260,7 @@ impl Drawing for LinkTargets {
         bands.extend(self.ring.boxes().iter().map(|frame| self.site(frame)));
 
         let dispatch = &self.dispatch;
-        let point = on_link(dispatch, Intent::PointAtLink);
+        let point = on_link(dispatch, Intent::HoverLink);
         let onpointermove = Callback::from(move |event: PointerEvent| {
             if event.pointer_type() != "touch" && event.buttons() == 0 {
                 point.emit(event.into());
@@ -270,10 +270,10 @@ impl Drawing for LinkTargets {
         html! {
             <g
                 class="ways"
-                onclick={on_link(dispatch, Intent::PressLink)}
+                onclick={on_link(dispatch, Intent::ClickLink)}
                 oncontextmenu={on_link(dispatch, |one, other| Msg::Menu(MenuOf::Link(one, other)).into())}
                 {onpointermove}
-                onpointerout={dispatch.reform(|_| Intent::Hold(false))}
+                onpointerout={dispatch.reform(|_| Intent::HoverMessage(false))}
             >
                 { for bands }
             </g>

@@ -73,7 +73,7 @@ impl Drawing for Lesson {
         let sign = if screen == Screen::Lab { "⤡" } else { "⤢" };
         let screen_class =
             if screen == Screen::Present { "plain icon small present" } else { "plain icon small" };
-        let edit_logs = Intent::Edit(Edit::OpenInitial);
+        let edit_logs = Intent::EditTable(Edit::OpenInitial);
 
         html! {
             <section class="panel lesson" aria-label={say!(language, "panel.lesson")}>

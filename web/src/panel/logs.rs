@@ -100,7 +100,7 @@ impl Drawing for Logs {
                         <button
                             data-name={EDIT_LOGS}
                             class="small edit"
-                            onclick={on_click(dispatch, Intent::Edit(Edit::Open))}
+                            onclick={on_click(dispatch, Intent::EditTable(Edit::Open))}
                         >
                             { say!(language, "table-edit") }
                         </button>
@@ -144,7 +144,7 @@ fn on_table_click(can_ask: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
         let Some(number) = data_number(&event, "data-server") else { return };
         let Some(id) = NodeId::new(number as u8) else { return };
         match data_number(&event, "data-index") {
-            Some(index) if can_ask => dispatch.emit(Intent::Edit(Edit::Select(id, index))),
+            Some(index) if can_ask => dispatch.emit(Intent::EditTable(Edit::Select(id, index))),
             Some(_) => {}
             None => dispatch.emit(Msg::Select(id)),
         }

@@ -123,7 +123,7 @@ impl PendingList {
         let preview =
             self.pending.preview.as_ref().filter(|(of, _)| *of == id).map(|(_, text)| text);
         let is_pinned = self.pins.contains(&Pin::Message(id));
-        let on_select = on_click(dispatch, Intent::Preview(id));
+        let on_select = on_click(dispatch, Intent::PreviewMessage(id));
 
         html! {
             <li key={id.to_string()} class={preview.map(|_| "is-selected")}>
@@ -146,7 +146,7 @@ impl PendingList {
                 if let Some(text) = preview {
                     <p class="preview" role="status">
                         <b>{ say!(language, "pending-preview") }</b>{ " " }{ text }{ " " }
-                        { choice("small", say!(language, "pin"), is_pinned, Intent::Pin(Pin::Message(id)), dispatch) }
+                        { choice("small", say!(language, "pin"), is_pinned, Intent::TogglePin(Pin::Message(id)), dispatch) }
                     </p>
                 }
             </li>

@@ -64,7 +64,7 @@ fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch
             "plain icon small",
             say!(language, "unpin"),
             "×",
-            Intent::Pin(card.pin),
+            Intent::TogglePin(card.pin),
             dispatch,
         )
     });
@@ -89,8 +89,9 @@ fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch
 pub(crate) fn menu(pins: &[Pin], language: Language, dispatch: &Dispatch) -> Html {
     let variables = Variable::ALL.iter().map(|it| (Pin::Variable(*it), it.name()));
     let all = variables.chain([(Pin::Reply(None), say!(language, "pin-reply"))]);
-    let items = all
-        .map(|(pin, name)| choice("plain", name, pins.contains(&pin), Intent::Pin(pin), dispatch));
+    let items = all.map(|(pin, name)| {
+        choice("plain", name, pins.contains(&pin), Intent::TogglePin(pin), dispatch)
+    });
 
     html! {
         <details class="dropdown pin-menu">

@@ -120,7 +120,7 @@ impl Headline {
 fn intent(repair: Repair) -> Option<Intent> {
     match repair {
         Repair::Show(record) | Repair::Rewind(record) => Some(Msg::SeekRecord(record).into()),
-        Repair::Recover(id) => Some(Intent::Recoveries(id)),
+        Repair::Recover(id) => Some(Intent::OpenRecoveries(id)),
         // The list of pending messages has that button.
         Repair::Deliver(_) => None,
         Repair::Restart(_) | Repair::Unfreeze(_) | Repair::Heal | Repair::Disk(_) => {

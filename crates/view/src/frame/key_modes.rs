@@ -88,7 +88,7 @@ pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> O
         Some(position) => position + 1,
         None => 0,
     };
-    Some(Intent::Preview(messages.get(position)?.id))
+    Some(Intent::PreviewMessage(messages.get(position)?.id))
 }
 
 /// Opens the field for a note, or closes it while it is empty: a slip of the finger must not discard a text.
@@ -103,13 +103,13 @@ pub(super) fn note(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Intent
 /// Opens the questions. With a server selected, it asks about the last entry, and then about each one before it.
 pub(super) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
     if let Some((id, index)) = store.entry {
-        return Some(Intent::Edit(Edit::Select(id, index.saturating_sub(1))));
+        return Some(Intent::EditTable(Edit::Select(id, index.saturating_sub(1))));
     }
     let Some(id) = store.selected.server() else {
         return Some(Intent::Search(SearchMsg::Open));
     };
     let last_index = store.timeline().world().server(id)?.node().log().last_index();
-    Some(Intent::Edit(Edit::Select(id, last_index.0 as usize)))
+    Some(Intent::EditTable(Edit::Select(id, last_index.0 as usize)))
 }
 
 /// Starts or ends a presentation, and turns the steps on the stage.
@@ -147,7 +147,7 @@ pub(super) fn in_log_editor(key: &str, editor: &Editor) -> Option<Intent> {
         return None;
     }
     let is_unchanged = editor.is_copy && editor.undo.is_empty();
-    Some(Intent::Edit(match key {
+    Some(Intent::EditTable(match key {
         "Escape" if editor.text.is_some() => Edit::Type(None),
         "Escape" if is_unchanged => Edit::Close,
         _ => Edit::Key(key.to_owned()),

@@ -302,7 +302,7 @@ pub const TABLE: &[Row] = &[
         shown: "L",
         means: line("key-edit"),
         keys: &["L"],
-        meaning: InMode(|_| Some(Intent::Edit(Edit::Open))),
+        meaning: InMode(|_| Some(Intent::EditTable(Edit::Open))),
     },
     Row { shown: "q", means: line("key-what-if"), keys: &["q"], meaning: InMode(key_modes::ask) },
     Row {

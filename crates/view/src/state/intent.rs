@@ -32,7 +32,7 @@ pub enum Intent {
     Grow(Vec<(String, Vec<u8>)>),
     /// The browser has read log files.
     #[doc(hidden)]
-    Load(Load),
+    LoadLog(Load),
     /// True if the browser can read the files again; then they can be followed.
     CanFollow(bool),
     /// Read on while the log grows, or no more.
@@ -52,25 +52,25 @@ pub enum Intent {
     Advance,
     /// Pin this value, or unpin it.
     #[doc(hidden)]
-    Pin(Pin),
+    TogglePin(Pin),
     /// Pin the selected message, or unpin it.
     #[doc(hidden)]
-    PinSelected,
+    TogglePinOfSelected,
     /// Select a pending message, without hiding the list on a small screen.
     #[doc(hidden)]
-    Preview(MessageId),
+    PreviewMessage(MessageId),
     /// List only the pending messages from or to this server.
     #[doc(hidden)]
     FilterPending(Option<NodeId>),
     /// True while the pointer is on a message. The run then waits, so that a click can hit it.
     #[doc(hidden)]
-    Hold(bool),
+    HoverMessage(bool),
     /// The pointer is on a link. That holds the run if the link has a message.
     #[doc(hidden)]
-    PointAtLink(NodeId, NodeId),
+    HoverLink(NodeId, NodeId),
     /// A click on a link. While the run plays, it may have been aimed at a message.
     #[doc(hidden)]
-    PressLink(NodeId, NodeId),
+    ClickLink(NodeId, NodeId),
     /// Open the field for a note at this moment, with the note that is there.
     #[doc(hidden)]
     BeginNote,
@@ -85,7 +85,7 @@ pub enum Intent {
     RestoreDraft,
     /// Runs the scenario editor's text if it is valid, and goes to the moment of this line.
     #[doc(hidden)]
-    FollowLine(u32),
+    SeekToLine(u32),
     /// Presents the scenario editor's text as a lesson.
     #[doc(hidden)]
     PresentDraft,
@@ -97,16 +97,16 @@ pub enum Intent {
     Sites(SitesMsg),
     /// Opens or closes the menu of the whole cluster.
     #[doc(hidden)]
-    ClusterMenu,
+    ToggleClusterMenu,
     /// Opens or closes a group of actions in the card. Without a selection, that is the leader's.
     #[doc(hidden)]
-    CardSection(CardSection),
+    ToggleCardSection(CardSection),
     /// A step of an edit in the card.
     #[doc(hidden)]
     CardEdit(CardEdit),
     /// Pauses, and lists the costs of the forced recoveries, this server's first.
     #[doc(hidden)]
-    Recoveries(NodeId),
+    OpenRecoveries(NodeId),
     /// Repeats the change that was undone last.
     #[doc(hidden)]
     Redo,
@@ -121,13 +121,13 @@ pub enum Intent {
     ShareInLab(bool),
     /// The log table is this many pixels wide.
     #[doc(hidden)]
-    LogWidth(u32),
+    SetLogWidth(u32),
     /// Shrink entries to their terms when they do not fit, or scroll instead.
     #[doc(hidden)]
     ShrinkLogs(bool),
     /// Edit the logs, or ask about an entry.
     #[doc(hidden)]
-    Edit(Edit),
+    EditTable(Edit),
     /// A message about a question that the searches answer.
     #[doc(hidden)]
     Search(SearchMsg),

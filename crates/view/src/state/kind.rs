@@ -110,32 +110,35 @@ impl Intent {
             | Self::SelectSite(_)
             | Self::ShowCluster(_) => VIEW,
             Self::Explain(_)
-            | Self::LogWidth(_)
+            | Self::SetLogWidth(_)
             | Self::ShowLosses(_)
             | Self::FilterPending(_)
-            | Self::PointAtLink(..)
-            | Self::Hold(_) => VIEW.background(),
+            | Self::HoverLink(..)
+            | Self::HoverMessage(_) => VIEW.background(),
             Self::OpenLogs(_) | Self::Grow(_) => VIEW.lab_only(),
-            Self::Load(_) => VIEW.lab_only().background(),
+            Self::LoadLog(_) => VIEW.lab_only().background(),
             Self::ShareFromStart(_)
             | Self::ShareInLab(_)
             | Self::Replay
             | Self::Advance
-            | Self::Preview(_) => RUN,
+            | Self::PreviewMessage(_) => RUN,
             // A task is read-only apart from its buttons, and has no Undo.
             Self::Figure(_) => RUN,
             Self::Screen(_) => RUN.background(),
-            Self::Pin(_) | Self::PinSelected | Self::TypeNote(_) | Self::RestoreDraft => {
-                RUN.draft()
+            Self::TogglePin(_)
+            | Self::TogglePinOfSelected
+            | Self::TypeNote(_)
+            | Self::RestoreDraft => RUN.draft(),
+            Self::ToggleClusterMenu | Self::ToggleCardSection(_) | Self::ClickLink(..) => {
+                VIEW.prepares()
             }
-            Self::ClusterMenu | Self::CardSection(_) | Self::PressLink(..) => VIEW.prepares(),
             Self::CardEdit(CardEdit::Apply) => CHANGES,
-            Self::CardEdit(_) | Self::Recoveries(_) => RUN.prepares(),
-            Self::FollowLine(_) | Self::PresentDraft => OPENS,
+            Self::CardEdit(_) | Self::OpenRecoveries(_) => RUN.prepares(),
+            Self::SeekToLine(_) | Self::PresentDraft => OPENS,
             Self::Redo => CHANGES,
             Self::BeginNote | Self::Sites(_) => RUN.lab_only(),
             Self::Press(_) | Self::SaveNote => CHANGES,
-            Self::Edit(edit) => edit.class().draft().lab_only(),
+            Self::EditTable(edit) => edit.class().draft().lab_only(),
             Self::Search(msg) => msg.class(),
             Self::Trials(msg) => msg.class().lab_only(),
         }

@@ -222,7 +222,7 @@ impl Store {
         match (name, cell) {
             _ if self.embedded.is_some() => return [EDIT, ENTRY, SEARCH].contains(&name),
             (EDIT, None | Some(Some(_))) => {
-                _ = self.delegate(ToolId::Table, Intent::Edit(Edit::Open))
+                _ = self.delegate(ToolId::Table, Intent::EditTable(Edit::Open))
             }
             (ENTRY, Some(Some(_))) => {}
             (SEARCH, _) => {
@@ -232,7 +232,7 @@ impl Store {
             _ => return false,
         }
         if let Some((id, index)) = cell.flatten() {
-            self.delegate(ToolId::Table, Intent::Edit(Edit::Select(id, index)));
+            self.delegate(ToolId::Table, Intent::EditTable(Edit::Select(id, index)));
         }
         true
     }

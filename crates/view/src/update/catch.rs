@@ -19,7 +19,7 @@ impl Store {
     }
 
     /// The meaning of a click on a link: the message that has just passed there, or else the link.
-    pub(super) fn press_link(&mut self, one: NodeId, other: NodeId) -> Msg {
+    pub(super) fn click_link(&mut self, one: NodeId, other: NodeId) -> Msg {
         let is_playing =
             self.player.is_playing() && !self.play.is_manual() && self.play.log().is_none();
         let caught = if is_playing { self.catch(one, other) } else { None };

@@ -37,7 +37,7 @@ fn focus_after(intent: &Intent) -> Option<Place> {
         Some(Place::Lesson)
     } else if let Intent::Msg(msg) = intent {
         msg.focus()
-    } else if matches!(intent, Intent::ClusterMenu | Intent::Recoveries(_)) {
+    } else if matches!(intent, Intent::ToggleClusterMenu | Intent::OpenRecoveries(_)) {
         Some(Place::Menu)
     } else {
         None
@@ -87,8 +87,8 @@ impl Store {
                 intent = self.advance()?.into();
             }
         }
-        if let Intent::PressLink(one, other) = intent {
-            intent = self.press_link(one, other).into();
+        if let Intent::ClickLink(one, other) = intent {
+            intent = self.click_link(one, other).into();
         }
 
         let is_refused =
@@ -221,49 +221,49 @@ impl Store {
             Intent::Screen(screen) => requests.extend(self.show_screen(screen)),
             Intent::Figure(msg) => self.operate(msg),
             Intent::Replay => self.replay(),
-            Intent::Pin(pin) => self.toggle_pin(pin),
-            Intent::PinSelected => {
+            Intent::TogglePin(pin) => self.toggle_pin(pin),
+            Intent::TogglePinOfSelected => {
                 if let Some(id) = self.selected.message() {
                     self.toggle_pin(Pin::Message(id));
                 }
             }
-            Intent::Preview(id) => self.preview(id),
+            Intent::PreviewMessage(id) => self.preview(id),
             Intent::FilterPending(server) => self.layout.pending_filter = server,
-            Intent::Hold(is_held) => self.player.is_held = is_held,
-            Intent::PointAtLink(one, other) => {
+            Intent::HoverMessage(is_held) => self.player.is_held = is_held,
+            Intent::HoverLink(one, other) => {
                 self.player.is_held = self.message_between(one, other).is_some()
             }
             Intent::BeginNote => self.begin_note(),
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),
-            Intent::LogWidth(width) => self.layout.log_width = Some(width),
+            Intent::SetLogWidth(width) => self.layout.log_width = Some(width),
             Intent::ShrinkLogs(is_on) => self.layout.shrinks_logs = is_on,
             Intent::ShareFromStart(_) | Intent::ShareInLab(_) => {
                 requests.extend(self.delegate(ToolId::Share, intent))
             }
             Intent::OpenLogs(_)
             | Intent::Grow(_)
-            | Intent::Load(_)
+            | Intent::LoadLog(_)
             | Intent::CanFollow(_)
             | Intent::Follow(_)
             | Intent::ShowCluster(_) => requests.extend(self.delegate(ToolId::Import, intent)),
             Intent::SelectSite(position) => self.selected.select(Selection::Site(position)),
             Intent::Sites(_) => requests.extend(self.delegate(ToolId::Settings, intent)),
-            Intent::ClusterMenu => self.open_cluster_menu(),
-            Intent::CardSection(section) => self.toggle_card_section(section),
+            Intent::ToggleClusterMenu => self.open_cluster_menu(),
+            Intent::ToggleCardSection(section) => self.toggle_card_section(section),
             Intent::CardEdit(_) => requests.extend(self.delegate(ToolId::Card, intent)),
-            Intent::Recoveries(id) => self.open_recoveries(id),
+            Intent::OpenRecoveries(id) => self.open_recoveries(id),
             Intent::Redo => self.redo(),
             Intent::Story(_) => requests.extend(self.delegate(ToolId::Story, intent)),
             Intent::ShowLosses(is_on) => self.layout.shows_losses = is_on,
-            Intent::RestoreDraft | Intent::FollowLine(_) | Intent::PresentDraft => {
+            Intent::RestoreDraft | Intent::SeekToLine(_) | Intent::PresentDraft => {
                 requests.extend(self.delegate(ToolId::Scenario, intent))
             }
-            Intent::Edit(_) => requests.extend(self.delegate(ToolId::Table, intent)),
+            Intent::EditTable(_) => requests.extend(self.delegate(ToolId::Table, intent)),
             Intent::Search(_) => requests.extend(self.delegate(ToolId::Find, intent)),
             Intent::Trials(_) => requests.extend(self.delegate(ToolId::Compare, intent)),
             // `admit` has replaced these, unless an imported log is open, for which they mean nothing.
-            Intent::Press(_) | Intent::PressLink(..) | Intent::Advance => {}
+            Intent::Press(_) | Intent::ClickLink(..) | Intent::Advance => {}
         }
     }
 

@@ -16,7 +16,7 @@ impl Store {
         let continues = matches!(
             intent,
             Intent::RestoreDraft
-                | Intent::FollowLine(_)
+                | Intent::SeekToLine(_)
                 | Intent::PresentDraft
                 | Intent::Msg(Msg::Drawer(
                     DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run

@@ -68,7 +68,7 @@ impl Store {
             Intent::Msg(Msg::Undo) => Cause::Undo,
             Intent::Redo => Cause::Redo,
             Intent::Msg(Msg::Reload(_)) => Cause::Reload,
-            Intent::FollowLine(_) => Cause::Typing,
+            Intent::SeekToLine(_) => Cause::Typing,
             _ if intent.class().kind == Kind::Address => Cause::Navigation,
             _ => Cause::User,
         };

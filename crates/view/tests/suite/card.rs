@@ -28,7 +28,7 @@ fn offered(store: &mut Store) -> Vec<Msg> {
 
     let mut rows = card.rows.clone();
     for (section, label) in &card.sections {
-        store.dispatch(Intent::CardSection(*section));
+        store.dispatch(Intent::ToggleCardSection(*section));
         let opened = Page::of(store, false).card.unwrap();
         assert!(!opened.rows.is_empty(), "{label} of {} is empty", card.title);
         rows.extend(opened.rows.clone());
@@ -36,7 +36,7 @@ fn offered(store: &mut Store) -> Vec<Msg> {
 
     // The actions on the whole cluster are in its own card, and only there.
     let mut cluster = store.clone();
-    cluster.dispatch(Intent::ClusterMenu);
+    cluster.dispatch(Intent::ToggleClusterMenu);
     let of_cluster = Page::of(&mut cluster, false).card.unwrap().rows.clone();
     assert!(rows.iter().all(|row| !row.name.is_empty()));
     assert!(

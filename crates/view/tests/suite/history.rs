@@ -82,8 +82,8 @@ fn gestures() -> Vec<Vec<Intent>> {
         Msg::Open(Opening::Share).into(),
         Msg::Open(Opening::Branches).into(),
         drawer(DrawerMsg::Shut),
-        Intent::Pin(Pin::Variable(Variable::ALL[0])),
-        Intent::Edit(Edit::Open),
+        Intent::TogglePin(Pin::Variable(Variable::ALL[0])),
+        Intent::EditTable(Edit::Open),
         Intent::Search(SearchMsg::Open),
     ];
     let tools = Tool::ALL.iter().map(|it| drawer(DrawerMsg::Open(*it)));
@@ -100,8 +100,8 @@ fn gestures() -> Vec<Vec<Intent>> {
 fn possible(tab: &mut Tab, chosen: Vec<Intent>) -> Vec<Intent> {
     match tab.views() {
         [true, ..] => vec![Msg::Close.into()],
-        [_, _, true] if chosen.len() == 1 => vec![Intent::Edit(Edit::Close)],
-        [_, _, true] => vec![Intent::Edit(Edit::Run)],
+        [_, _, true] if chosen.len() == 1 => vec![Intent::EditTable(Edit::Close)],
+        [_, _, true] => vec![Intent::EditTable(Edit::Run)],
         _ => chosen,
     }
 }
@@ -136,7 +136,7 @@ proptest! {
                     assert_eq!((after.run(), after.moment()), (before.run(), before.moment()), "Undo after {intent:?}");
                     after.send(Intent::Redo);
                     assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Redo after {intent:?}");
-                } else if opened.is_some() && matches!(intent, Intent::Msg(Msg::Open(_) | Msg::Drawer(DrawerMsg::Open(_))) | Intent::Edit(Edit::Open) | Intent::Search(_)) {
+                } else if opened.is_some() && matches!(intent, Intent::Msg(Msg::Open(_) | Msg::Drawer(DrawerMsg::Open(_))) | Intent::EditTable(Edit::Open) | Intent::Search(_)) {
                     after.back();
                     assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Back after {intent:?}");
                     // A view that the new one has replaced may stay closed.
@@ -159,10 +159,10 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
         "raft-scenario 1\nservers 3\nat 500ms crash S2\nat 2s restart S2\n",
     ] {
         tab.send(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())).into());
-        tab.send(Intent::FollowLine(4));
+        tab.send(Intent::SeekToLine(4));
     }
     assert_eq!((tab.page().frame.header.servers, tab.moment().1), (3, Time(2_000_000)));
-    tab.send(Intent::FollowLine(3));
+    tab.send(Intent::SeekToLine(3));
     assert_eq!(tab.moment().1, Time(500_000));
     tab.send(Msg::Undo.into());
     assert_eq!(tab.run(), before);
@@ -179,7 +179,7 @@ fn the_text_does_not_drop_an_action_that_came_after_it() {
     reloaded.send(Msg::Reload(Box::new(tab.store.visit())).into());
     for mut tab in [tab, reloaded] {
         tab.send(Msg::Drawer(DrawerMsg::Correct(0)).into());
-        tab.send(Intent::FollowLine(3));
+        tab.send(Intent::SeekToLine(3));
         assert_eq!(tab.run(), crashed);
         tab.send(Msg::Drawer(DrawerMsg::Run).into());
         assert_ne!(tab.run(), crashed);

@@ -73,7 +73,7 @@ fn a_step_outside_manual_mode_is_an_error_with_its_fix() {
 fn a_preview_shows_the_effect_and_changes_nothing() {
     let mut store = open(ELECTION);
     store.dispatch(Intent::Screen(view::stage::Screen::Lab));
-    store.dispatch(Intent::Pin(scenario::Pin::Variable(scenario::Variable::VotedFor)));
+    store.dispatch(Intent::TogglePin(scenario::Pin::Variable(scenario::Variable::VotedFor)));
     let digest = store.timeline().world().digest();
     press(&mut store, "ArrowDown");
     assert!(pending(&mut store).preview.unwrap().1.contains("S3"));

@@ -41,7 +41,7 @@ fn a_link_opens_on_the_authors_screen_unless_the_author_chooses_the_other() {
     ] {
         for from_start in [true, false] {
             let (mut store, start) = (open(run), Intent::ShareFromStart(from_start));
-            store.dispatch(Intent::Pin(VOTE));
+            store.dispatch(Intent::TogglePin(VOTE));
             let same = shared(&mut store, std::slice::from_ref(&start));
             assert_eq!((same.screen(), same.playback().pins()), (screen, vec![VOTE]));
             assert_eq!(
@@ -55,11 +55,11 @@ fn a_link_opens_on_the_authors_screen_unless_the_author_chooses_the_other() {
 #[test]
 fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
     let mut store = open("servers=3&seed=7&at=500ms");
-    store.dispatch(Intent::Pin(VOTE));
+    store.dispatch(Intent::TogglePin(VOTE));
     note(&mut store, "All voted\nfor S1; see #2.");
     act(&mut store, ServerAct::Crash(server(1)));
     store.dispatch(Msg::Seek(Time::ms(1_200)));
-    store.dispatch(Intent::Pin(VOTE));
+    store.dispatch(Intent::TogglePin(VOTE));
     note(&mut store, "Later.");
     act(&mut store, ServerAct::Restart(server(1)));
     for mut other in [shared(&mut store, &[]), reloaded(&store)] {
@@ -145,7 +145,7 @@ fn entries_shrink_before_they_are_hidden_and_hidden_ones_are_counted() {
     };
     let table = |count, width| {
         let mut store = open(&puts(count));
-        store.dispatch(Intent::LogWidth(width));
+        store.dispatch(Intent::SetLogWidth(width));
         let page = Page::of(&mut store, false);
         (
             page.table.is_compact,
@@ -174,7 +174,7 @@ fn every_lesson_can_be_presented() {
 fn a_pinned_next_index_says_that_it_is_past_the_entries_in_flight() {
     let mut store = open("servers=3&manual=on");
     for (variable, is_explained) in [(Variable::MatchIndex, false), (Variable::NextIndex, true)] {
-        store.dispatch(Intent::Pin(Pin::Variable(variable)));
+        store.dispatch(Intent::TogglePin(Pin::Variable(variable)));
         let footnote = Page::of(&mut store, false).pinned.expect("a pin").footnote;
         assert_eq!(footnote.is_some_and(|it| it.contains("in flight")), is_explained);
     }

@@ -118,7 +118,7 @@ fn a_random_run_answers_each_question_and_is_not_called_the_shortest() {
     for (entry, place) in [((1, 2), 0), ((3, 1), 1), ((1, 2), 1)] {
         let mut store = open(&format!("raft-scenario 1\n{lines}"));
         store.dispatch(Msg::Seek(Time::ms(280)));
-        store.dispatch(Intent::Edit(Edit::Select(server(entry.0), entry.1)));
+        store.dispatch(Intent::EditTable(Edit::Select(server(entry.0), entry.1)));
         let goal = views(&mut store)
             .into_iter()
             .map(|it| it.goal)
@@ -157,7 +157,7 @@ fn no_search_restarts_a_server_that_stays_down() {
             let lines =
                 "servers 3\nmanual on\nrules off up-to-date-log\nlog S1 2\nlog S2 2\nlog S3 1";
             let mut store = open(&format!("raft-scenario 1\n{setting}\n{lines}\n{down}"));
-            store.dispatch(Intent::Edit(Edit::Select(server(3), 1)));
+            store.dispatch(Intent::EditTable(Edit::Select(server(3), 1)));
             search(&mut store, SearchMsg::Start(Goal::Election(server(3))), 200.0);
             views(&mut store).iter().any(|it| word(it) == "Yes.")
         };
@@ -175,9 +175,9 @@ fn the_editor_hands_an_open_question_to_the_searches() {
     );
     [Edit::OpenInitial, Edit::Select(server(2), 2)]
         .into_iter()
-        .for_each(|it| _ = store.dispatch(Intent::Edit(it)));
+        .for_each(|it| _ = store.dispatch(Intent::EditTable(it)));
     assert!(Page::of(&mut store, false).editor.expect("the editor").answers.is_open);
-    assert!(task(store.dispatch(Intent::Edit(Edit::Search))).flatten().is_some());
+    assert!(task(store.dispatch(Intent::EditTable(Edit::Search))).flatten().is_some());
     assert!(store.shared_link().expect("a link").ends_with(";entry.S2.2;search.loss"));
 }
 
@@ -221,7 +221,7 @@ fn the_search_answers_what_the_logs_leave_open() {
     let mut store = open(
         "raft-scenario 1\nservers 3\nmanual on\nrules off up-to-date-log\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n",
     );
-    store.dispatch(Intent::Edit(Edit::Select(server(3), 1)));
+    store.dispatch(Intent::EditTable(Edit::Select(server(3), 1)));
     let [loss, election, _] = views(&mut store).try_into().expect("three questions");
     search(&mut store, SearchMsg::Start(election.goal), 1.0);
     search(&mut store, SearchMsg::Start(loss.goal), 2_500.0);
@@ -260,7 +260,7 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
         "raft-scenario 1\nservers 3\nmanual on\nlog S1 1\nlog S2 1\nlog S3 1\n{steps}"
     ));
     store.dispatch(Msg::Seek(Time::ms(7)));
-    store.dispatch(Intent::Edit(Edit::Select(server(1), 1)));
+    store.dispatch(Intent::EditTable(Edit::Select(server(1), 1)));
     let answers = Page::of(&mut store, false).asked.expect("the panel");
     assert!(
         answers

@@ -53,7 +53,7 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
 fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
     use view::frame::Frame;
     let mut store = crate::support::open("servers=3&seed=7&at=1s");
-    store.dispatch(view::intent::Intent::ClusterMenu);
+    store.dispatch(view::intent::Intent::ToggleClusterMenu);
     let menu = Frame::of(&store).menu.expect("the menu");
     let mut items = menu.sections.iter().flat_map(|it| &it.rows).flat_map(|it| &it.items);
     store.dispatch(

@@ -9,7 +9,7 @@ use view::msg::Msg;
 use view::store::Store;
 
 fn edit(store: &mut Store, edit: Edit) {
-    store.dispatch(Intent::Edit(edit));
+    store.dispatch(Intent::EditTable(edit));
 }
 
 fn editor(store: &mut Store) -> EditorView {
@@ -137,7 +137,7 @@ fn escape_keeps_a_table_that_a_reload_has_restored() {
 #[test]
 fn figure_7_is_shown_from_its_first_entry_if_exactly_its_entries_fit() {
     let mut store = open("lesson/figure-7");
-    store.dispatch(Intent::LogWidth(330));
+    store.dispatch(Intent::SetLogWidth(330));
     let page = Page::of(&mut store, false);
     assert_eq!((page.frame.logs.first.0, page.frame.logs.columns), (1, 12));
     assert!(page.table.hidden.iter().all(|it| *it == [0, 0]));

@@ -30,7 +30,7 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
     let log = DrawerMsg::OpenLog("a.log".into(), "S1 became leader in term 1\n".into());
     let mut cases: Vec<(&str, Option<Intent>, ToolGroup)> = vec![
         (";S2", None, ToolGroup::Card),
-        ("", Some(Intent::ClusterMenu), ToolGroup::Card),
+        ("", Some(Intent::ToggleClusterMenu), ToolGroup::Card),
         (";edit.S2.1", None, ToolGroup::Tools),
         (";entry.S1.1", None, ToolGroup::Tools),
         (";search", None, ToolGroup::Tools),
@@ -40,7 +40,7 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
         ("", drawer(DrawerMsg::NewLesson), ToolGroup::Tools),
         ("", Some(Msg::Open(Opening::Share).into()), ToolGroup::Tools),
         ("", Some(Msg::Open(Opening::Lessons).into()), ToolGroup::Tools),
-        ("", Some(Intent::Edit(Edit::Open)), ToolGroup::Tools),
+        ("", Some(Intent::EditTable(Edit::Open)), ToolGroup::Tools),
         ("", Some(Intent::Search(SearchMsg::Open)), ToolGroup::Tools),
     ];
     cases.extend(Tool::ALL.iter().map(|it| ("", drawer(DrawerMsg::Open(*it)), ToolGroup::Tools)));
@@ -71,7 +71,7 @@ fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
     let draft = Msg::Drawer(DrawerMsg::Write("half a".into(), String::new()));
     for (words, intent) in [
         ("", draft.into()),
-        (";edit", Intent::Edit(Edit::Key("1".into()))),
+        (";edit", Intent::EditTable(Edit::Key("1".into()))),
         (";search", Msg::Fit.into()),
     ] {
         let mut whole = open_with_tools(&format!("servers=3&at=1s{words}"), ToolSet::all().toolbox);
@@ -90,7 +90,7 @@ fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
 fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
     for cancel in [|it: &mut Store| _ = it.dispatch(Msg::Restart(1)), Store::cancel_missing_tools] {
         let mut store = open_with_tools("servers=3", Toolbox::default());
-        store.dispatch(Intent::Edit(Edit::Open));
+        store.dispatch(Intent::EditTable(Edit::Open));
         cancel(&mut store);
         assert_eq!(
             (store.missing_tools(), store.install(ToolSet::all().toolbox)),
@@ -102,12 +102,12 @@ fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
 #[test]
 fn cancelling_the_download_keeps_an_edited_table_until_it_is_asked_for() {
     let mut whole = open_with_tools("servers=3&at=1s;edit", ToolSet::all().toolbox);
-    whole.dispatch(Intent::Edit(Edit::Key("1".into())));
+    whole.dispatch(Intent::EditTable(Edit::Key("1".into())));
     let mut bare = open_with_tools("", Toolbox::default());
     bare.dispatch(Msg::Reload(Box::new(whole.visit())));
     bare.cancel_missing_tools();
     assert_eq!((bare.missing_tools(), bare.visit()), (None, whole.visit()));
-    bare.dispatch(Intent::Edit(Edit::Open));
+    bare.dispatch(Intent::EditTable(Edit::Open));
     assert_eq!(bare.missing_tools(), Some(ToolGroup::Tools));
     for intent in bare.install(ToolSet::all().toolbox) {
         bare.dispatch(intent);

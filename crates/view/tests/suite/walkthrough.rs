@@ -227,7 +227,7 @@ fn a_click_that_is_200_ms_late_catches_its_message() {
         let Some(id) = store.timeline().world().messages().next().map(|it| it.id) else { continue };
         store.dispatch(Msg::PlayOrPause);
         store.dispatch(Msg::Tick(200.0));
-        store.dispatch(Intent::PressLink(id.from, id.to));
+        store.dispatch(Intent::ClickLink(id.from, id.to));
         assert_eq!(store.selected_message(), Some(id), "at {ms} ms");
         caught += 1;
     }
@@ -235,7 +235,7 @@ fn a_click_that_is_200_ms_late_catches_its_message() {
 
     let mut store = sender("seed 7", 400);
     store.dispatch(Msg::PlayOrPause);
-    store.dispatch(Intent::PressLink(NodeId::new(3).unwrap(), NodeId::new(4).unwrap()));
+    store.dispatch(Intent::ClickLink(NodeId::new(3).unwrap(), NodeId::new(4).unwrap()));
     assert_eq!(page(&mut store).card.unwrap().title, "S3 – S4");
     assert_eq!(store.timeline().now(), Time::ms(400));
 }

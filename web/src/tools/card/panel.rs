@@ -89,7 +89,7 @@ impl CardPanel {
                 }
                 <div class="card-sections">
                     if card.subject == Subject::Message {
-                        { button("plain", say!(language, "pin"), Intent::PinSelected, dispatch) }
+                        { button("plain", say!(language, "pin"), Intent::TogglePinOfSelected, dispatch) }
                     }
                     if card.offers_failover {
                         { button("plain", say!(language, "trials-site-question"), TrialsMsg::FailSelectedSite, dispatch) }
@@ -144,7 +144,7 @@ impl CardPanel {
             <button
                 class="plain"
                 aria-expanded={(self.card.open == Some(section)).to_string()}
-                onclick={on_click(&self.dispatch, Intent::CardSection(section))}
+                onclick={on_click(&self.dispatch, Intent::ToggleCardSection(section))}
             >
                 <span key={label.to_owned()}>{ label }</span>
             </button>

@@ -17,7 +17,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
                     { text }
                     { " " }
                     if *has_run {
-                        { button("small", say!(language, "table-play"), Intent::Edit(Edit::Show(claim)), dispatch) }
+                        { button("small", say!(language, "table-play"), Intent::EditTable(Edit::Show(claim)), dispatch) }
                     }
                 </p>
             }
@@ -60,7 +60,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             { answer(&answers.fate, Claim::Lost) }
             if answers.is_open && answers.searches.is_empty() {
                 <p>
-                    { button("small", say!(language, "table-search"), Intent::Edit(Edit::Search), dispatch) }
+                    { button("small", say!(language, "table-search"), Intent::EditTable(Edit::Search), dispatch) }
                 </p>
             }
             { searches(true) }

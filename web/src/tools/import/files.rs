@@ -82,7 +82,7 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
             Err(Failure::Unreadable) => {
                 skipped.push(Note { path: source.path.clone(), why: Skipped::Unreadable })
             }
-            Err(Failure::TooLong) => return dispatch.emit(Intent::Load(Load::TooLong)),
+            Err(Failure::TooLong) => return dispatch.emit(Intent::LoadLog(Load::TooLong)),
         }
     }
     // Following starts from the beginning, because a last line that was taken as complete may not have been.
@@ -90,7 +90,7 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
     let files =
         Files { sources: sources.into_iter().map(Source::rewound).collect(), skipped: listed };
     FILES.set(Rc::new(Cell::new(Some(files))));
-    dispatch.emit(Intent::Load(Load::Open(chunks, skipped, can.then_some(follows))));
+    dispatch.emit(Intent::LoadLog(Load::Open(chunks, skipped, can.then_some(follows))));
 }
 
 /// Reads the new lines of the log's files, until it is dropped.
@@ -130,7 +130,7 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
             if (core::mem::take(&mut is_first) || !is_idle)
                 && FILES.with_borrow(|it| Rc::ptr_eq(it, &shared))
             {
-                dispatch.emit(Intent::Load(load));
+                dispatch.emit(Intent::LoadLog(load));
             }
         }
         // A long log leaves time for everything else.

@@ -114,10 +114,10 @@ fn input(dispatch: &Dispatch) -> Callback<Input> {
     let send = dispatch.clone();
     Callback::from(move |input| match input {
         Input::Write(text) => send.emit(Msg::Drawer(DrawerMsg::Write(text, String::new()))),
-        Input::Follow(line) => send.emit(Intent::FollowLine(line)),
+        Input::Follow(line) => send.emit(Intent::SeekToLine(line)),
         Input::Fix(index, line) => {
             send.emit(Msg::Drawer(DrawerMsg::Correct(index)));
-            send.emit(Intent::FollowLine(line));
+            send.emit(Intent::SeekToLine(line));
         }
         Input::Run => send.emit(Msg::Drawer(DrawerMsg::Run)),
     })

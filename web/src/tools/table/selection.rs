@@ -19,11 +19,13 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         return Html::default();
     };
     let toggle = |name, is_on: bool, edit: fn(bool) -> RowEdit| {
-        choice("small", name, is_on, Intent::Edit(Edit::Row(edit(!is_on))), dispatch)
+        choice("small", name, is_on, Intent::EditTable(Edit::Row(edit(!is_on))), dispatch)
     };
     let field = |name: String, value: String, mode: &'static str, edit: fn(String) -> RowEdit| {
         let onchange = dispatch.reform(move |event: Event| {
-            Intent::Edit(Edit::Row(edit(event.target_unchecked_into::<HtmlInputElement>().value())))
+            Intent::EditTable(Edit::Row(edit(
+                event.target_unchecked_into::<HtmlInputElement>().value(),
+            )))
         });
         html! {
             <label key={format!("{id}{name}")}>
@@ -66,7 +68,7 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         }),
     ];
     let oninput = dispatch.reform(|event: InputEvent| {
-        Intent::Edit(Edit::Note(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
+        Intent::EditTable(Edit::Note(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
     html! {
         <div class="row-form">

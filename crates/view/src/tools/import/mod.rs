@@ -26,7 +26,7 @@ impl Handler for Import {
         match intent {
             Intent::OpenLogs(files) => update::open_logs(store, files),
             Intent::Grow(files) => update::grow_log(store, files),
-            Intent::Load(load) => update::load(store, load),
+            Intent::LoadLog(load) => update::load(store, load),
             Intent::CanFollow(can) => store.import.follows = can.then_some(false),
             Intent::Follow(does) => update::follow_log(store, does),
             Intent::ShowCluster(place) => update::show_cluster(store, place),

@@ -25,7 +25,7 @@ impl Handler for Scenario {
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         match intent {
             Intent::RestoreDraft => update::restore_draft(store),
-            Intent::FollowLine(line) => update::follow_line(store, line),
+            Intent::SeekToLine(line) => update::follow_line(store, line),
             Intent::PresentDraft => update::present(store),
             _ => {}
         }

@@ -21,7 +21,7 @@ impl Handler for Table {
     }
 
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        let Intent::Edit(edit) = intent else { return None };
+        let Intent::EditTable(edit) = intent else { return None };
         // An entry that is asked about opens a tool, which takes the focus.
         let was_open = store.drawer.tool == Some(Tool::Find);
         update::edit(store, edit);
