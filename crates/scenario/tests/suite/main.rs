@@ -21,3 +21,4 @@ mod revision;
 mod sentences;
 mod sums;
 mod text;
+mod timing;

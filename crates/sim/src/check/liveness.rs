@@ -46,6 +46,12 @@ impl ClusterView<'_> {
         let faults = link_faults(self.partition, self.links, self.settings, from, to);
         !faults.into_iter().any(LinkFault::breaks_timing)
     }
+
+    /// True if a message from one server may reach the other, however late.
+    fn may_reach(&self, from: NodeId, to: NodeId) -> bool {
+        let faults = link_faults(self.partition, self.links, self.settings, from, to);
+        !faults.into_iter().any(LinkFault::blocks_messages)
+    }
 }
 
 impl LeaderWatch {
@@ -79,7 +85,7 @@ impl LeaderWatch {
                 others.any(|to| !cluster.is_timely_link(from, to))
             } else {
                 let can_send = matches!(server.status, Status::Up(_)) && !server.is_frozen();
-                can_send && others.any(|to| cluster.is_timely_link(from, to))
+                can_send && others.any(|to| cluster.may_reach(from, to))
             };
             if can_prevent_election {
                 return None;

@@ -20,6 +20,14 @@ pub enum LinkFault {
 }
 
 impl LinkFault {
+    /// True if no message gets through.
+    pub(crate) const fn blocks_messages(self) -> bool {
+        match self {
+            Self::Partition | Self::Cut => true,
+            Self::Setting(..) => false,
+        }
+    }
+
     /// True if the link may miss the timing requirement of §5.6, so that no progress is due over it.
     pub(crate) const fn breaks_timing(self) -> bool {
         match self {

@@ -1,0 +1,34 @@
+//! The liveness checks blame Raft while the timing requirement of §5.6 holds, and only then.
+
+use scenario::{check, parse};
+
+const SEEDS: usize = 6;
+
+/// Three servers that cannot elect a leader, because a wiped server does not vote.
+const WIPED: &str = "at 0ms crash S1\nat 0ms wipe S1\nat 0ms restart S1\n\
+    at 0ms crash S2\nat 0ms wipe S2\nat 0ms restart S2\n\
+    at 0ms crash S3\nat 0ms wipe S3\nat 0ms restart S3";
+
+/// The number of seeds with which a run violates a liveness property.
+fn violating_runs(lines: &str, seconds: u32) -> usize {
+    let mut count = 0;
+    for seed in 1..=SEEDS {
+        let text = format!(
+            "raft-scenario 1\nseed {seed}\n{lines}\n\
+             expect always leader-in-time\nexpect always agreement-in-time\nend {seconds}s"
+        );
+        let scenario = parse(&text).expect("a valid scenario");
+        count += usize::from(!check(&scenario).is_empty());
+    }
+    count
+}
+
+#[test]
+fn a_faulty_server_excuses_a_missing_leader_while_it_reaches_the_others() {
+    let degraded = "servers 3\nat 0ms clock S1 1000%\nat 0ms cut all->S1\n\
+        at 0ms link S1->all network latency 11ms..20ms";
+    assert_eq!(violating_runs(degraded, 8), 0);
+
+    let cut_off = format!("servers 3\n{WIPED}\nat 0ms clock S1 1000%\nat 0ms cut S1->all");
+    assert_eq!(violating_runs(&cut_off, 8), SEEDS);
+}
