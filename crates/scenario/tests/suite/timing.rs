@@ -32,3 +32,12 @@ fn a_faulty_server_excuses_a_missing_leader_while_it_reaches_the_others() {
     let cut_off = format!("servers 3\n{WIPED}\nat 0ms clock S1 1000%\nat 0ms cut S1->all");
     assert_eq!(violating_runs(&cut_off, 8), SEEDS);
 }
+
+#[test]
+fn the_delay_of_reordered_messages_counts_towards_the_broadcast_time() {
+    let slow = "servers 2\nnetwork overtaken 100%\nnetwork latency 33ms..34ms\nelection timeout 150ms..225ms";
+    assert_eq!(violating_runs(slow, 8), 0);
+
+    let fast = format!("servers 3\nnetwork overtaken 100%\nnetwork latency 1ms..8ms\n{WIPED}");
+    assert_eq!(violating_runs(&fast, 8), SEEDS);
+}

@@ -141,9 +141,22 @@ impl Settings {
             own: _,
         } = self;
 
-        let is_reliable = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
+        let Link {
+            loss_ppm,
+            tail_ppm,
+            bandwidth,
+            overtaken_ppm,
+            // The latency is in the round trip. The others lose no message, and delay none by themselves.
+            latency: _,
+            tail: _,
+            twice_ppm: _,
+            in_order: _,
+        } = *link;
+
+        let is_reliable = loss_ppm == 0 && tail_ppm == 0 && bandwidth == 0;
         let write = group_wait.0 + disk_sync.most.0;
-        let broadcast = self.longest_round_trip().0 + 2 * write;
+        let reordering = if overtaken_ppm > 0 { link.reorder_delay().most.0 } else { 0 };
+        let broadcast = self.longest_round_trip().0 + 2 * (write + reordering);
 
         let SpanRange { least: Span(shortest), most: Span(longest) } = *election_timeout;
         let can_avoid_split_votes = shortest + broadcast <= longest;
