@@ -41,3 +41,25 @@ fn the_delay_of_reordered_messages_counts_towards_the_broadcast_time() {
     let fast = format!("servers 3\nnetwork overtaken 100%\nnetwork latency 1ms..8ms\n{WIPED}");
     assert_eq!(violating_runs(&fast, 8), SEEDS);
 }
+
+#[test]
+fn a_delay_that_outlasts_its_cause_violates_nothing() {
+    let runs = [
+        "disk sync 9s..9s\nat 1s set disk sync 1ms..2ms",
+        "disk group-wait 9s\nat 1s set disk group-wait 0ms",
+        "election timeout 9s..10s\nat 1s set election timeout 150ms..300ms",
+        "at 0ms jump S1 9s back\nat 0ms jump S2 9s back\nat 0ms jump S3 9s back",
+        "at 0ms crash S3\nat 1s crash leader\nat 1s jump S1 9s back\nat 1s jump S2 9s back\nat 1s restart S3",
+        "network bandwidth 3\nat 1s set network bandwidth 0",
+        "network latency 6.1s..6.1s\nat 1s set network latency 10ms..20ms",
+    ];
+    let counts = runs.map(|lines| violating_runs(&format!("servers 3\n{lines}"), 12));
+    assert_eq!(counts, [0; 7]);
+}
+
+#[test]
+fn a_leader_is_due_twenty_timeouts_after_the_last_delay_ends() {
+    let lines = format!("servers 3\n{WIPED}\nat 0ms jump S1 9s back");
+    assert_eq!(violating_runs(&lines, 15), 0);
+    assert_eq!(violating_runs(&lines, 16), SEEDS);
+}

@@ -57,6 +57,7 @@ impl Event {
             }
             Self::Timeout(id, timer) => {
                 server(cluster, id)?;
+                cluster.defer_liveness_checks();
                 cluster.fire_timer(id, timer, consequences);
                 cluster.check_liveness(id, timer, consequences);
                 Ok(())

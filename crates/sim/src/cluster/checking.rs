@@ -7,7 +7,6 @@ use crate::client::request::{ClientOperation, Outcome, RequestLife, RequestStatu
 use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
 use crate::machine::key_values::is_write;
-use crate::time::Span;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Timer};
 
@@ -77,13 +76,7 @@ impl Cluster {
                 })
             }
         };
-        let Some(violation) = violation else { return };
-
-        // A link that is still held up by an earlier, longer latency is not timely.
-        let one_way = Span(settings.longest_round_trip().0.div_ceil(2));
-        if !settings.link.in_order || self.traffic.clear_at() <= self.now + one_way {
-            consequences.violations.push(violation);
-        }
+        consequences.violations.extend(violation);
     }
 
     /// Checks the replies of a server's step, which are the ended requests from position `first` on.

@@ -4,6 +4,7 @@
 mod checking;
 pub(crate) mod consequences;
 pub(crate) mod console;
+mod delays;
 mod delivery;
 mod disks;
 pub(crate) mod edit;

@@ -158,6 +158,12 @@ impl Queue {
         }
     }
 
+    /// The time of this alarm, if it is set.
+    pub(crate) fn deadline(&self, server: NodeId, alarm: Alarm) -> Option<Time> {
+        let (at, _) = self.alarms[alarm.position(server)];
+        if self.is_set(server, alarm) { Some(at) } else { None }
+    }
+
     /// True if this alarm is set.
     pub(crate) fn is_set(&self, server: NodeId, alarm: Alarm) -> bool {
         self.alarms[alarm.position(server)] != NEVER

@@ -39,6 +39,12 @@ impl Traffic {
         self.ways.iter().map(|link| link.last_arrival).max().unwrap_or_default()
     }
 
+    /// The links with an arrival after `time`, each as the positions of its sender and its receiver.
+    pub(crate) fn links_busy_after(&self, time: Time) -> impl Iterator<Item = (usize, usize)> {
+        let busy = self.ways.iter().enumerate().filter(move |(_, link)| link.last_arrival > time);
+        busy.map(|(position, _)| (position / self.servers, position % self.servers))
+    }
+
     /// Adds the links of a new server.
     pub(crate) fn grow(&mut self) {
         let old = self.servers;

@@ -1,0 +1,58 @@
+//! Delays that outlast their cause, such as a timer that was set before the timeout was shortened.
+//!
+//! The cluster then has no fault, but does not meet the timing requirement of §5.6 yet.
+
+use crate::check::liveness::is_healthy;
+use crate::cluster::queue::Alarm;
+use crate::cluster::state::Cluster;
+use crate::network::fault::{LinkFault, link_faults};
+use crate::server::state::Server;
+use crate::time::Span;
+use raft::Timer;
+
+impl Cluster {
+    /// Restarts the time limit of the liveness checks while such a delay lasts. Called before a timer fires,
+    /// because that timer may be the late one.
+    pub(crate) fn defer_liveness_checks(&mut self) {
+        let has_late_server = self.servers.iter().any(|server| {
+            let is_late = self.has_late_timer(server) || self.has_late_sync(server);
+            is_late && is_healthy(server)
+        });
+        if has_late_server || self.has_late_link() {
+            self.leader_watch.restart(self.now);
+        }
+    }
+
+    /// True if a timer runs for longer than the current settings allow.
+    fn has_late_timer(&self, server: &Server) -> bool {
+        let Some(running) = server.running() else { return false };
+        let limits = [
+            (Timer::Election, self.settings.election_timeout.most),
+            (Timer::Heartbeat, self.settings.heartbeat),
+        ];
+        limits.into_iter().any(|(timer, limit)| {
+            running.runs(timer).is_some_and(|(set_at, ends_at)| ends_at.since(set_at) > limit)
+        })
+    }
+
+    /// True if the server's disk sync ends later than one that began now could.
+    fn has_late_sync(&self, server: &Server) -> bool {
+        let limit = self.now + self.settings.group_wait + self.settings.disk_sync.most;
+        self.queue.deadline(server.node.id(), Alarm::Sync).is_some_and(|end| end > limit)
+    }
+
+    /// True if an earlier message holds up the later ones on a link without faults.
+    fn has_late_link(&self) -> bool {
+        if !self.settings.link.in_order {
+            return false;
+        }
+
+        let one_way = Span(self.settings.longest_round_trip().0.div_ceil(2));
+        self.traffic.links_busy_after(self.now + one_way).any(|(sender, receiver)| {
+            let from = self.servers[sender].node.id();
+            let to = self.servers[receiver].node.id();
+            let faults = link_faults(&self.partition, &self.links, &self.settings, from, to);
+            !faults.into_iter().any(LinkFault::breaks_timing)
+        })
+    }
+}
