@@ -4,7 +4,7 @@
 // `replication`, `membership`, `read` and `snapshot.rs`, and the paper-to-code map (`docs/map.md`)
 // finds each section of the paper.
 //
-// A disabled rule is never skipped silently. The algorithm calls `Config::skips_disabled` at the
+// A disabled rule is never skipped silently. The algorithm calls `Config::disregards` at the
 // decision, which also reports the skip; rules without such a check are reported through
 // `Out::passed_over`. `node/disabled_rules.rs` has the quantities that change when a rule is
 // disabled.

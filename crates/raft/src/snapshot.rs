@@ -160,9 +160,9 @@ impl Node {
         let SnapshotInfo { last, configuration, configured_at } = about;
         let last_index = self.log().last_index();
         let keeps = if self.log().position(last.index) == Some(last) {
-            !self.config.skips_disabled(Rule::KeepsSuffix, out)
+            !self.config.disregards(Rule::KeepsSuffix, out)
         } else {
-            last.index < last_index && self.config.skips_disabled(Rule::DropsLog, out)
+            last.index < last_index && self.config.disregards(Rule::DropsLog, out)
         };
         if keeps {
             out.fired(Fired::KeepsSuffix { last });
@@ -204,13 +204,17 @@ impl Node {
     }
 
     /// True if the entry before the new ones is compacted here. It was committed, so the leader has
-    /// the same.
-    pub(crate) fn matches_compacted(&mut self, previous: LogPosition, out: &mut impl Out) -> bool {
+    /// the same. With that rule disabled, the server sees a conflict instead, and truncates its log.
+    pub(crate) fn check_compacted_match(
+        &mut self,
+        previous: LogPosition,
+        out: &mut impl Out,
+    ) -> bool {
         let compacted = self.log().compacted();
         if compacted.index <= previous.index {
             return false;
         }
-        if self.config.skips_disabled(Rule::CompactedMatches, out) {
+        if self.config.disregards(Rule::CompactedMatches, out) {
             let index = compacted.index.next();
             if let Some(ours) = self.log().term_at(index) {
                 self.delete_conflict(index, ours, previous.term, out);

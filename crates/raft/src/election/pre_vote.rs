@@ -57,7 +57,7 @@ impl Node {
         out: &mut impl Out,
     ) {
         let is_late_grant = granted && matches!(self.role, Role::Candidate(_));
-        if is_late_grant && self.config.skips_disabled(Rule::PreVoteIsNoVote, out) {
+        if is_late_grant && self.config.disregards(Rule::PreVoteIsNoVote, out) {
             return self.on_request_vote_response(from, self.current_term(), true, out);
         }
         let is_stale = term < self.current_term() || !self.configurations.latest.is_voter(from);

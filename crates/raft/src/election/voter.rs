@@ -45,7 +45,7 @@ impl Node {
     fn deny_vote(&self, candidate: NodeId, reason: Fired, out: &mut impl Out) {
         out.fired(reason);
         if matches!(self.role, Role::Follower(_))
-            && self.config.skips_disabled(Rule::RefusalKeepsTimer, out)
+            && self.config.disregards(Rule::RefusalKeepsTimer, out)
         {
             out.effect(Effect::Reset(Timer::Election));
         }

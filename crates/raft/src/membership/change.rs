@@ -48,13 +48,13 @@ impl Node {
     ) -> Result<Configuration, Fired> {
         let index = self.configurations.index;
         let term = self.current_term();
-        if self.commit_index < index && !self.config.skips_disabled(Rule::OneChangeAtATime, out) {
+        if self.commit_index < index && !self.config.disregards(Rule::OneChangeAtATime, out) {
             return Err(Fired::OneChangeAtATime { index });
         }
         // Otherwise two leaders could each change the same configuration to ones whose majorities do not overlap.
         // The thesis was corrected in 2015.
         let has_own_commit = self.log().term_at(self.commit_index) == Some(term);
-        if !has_own_commit && !self.config.skips_disabled(Rule::ChangesAfterOwnCommit, out) {
+        if !has_own_commit && !self.config.disregards(Rule::ChangesAfterOwnCommit, out) {
             return Err(Fired::ChangesAfterOwnCommit { term });
         }
         self.configurations.latest.changed(change).map_err(|error| Fired::RefusesChange { error })
@@ -101,7 +101,7 @@ impl Node {
     /// the latest.
     pub(crate) fn roll_back_configuration(&mut self, index: Index, out: &mut impl Out) {
         let configured = self.configurations.index;
-        if configured < index || self.config.skips_disabled(Rule::RollsBackConfiguration, out) {
+        if configured < index || self.config.disregards(Rule::RollsBackConfiguration, out) {
             return;
         }
         self.configurations.roll_back(index);
@@ -153,7 +153,7 @@ impl Node {
         }
         if self.variants.early_step_down {
             out.fired(Fired::RemovedLeaderStepsDown { index });
-        } else if !self.config.skips_disabled(Rule::RemovedLeaderStepsDown, out) {
+        } else if !self.config.disregards(Rule::RemovedLeaderStepsDown, out) {
             return;
         }
         self.become_follower(None, out);
@@ -196,6 +196,6 @@ impl Node {
             return true;
         }
         let needed = self.configurations.since(self.commit_index).any(|one| one.is_voter(self.id));
-        needed && !self.config.skips_disabled(Rule::StandsThoughRemoved, out)
+        needed && !self.config.disregards(Rule::StandsThoughRemoved, out)
     }
 }

@@ -1,7 +1,7 @@
 //! The behaviour of a server whose rules are disabled, for teaching. With all rules enabled, each function here
 //! gives the paper's answer.
 //!
-//! Invariant: a disabled rule that changes a decision is reported, by `Config::skips_disabled` or `Out::passed_over`.
+//! Invariant: a disabled rule that changes a decision is reported, by `Config::disregards` or `Out::passed_over`.
 
 use crate::config::Config;
 use crate::io::Out;
@@ -16,7 +16,7 @@ use crate::types::{Index, LogPosition, NodeId};
 impl Config {
     /// True if `rule` is disabled, which this also reports. Call it only where the rule would decide.
     #[inline]
-    pub(crate) fn skips_disabled(&self, rule: Rule, out: &mut impl Out) -> bool {
+    pub(crate) fn disregards(&self, rule: Rule, out: &mut impl Out) -> bool {
         let off = self.is_off(rule);
         if off {
             out.fired(Fired::Disregards { rule });
@@ -40,7 +40,7 @@ impl Node {
         theirs: LogPosition,
         out: &mut impl Out,
     ) -> bool {
-        theirs.index < ours.index || !self.config.skips_disabled(Rule::LogNotUpToDate, out)
+        theirs.index < ours.index || !self.config.disregards(Rule::LogNotUpToDate, out)
     }
 
     /// None in Raft. With [`Rule::VotesForStrangers`] disabled, a vote is denied unless both servers are voters in
@@ -53,14 +53,13 @@ impl Node {
         let rule = Rule::VotesForStrangers;
         let latest = self.configurations.latest;
         let are_voters = latest.is_voter(candidate) && latest.is_voter(self.id);
-        (!are_voters && self.config.skips_disabled(rule, out)).then_some(Fired::Disregards { rule })
+        (!are_voters && self.config.disregards(rule, out)).then_some(Fired::Disregards { rule })
     }
 
     /// True if this server may have forgotten promises because its disk was replaced.
     #[inline]
     pub(crate) fn has_replaced_disk(&self, out: &mut impl Out) -> bool {
-        let lost =
-            self.persistent.replaced && !self.config.skips_disabled(Rule::LostItsIdentity, out);
+        let lost = self.persistent.replaced && !self.config.disregards(Rule::LostItsIdentity, out);
         if lost {
             out.fired(Fired::LostItsIdentity { server: self.id });
         }
@@ -79,7 +78,7 @@ impl Node {
         out: &mut impl Out,
     ) -> Index {
         let is_unchecked =
-            last_new < leader_commit && self.config.skips_disabled(Rule::LearnsCommit, out);
+            last_new < leader_commit && self.config.disregards(Rule::LearnsCommit, out);
         if is_unchecked { self.log().last_index() } else { last_new }
     }
 
@@ -87,8 +86,7 @@ impl Node {
     #[inline]
     pub(crate) fn claimed_match_index(&self, last_new: Index, out: &mut impl Out) -> Index {
         let last_index = self.log().last_index();
-        let overstates =
-            last_new < last_index && self.config.skips_disabled(Rule::Acknowledges, out);
+        let overstates = last_new < last_index && self.config.disregards(Rule::Acknowledges, out);
         if overstates { last_index } else { last_new }
     }
 
@@ -176,7 +174,7 @@ impl Configuration {
     }
 }
 
-/// Reports of disabled rules that have no call to `skips_disabled`.
+/// Reports of disabled rules that have no call to `disregards`.
 impl Node {
     /// Reports if the vote of this term is sent before it is on disk.
     pub(crate) fn report_if_vote_not_durable(&self, out: &mut impl Out) {

@@ -150,10 +150,11 @@ impl Node {
         self.become_follower(None, out);
     }
 
-    /// Becomes a follower of `leader` in the current term. The vote of the term stays: a server
-    /// that forgot it could vote twice.
+    /// Becomes a follower of `leader` in the current term. Waiting reads are rejected. A former leader
+    /// switches to the election timer, and tells its clients that their outcomes are unknown.
     pub(crate) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut impl Out) {
-        if self.persistent.voted_for.is_some() && self.config.skips_disabled(Rule::KeepsVote, out) {
+        // A server that forgot its vote could vote twice, so only a disabled rule clears it.
+        if self.persistent.voted_for.is_some() && self.config.disregards(Rule::KeepsVote, out) {
             self.persistent.voted_for = None;
         }
         self.reject_waiting_reads(out);
@@ -164,7 +165,8 @@ impl Node {
             Role::Leader(old) => {
                 out.effect(Effect::Stop(Timer::Heartbeat));
                 out.effect(Effect::Reset(Timer::Election));
-                // A server that was catching up may remain a learner.
+
+                // The next leader may still commit a proposal, or keep a catching-up server as a learner.
                 let catch_up_request = old.catch_up.map(|catch_up| catch_up.request);
                 let waiting = old.proposals.requests().chain(catch_up_request);
                 for id in waiting {

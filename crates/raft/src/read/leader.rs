@@ -77,8 +77,8 @@ impl Node {
     /// it has done so" (thesis §6.4): before that it may not know what is committed.
     fn start_read(&mut self, reader: Reader, out: &mut impl Out) {
         let term = self.current_term();
-        let knows_commit_index = self.has_committed_in_term()
-            || self.config.skips_disabled(Rule::ReadsAfterOwnCommit, out);
+        let knows_commit_index =
+            self.has_committed_in_term() || self.config.disregards(Rule::ReadsAfterOwnCommit, out);
         let index = self.commit_index;
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
         if is_full(reads.deferred.len() + reads.unconfirmed.len(), out) {
@@ -89,7 +89,7 @@ impl Node {
         } else if !knows_commit_index {
             reads.deferred.push(reader);
             out.fired(Fired::ReadsAfterOwnCommit { term });
-        } else if self.config.skips_disabled(Rule::ConfirmsLeadership, out) {
+        } else if self.config.disregards(Rule::ConfirmsLeadership, out) {
             self.serve_read(reader, index, out);
         } else {
             let round = reads.round.next();

@@ -21,12 +21,11 @@ impl Node {
         let LocalSpan(timeout) = self.config.election_timeout;
         let LocalSpan(safe) = self.lease_length();
         let within = |span| self.now.is_within(LocalSpan(span), round_start);
-        // `skips_disabled` reports its rule, so it is called only where the rule decides.
+        // `disregards` reports its rule, so it is called only where the rule decides.
         self.has_committed_in_term()
             && (within(safe)
-                || within(timeout) && self.config.skips_disabled(Rule::LeaseAllowsForDrift, out))
-            && (!reads.sent_timeout_now
-                || self.config.skips_disabled(Rule::LeaseEndsWithTransfer, out))
+                || within(timeout) && self.config.disregards(Rule::LeaseAllowsForDrift, out))
+            && (!reads.sent_timeout_now || self.config.disregards(Rule::LeaseEndsWithTransfer, out))
     }
 
     /// The time for which the lease lasts from now, with all rules; none without a lease.

@@ -24,11 +24,12 @@ impl Node {
         if !self.recognize_leader(leader, out) {
             return;
         }
+        // Responses repeat the round, by which the leader confirms its leadership for reads (thesis §6.4).
         self.record_round(round);
 
         // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (§5.3).
         let ours = self.log().term_at(previous.index);
-        if ours != Some(previous.term) && !self.matches_compacted(previous, out) {
+        if ours != Some(previous.term) && !self.check_compacted_match(previous, out) {
             out.fired(Fired::RefusesEntries {
                 previous,
                 ours,
@@ -39,6 +40,7 @@ impl Node {
 
         let last_new = Index(previous.index.0.saturating_add(entries.len() as u64));
         if self.config.paxos {
+            // Paxos replaces entries in place, instead of steps 3 and 4.
             self.overwrite_entries(previous.index, entries, out);
         } else if let Some(first) = self.first_missing_entry(previous.index, &entries) {
             // 3. "If an existing entry conflicts with a new one (same index but different terms), delete the
@@ -47,9 +49,9 @@ impl Node {
                 return;
             }
             // 4. "Append any new entries not already in the log".
-            let present = (first.index.0 - previous.index.next().0) as usize;
+            let present_count = (first.index.0 - previous.index.next().0) as usize;
             out.fired(Fired::AppendsEntries { first: first.index, last: last_new });
-            self.append_as_follower(first.index, entries.without_first(present), out);
+            self.append_as_follower(first.index, entries.without_first(present_count), out);
         } else if !entries.is_empty() {
             out.fired(Fired::HasEntries { last: last_new });
         }
@@ -67,6 +69,7 @@ impl Node {
         let match_index = self.claimed_match_index(last_new, out);
         if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
             following.record_match(match_index);
+            // The report of a wait for the disk names the request's last entry, whatever is claimed.
             self.pending.matched = Some(last_new);
         }
     }

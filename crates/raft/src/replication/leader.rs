@@ -150,7 +150,7 @@ impl Node {
         conflict: Conflict,
         out: &mut impl Out,
     ) {
-        let backtracks = !self.config.skips_disabled(Rule::StepsBack, out);
+        let backtracks = !self.config.disregards(Rule::StepsBack, out);
         let earlier = self.backtrack_index(previous, conflict);
         let Some((sender, leader)) = self.split_leader() else { return };
         let Some(peer) = leader.peers.iter_mut().find(|peer| peer.id == follower) else { return };
@@ -162,7 +162,7 @@ impl Node {
         sender.send_probe(peer, out);
 
         // The bug that this rule prevents: the follower's hint is taken for an acknowledgement.
-        if sender.config.skips_disabled(Rule::RefusalMatchesNothing, out) {
+        if sender.config.disregards(Rule::RefusalMatchesNothing, out) {
             let claimed = conflict.first.previous().min(sender.log.last_index());
             peer.match_index = peer.match_index.max(claimed);
             self.pending.check_commit = true;

@@ -112,7 +112,7 @@ impl Sender<'_> {
     /// Sends a heartbeat. A follower that needs compacted entries gets the current snapshot chunk instead.
     pub(crate) fn send_heartbeat(&self, peer: &mut Progress, out: &mut impl Out) {
         if peer.next_index <= self.log.compacted().index
-            && !self.config.skips_disabled(Rule::SnapshotWhenBehind, out)
+            && !self.config.disregards(Rule::SnapshotWhenBehind, out)
         {
             // The chunk may have been lost, and it resets the follower's election timer too.
             if let Some(outgoing) = &mut peer.outgoing {
