@@ -5,7 +5,7 @@
 //! or a full stop, and break lines. What can still have only one meaning is read as that.
 
 use crate::format::parameters::{Fresh, ParameterError, parameters};
-use crate::format::parse::{Mistakes, heads, parse_all, parse_built_in};
+use crate::format::parse::{Mistakes, line_keywords, parse_all, parse_built_in};
 use crate::language::Language;
 use crate::library::lessons::{self, Lesson};
 use crate::link::{self, LinkError, ShareLink};
@@ -228,7 +228,7 @@ fn is_scenario(text: &str) -> bool {
     }
 
     let Some(first) = lines.find(|line| !line.starts_with('#')) else { return false };
-    first.contains(' ') && heads().any(|keyword| starts_with_keyword(first, keyword))
+    first.contains(' ') && line_keywords().any(|keyword| starts_with_keyword(first, keyword))
 }
 
 fn starts_with_keyword(line: &str, keyword: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Completion of a scenario's text from the rows of verbs, settings and properties.
 
-use crate::format::parse::heads;
+use crate::format::parse::line_keywords;
 use crate::language::Language;
 use crate::model::pin::Variable;
 use crate::syntax::profile::Profile;
@@ -26,7 +26,7 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
     let before: Vec<&str> = line[..start].split_whitespace().collect();
 
     let mut completions = match before.as_slice() {
-        [] => keywords(heads()),
+        [] => keywords(line_keywords()),
         ["step" | "do"] | ["at", _] | ["at", _, "after", _] => verbs(language),
         ["at", _, "set"] | ["step" | "do", "set"] => settings(&[], true, language),
         ["at", _, "set", head] | ["step" | "do", "set", head] => settings(&[head], true, language),

@@ -1,4 +1,4 @@
-//! A fresh cluster as the parameters of an address: `servers=3&seed=7&profile=etcd&network.loss=5%&at=2s`.
+//! A fresh cluster as the parameters of a URL: `servers=3&seed=7&profile=etcd&network.loss=5%&at=2s`.
 //!
 //! Invariant: a parameter is valid only if it is a valid line of a scenario.
 
@@ -25,7 +25,7 @@ pub struct Fresh {
     pub at: Time,
 }
 
-/// A mistake in the parameters of an address.
+/// A mistake in the parameters of a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParameterError {
     /// The parameter, as far as it goes: `servers=many`.
@@ -62,10 +62,10 @@ impl ParameterError {
     }
 }
 
-/// Reads the parameters of an address.
+/// Parses the parameters of a URL into a new cluster.
 ///
 /// # Errors
-/// The first invalid parameter.
+/// The text is too long, or a parameter lacks its `=`; otherwise as for [`fresh`].
 pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
     if text.len() > LONGEST_LINK {
         let expected = phrase!("wants-text", most = LONGEST_LINK);
@@ -81,12 +81,14 @@ pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
                 ParseError::quote(parameter),
             ));
         };
+
+        // A URL writes the setting `network loss` as `network.loss`.
         pairs.push((decoded(name).replace('.', " "), decoded(value)));
     }
     fresh(&pairs)
 }
 
-/// A fresh cluster of these names and values.
+/// Parses names and values, such as `network loss` and `5%`, into a new cluster.
 ///
 /// # Errors
 /// The first invalid parameter.
@@ -180,7 +182,7 @@ mod tests {
         parameters(text).unwrap_or_else(|error| panic!("{text}: {error:?}"))
     }
 
-    fn mismatch_error(text: &str) -> ParameterError {
+    fn error_of(text: &str) -> ParameterError {
         parameters(text).expect_err(text)
     }
 
@@ -213,7 +215,7 @@ mod tests {
 
     #[test]
     fn what_cannot_be_says_which_what_was_expected_and_what_was_found() {
-        let many = mismatch_error("seed=7&servers=many");
+        let many = error_of("seed=7&servers=many");
         assert_eq!((&*many.parameter, &*many.found), ("servers=many", "\"many\""));
         for (text, found) in [
             ("server=3", "\"server\""),
@@ -225,8 +227,8 @@ mod tests {
             ("seed=1%0aat+1ms+crash+S1", "more than one"),
             ("at=1s+2s", "\"2s\""),
         ] {
-            assert_eq!(mismatch_error(text).found, found, "{text}");
+            assert_eq!(error_of(text).found, found, "{text}");
         }
-        assert!(mismatch_error(&"x".repeat(1 << 17)).expected.contains("at most"));
+        assert!(error_of(&"x".repeat(1 << 17)).expected.contains("at most"));
     }
 }

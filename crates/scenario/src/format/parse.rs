@@ -116,7 +116,8 @@ pub fn outline(text: &str) -> Outline {
     read_lines(text).map(|reader| reader.outline).unwrap_or_default()
 }
 
-/// Reads every line. Only a text that is too long fails here; other mistakes are in the reader.
+/// Reads the lines, up to `MAX_LINES` of them or `Mistakes::MAX` mistakes. Only a text of more than `MAX_BYTES`
+/// fails here; other mistakes are in the reader.
 fn read_lines(text: &str) -> Result<Reader, Mistakes> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.len() > MAX_BYTES {
@@ -140,7 +141,7 @@ fn read_lines(text: &str) -> Result<Reader, Mistakes> {
 
         // A text that only lacks its header is still read, for its other mistakes.
         let word = first.peek().map_or("", |word| word.text);
-        if heads().any(|head| head.eq_ignore_ascii_case(word)) {
+        if line_keywords().any(|keyword| keyword.eq_ignore_ascii_case(word)) {
             reader.read_line(first);
         }
     }
@@ -208,7 +209,7 @@ enum LineKind {
 }
 
 /// The words that a line can begin with.
-pub(crate) fn heads() -> impl Iterator<Item = &'static str> {
+pub(crate) fn line_keywords() -> impl Iterator<Item = &'static str> {
     keyword_table().into_iter().map(|(word, _)| word)
 }
 
@@ -250,7 +251,7 @@ struct EndLine {
 /// The state of the parser between two lines.
 struct Reader {
     /// The words with which a line can start.
-    heads: Vec<(&'static str, LineKind)>,
+    line_keywords: Vec<(&'static str, LineKind)>,
     scenario: Scenario,
     lesson: LessonReader,
     buttons: ButtonReader,
@@ -292,7 +293,7 @@ impl Default for Reader {
         let mut scenario = Scenario::default();
         scenario.script.settings = Setting::unsaid();
         Self {
-            heads: keyword_table(),
+            line_keywords: keyword_table(),
             scenario,
             lesson: LessonReader::default(),
             buttons: ButtonReader::default(),
@@ -333,7 +334,7 @@ impl Reader {
         }
 
         let start = words.clone();
-        let head = words.choice(&self.heads, Some(phrase!("wants-line")))?;
+        let head = words.choice(&self.line_keywords, Some(phrase!("wants-line")))?;
         match head {
             LineKind::Site | LineKind::RoundTrip => self.read_site_line(head, words),
             LineKind::Setting => self.read_setting(start),

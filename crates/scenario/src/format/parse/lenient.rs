@@ -34,7 +34,7 @@ impl Reader {
 
     /// True if the line holds a text for readers, whose characters must stay.
     fn is_prose(&self, words: &Words<'_>) -> bool {
-        let head = words.clone().choice(&self.heads, None).ok();
+        let head = words.clone().choice(&self.line_keywords, None).ok();
         matches!(
             head,
             Some(
@@ -73,7 +73,7 @@ impl Reader {
         error: ParseError,
         before: Progress,
     ) -> Result<(), ParseError> {
-        let head = words.clone().choice(&self.heads, None).ok();
+        let head = words.clone().choice(&self.line_keywords, None).ok();
         if self.is_prose(words)
             || matches!(head, Some(LineKind::Initial(_) | LineKind::Site | LineKind::RoundTrip))
         {

@@ -19,18 +19,20 @@ use sim::internal::{ActKind, STEP, switches_manual};
 use sim::{Act, Time, TimedAction, Value};
 
 impl Reader {
-    /// Reads an `at` line: a moment, which a note or an action may follow.
+    /// Reads an `at` line: a moment, which a note or an action may follow. In `at 1s after 2`, the first two
+    /// events of that same instant come before it.
     pub(super) fn read_at(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let start = words.clone();
-        let last = self.progress.moment.unwrap_or_default();
-        let at = expect::time(&mut words).map_err(|error| with_plausible_unit(error, last.at))?;
+        let previous = self.progress.moment.unwrap_or_default();
+        let at =
+            expect::time(&mut words).map_err(|error| with_plausible_unit(error, previous.at))?;
         let mut moment = Moment::new(at);
         if words.take("after") {
             moment.after = words.value(&phrase!("wants-after"), value::number)?;
         }
 
-        if moment < last {
-            let error = start.error(start.peek(), phrase!("wants-later", last = last));
+        if moment < previous {
+            let error = start.error(start.peek(), phrase!("wants-later", last = previous));
             return Err(error.with_hint(phrase!("hint-order")));
         }
         self.progress.moment = Some(moment);
