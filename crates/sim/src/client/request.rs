@@ -115,7 +115,7 @@ pub enum Outcome {
         as_of: Index,
         /// The store's response.
         response: Response,
-        /// True if a later write was acknowledged before the read was sent.
+        /// True if a later entry was acknowledged before the read was sent.
         is_stale: bool,
     },
     /// The request was refused, and certainly had no effect.
@@ -194,7 +194,7 @@ pub struct RequestLife {
     pub server: NodeId,
     /// The operation that the client requests.
     pub wish: ClientOperation,
-    /// The last acknowledged write of any client when the request was sent.
+    /// The highest index that was acknowledged to any client when the request was sent.
     pub known: Index,
     /// The status: pending, watching, or settled with an outcome.
     pub life: RequestStatus,
@@ -234,7 +234,7 @@ impl Requests {
         }
     }
 
-    /// The last acknowledged write of any client when this open request was sent.
+    /// The highest index that was acknowledged to any client when this open request was sent.
     pub(crate) fn last_acknowledged(&self, id: RequestId) -> Index {
         self.get_pending(id).map_or(Index::ZERO, |request| request.known)
     }

@@ -115,7 +115,8 @@ impl Cluster {
     }
 }
 
-/// The index of an acknowledged request, if it has changed the data or the members.
+/// The index of an acknowledged request, if it has changed the data or the members. Registering a session changes
+/// neither.
 const fn index_written(request: &RequestLife) -> Option<Index> {
     let RequestStatus::Settled { outcome: Outcome::Acknowledged { index, response }, .. } =
         &request.life

@@ -55,7 +55,7 @@ impl Cluster {
     ) -> RequestId {
         let now = self.now;
         let record = self.record_number;
-        let last_acknowledged_write = self.durability.acknowledged();
+        let last_acknowledged = self.durability.acknowledged();
 
         let id = self.requests.add(|id| RequestLife {
             id,
@@ -66,7 +66,7 @@ impl Cluster {
             life: RequestStatus::Pending,
             asked_at: now,
             records: (record, 0),
-            known: last_acknowledged_write,
+            known: last_acknowledged,
             again: None,
             serial: None,
             entry: None,

@@ -117,9 +117,7 @@ impl Cluster {
                 Outcome::Acknowledged { index, response }
             }
             Answer::NotLeader { leader } => Outcome::Failed { leader },
-            Answer::Readable { index } => {
-                self.linearizable_read(slot, request, index, consequences)
-            }
+            Answer::Readable { index } => self.read_and_check(slot, request, index, consequences),
             Answer::Refused => Outcome::Refused,
             Answer::Unknown => Outcome::Unknown,
         };
@@ -129,10 +127,10 @@ impl Cluster {
         results.unblocked_requests.extend(unblocked);
     }
 
-    /// The answer to a read, from a state machine that has applied at least the entry at `index`.
-    /// It must be "at least as recent as any write that was acknowledged before the read was
-    /// issued" (thesis §6.4).
-    fn linearizable_read(
+    /// Answers a read at the read index `index`, and reports a violation if that is below an entry that was
+    /// acknowledged before the read was sent (thesis §6.4). Any entry counts: even a `get` may have shown its
+    /// client a write that was never acknowledged.
+    fn read_and_check(
         &mut self,
         slot: usize,
         request: RequestId,
@@ -144,15 +142,15 @@ impl Cluster {
         if let Outcome::Read { is_stale: true, .. } = outcome
             && let Some(Server { node, .. }) = self.servers.get(slot)
         {
-            // `other` is this server if it has applied the write by now, so that only its read index was stale.
-            let missed_write = self.requests.last_acknowledged(request);
-            let has_write = node.last_applied() >= missed_write;
+            // Naming this server as `other` selects the milder sentence: only its read index was stale.
+            let last_acknowledged = self.requests.last_acknowledged(request);
+            let has_applied_it = node.last_applied() >= last_acknowledged;
             consequences.violations.push(Violation {
                 property: Property::ReadsAreCurrent,
                 server: node.id(),
-                other: if has_write { Some(node.id()) } else { None },
+                other: if has_applied_it { Some(node.id()) } else { None },
                 term: node.current_term(),
-                index: missed_write,
+                index: last_acknowledged,
             });
         }
         outcome

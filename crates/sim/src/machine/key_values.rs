@@ -17,7 +17,7 @@ pub struct KeyValues {
     pub(crate) journal: Journal,
 }
 
-/// True if a command with this response changed the state machine.
+/// True if a command with this response wrote to the keys or the journal.
 pub(crate) const fn is_write(command: &Command, response: &Response) -> bool {
     !matches!(command, Command::Get { .. } | Command::Query { .. })
         && !matches!(

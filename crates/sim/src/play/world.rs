@@ -153,11 +153,16 @@ impl World {
         }
     }
 
-    /// The action with its indirect names, such as `leader` or the oldest message, resolved. None if it has none.
+    /// Replaces the placeholders in a user's action: a role, such as `leader`, by its server, and a message without
+    /// a number by the oldest on its link. None means that the action is to be used as it is.
+    ///
+    /// A placeholder that matches nothing stays, and the action's guard then refuses it. A client's
+    /// `Target::Leader` is no placeholder: the client looks for the leader when it sends.
     fn resolve(&self, act: &Act) -> Option<Act> {
         let with_server_ids = act.resolve_roles(self);
         let act = with_server_ids.as_ref().unwrap_or(act);
 
+        // An edit may omit the message's number in any mode, other actions only in manual mode.
         let with_message_id = if let Some(edit) = Edit::of(act) {
             self.cluster.edit_of_oldest(edit).map(Edit::act)
         } else if self.settings().manual
