@@ -78,19 +78,19 @@ fn request_line(request: &RequestLife) -> String {
     format!("{:<14} request {}  {operation}  {start} to {at}{answer}", "", request.id.0)
 }
 
-/// The number of requests with each outcome: `3 acknowledged, 1 unknown`.
+/// The number of requests with each outcome, such as `3 acknowledged, 1 pending`, or `none` without requests.
 pub(super) fn outcome_counts(world: &World) -> String {
-    let ended = world.ended_from(0).filter_map(|request| match &request.life {
-        RequestStatus::Settled { outcome, .. } => Some(described::ended(outcome)),
-        RequestStatus::Pending | RequestStatus::Watching(_) => None,
-    });
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for end in ended.chain(world.pending().map(|_| "pending")) {
-        *counts.entry(end).or_default() += 1;
+    for request in world.ended_from(0).chain(world.pending()) {
+        let label = match &request.life {
+            RequestStatus::Settled { outcome, .. } => described::ended(outcome),
+            RequestStatus::Pending | RequestStatus::Watching(_) => "pending",
+        };
+        *counts.entry(label).or_default() += 1;
     }
 
     if counts.is_empty() {
         return "none".to_owned();
     }
-    counts.iter().map(|(end, count)| format!("{count} {end}")).collect::<Vec<_>>().join(", ")
+    counts.iter().map(|(label, count)| format!("{count} {label}")).collect::<Vec<_>>().join(", ")
 }
