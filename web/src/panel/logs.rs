@@ -116,7 +116,7 @@ impl Drawing for Logs {
                     role="group"
                     aria-label={say!(language, "panel.logs")}
                 >
-                    { table::draw(&drawing, self.selected, *asked, self.has_legend, on_table_click(*can_ask, dispatch)) }
+                    { table::draw(&drawing, self.selected, *asked, !self.has_legend, on_table_click(*can_ask, dispatch)) }
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(says) = exception {

@@ -12,12 +12,13 @@ use view::internal::drawing::{
 use view::words::Language;
 use yew::prelude::*;
 
-/// The table. `asked` is the entry that the user asked about.
+/// Draws the log table: a row per server, a column per visible index, and the side columns. `asked` is the server
+/// and the log index of the entry that the user asked about.
 pub(super) fn draw(
     drawing: &LogsDrawing,
     selected: Option<NodeId>,
     asked: Option<(NodeId, usize)>,
-    has_legend: bool,
+    has_bracket: bool,
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let LogsDrawing { table, details, language, .. } = *drawing;
@@ -26,6 +27,8 @@ pub(super) fn draw(
     let mut widths = vec![table.name_width];
     widths.extend(&table.widths);
     widths.extend(table.side.iter().map(|(_, width)| width));
+
+    // The layout's widths include the gap between cells, which the browser adds as `border-spacing`.
     let total: f64 = widths.iter().map(|width| width - GAP).sum();
     let columns =
         widths.iter().map(|width| html! { <col width={percent((width - GAP) / total)} /> });
@@ -47,7 +50,7 @@ pub(super) fn draw(
                 </tr>
             </thead>
             <tbody {onclick}>{ for drawing.rows().into_iter().map(|it| row(it, drawing, selected, asked)) }</tbody>
-            if !has_legend { { bracket(drawing) } }
+            if has_bracket { { bracket(drawing) } }
         </table>
     }
 }
