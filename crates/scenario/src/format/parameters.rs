@@ -69,7 +69,7 @@ impl ParameterError {
 pub fn parameters(text: &str) -> Result<Fresh, ParameterError> {
     if text.len() > LONGEST_LINK {
         let expected = phrase!("wants-text", most = LONGEST_LINK);
-        return Err(mismatch_error("", expected, phrase!("found-bytes", count = text.len())));
+        return Err(mismatch_error(text, expected, phrase!("found-bytes", count = text.len())));
     }
 
     let mut pairs = Vec::new();

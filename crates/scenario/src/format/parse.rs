@@ -19,6 +19,7 @@ use crate::syntax::limits::{MAX_BYTES, MAX_LINES};
 use crate::syntax::setting;
 use crate::syntax::value;
 use crate::syntax::words::Words;
+use alloc::borrow::Cow;
 use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
@@ -81,7 +82,8 @@ pub fn parse_built_in(text: &str) -> Result<Scenario, Mistakes> {
         return Ok(scenario);
     }
 
-    let (before_program, _) = split_program(text);
+    let text = with_line_feeds(text);
+    let (before_program, _) = split_program(&text);
     let line = before_program.lines().count() as u32 + 1;
     let words = Words::new(line, PROGRAM);
     let error = words.error(words.peek(), phrase!("wants-built-in"));
@@ -125,16 +127,12 @@ fn read_lines(text: &str) -> Result<Reader, Mistakes> {
         return Err(error.with_found(phrase!("found-bytes", count = text.len())).into());
     }
 
-    let (text, program) = split_program(text);
+    let text = with_line_feeds(text);
+    let (text, program) = split_program(&text);
     let mut reader = Reader::default();
     reader.scenario.program = program.into();
 
-    // Classic Mac OS ends a line with a carriage return alone.
-    let is_classic_mac = text.contains('\r') && !text.contains('\n');
-    let lines: Vec<&str> =
-        if is_classic_mac { text.split_terminator('\r').collect() } else { text.lines().collect() };
-    let mut lines = lines.into_iter().zip(1..).map(|(line, number)| Words::new(number, line));
-
+    let mut lines = text.lines().zip(1..).map(|(line, number)| Words::new(number, line));
     let first = lines.find(|words| words.peek().is_some()).unwrap_or_else(|| Words::new(1, ""));
     if let Err(error) = check_header(first.clone()) {
         reader.mistakes.push(error);
@@ -154,6 +152,11 @@ fn read_lines(text: &str) -> Result<Reader, Mistakes> {
         reader.read_line(words);
     }
     Ok(reader)
+}
+
+/// The text with line feeds, if its lines end with a carriage return alone, as in classic Mac OS.
+pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
+    if text.contains('\n') { Cow::Borrowed(text) } else { Cow::Owned(text.replace('\r', "\n")) }
 }
 
 /// The lines of the scenario, and the program after them.
@@ -382,7 +385,7 @@ impl Reader {
             insert_by_line(&mut self.mistakes, error);
         }
 
-        let mut mistakes = self.mistakes.into_iter();
+        let mut mistakes = self.mistakes.into_iter().take(Mistakes::MAX);
         match mistakes.next() {
             None => Ok(self.scenario),
             Some(first) => Err(Mistakes { first, others: mistakes.collect() }),

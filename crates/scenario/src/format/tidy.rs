@@ -1,7 +1,7 @@
 //! A formatter for scenarios: each line in its canonical spelling, in the order and with the comments
 //! of its author.
 
-use crate::format::parse::{Mistakes, TEXT_VERSION, parse, parse_all};
+use crate::format::parse::{Mistakes, TEXT_VERSION, parse, parse_all, with_line_feeds};
 use crate::format::print::print;
 use crate::syntax::rewrite::rewrites;
 use crate::syntax::words::comment;
@@ -19,7 +19,7 @@ pub fn tidy(text: &str) -> Result<String, Mistakes> {
 
     let mut tidied = String::new();
     let mut needs_blank_line = false;
-    for line in text.trim_start_matches('\u{feff}').lines() {
+    for line in with_line_feeds(text).trim_start_matches('\u{feff}').lines() {
         let line = line.trim();
         if line.is_empty() {
             needs_blank_line = !tidied.is_empty();

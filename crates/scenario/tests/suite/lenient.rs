@@ -131,3 +131,25 @@ fn a_message_has_one_line_in_every_language() {
         }
     }
 }
+
+#[test]
+fn carriage_returns_alone_end_the_lines_of_a_program_and_of_a_text_to_tidy() {
+    let text = "raft-scenario 1\nseed 3\nprogram\n// mine\nlet term = 0;\n";
+    assert_eq!(parse(&text.replace('\n', "\r")), Ok(parse(text).expect("the plain form")));
+
+    let tidied = scenario::tidy("raft-scenario 1\rSEED   3\r");
+    assert_eq!(tidied.as_deref(), Ok("raft-scenario 1\nseed 3\n"));
+}
+
+#[test]
+fn mistakes_between_lines_count_towards_the_limit_of_reported_mistakes() {
+    let text = format!("raft-scenario 1\nend 1s\nat 2s crash S1\n{}", "nonsense\n".repeat(60));
+    let mistakes = scenario::parse_all(&text).expect_err("mistakes");
+    assert_eq!(mistakes.iter().count(), scenario::Mistakes::MAX);
+}
+
+#[test]
+fn parameters_that_are_too_long_are_named_by_their_start() {
+    let error = scenario::parameters(&"seed=1&".repeat(100_000)).expect_err("too long");
+    assert!(error.say(scenario::Language::ENGLISH).starts_with("seed=1&"), "{error:?}");
+}
