@@ -364,3 +364,11 @@ fn a_missing_feature_gives_no_verdict_however_a_scenario_asks_for_it() {
         }
     }
 }
+
+#[test]
+fn a_get_that_a_stale_read_missed_is_not_called_a_write() {
+    let lines = "servers 3\nrules off confirms-leadership\nat 0ms timeout S1\nat 500ms cut S1<->all\n\
+        at 510ms timeout S2\nat 800ms get x to S2\nat 1s read x read-index to S1\nend 2s";
+    let (_, text) = on(&["run", "-"], lines);
+    assert!(text.contains("it missed the entry at index 3") && text.contains("“get x”"), "{text}");
+}

@@ -182,12 +182,12 @@ impl History {
                 node(after, server).commit_index().0 < index
                     && index <= node(after, leader).commit_index().0
             } else if let Some([server, index]) =
-                fits(text, "S# served a stale read: it missed the write at index #")
+                fits(text, "S# served a stale read: it missed the entry at index #")
             {
                 node(after, server).last_applied().0 < index && committed(index).is_some()
             } else if let Some([server, index]) = fits(
                 text,
-                "S# served a read with a stale read index, from before the acknowledged write at index #",
+                "S# served a read with a stale read index, from before the acknowledged entry at index #",
             ) {
                 index <= node(after, server).last_applied().0
             } else if let Some([server, index]) = fits(text, "S# executed the request at index #") {
