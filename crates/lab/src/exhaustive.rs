@@ -34,7 +34,11 @@ pub(crate) struct Summary {
 }
 
 /// Calls `step` until it says that the answer is final, the time is up or the user interrupts. Returns the time taken.
-pub(crate) fn advance_for(mut step: impl FnMut() -> bool, seconds: u64) -> Result<Duration> {
+/// Fails only if the handler for Ctrl-C cannot be installed.
+pub(crate) fn advance_until_stopped(
+    mut step: impl FnMut() -> bool,
+    seconds: u64,
+) -> Result<Duration> {
     interrupt::install()?;
     let start = Instant::now();
     let limit = Duration::from_secs(seconds);

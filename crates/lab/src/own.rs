@@ -82,7 +82,8 @@ impl Server {
     }
 }
 
-/// Calls `play` with the scenario, whose servers run the user's code in a fresh engine if there is any.
+/// Calls `play` with the scenario. If a user's `server` is given, all nodes run its code, in a new JavaScript engine.
+/// That fails if the code does not load, or if the scenario has an initial state, which user code cannot start from.
 pub(crate) fn with_server<T>(
     server: Option<&Server>,
     scenario: &Scenario,

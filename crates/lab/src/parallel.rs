@@ -76,13 +76,14 @@ impl Workers {
 
             let result = task(position);
             results.lock().unwrap_or_else(PoisonError::into_inner)[position] = Some(result);
-            self.count_finished_task();
+            self.report_finished_task();
         }
     }
 
     /// Counts a task, and shows the progress if an update is due.
-    fn count_finished_task(&self) {
+    fn report_finished_task(&self) {
         let done = self.done.fetch_add(1, Ordering::Relaxed) + 1;
+        // If another thread is showing the progress, this one need not wait to do the same.
         let Ok(mut last_shown) = self.last_shown.try_lock() else { return };
 
         if self.is_terminal && last_shown.elapsed() >= TERMINAL_INTERVAL {

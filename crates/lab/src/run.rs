@@ -189,9 +189,12 @@ fn summary(
     text
 }
 
+/// The width of the summary's first column.
+const NAME_WIDTH: usize = 14;
+
 /// A line of the summary.
 fn row(name: &str, value: impl Display) -> String {
-    format!("{name:<14} {value}\n")
+    format!("{name:<NAME_WIDTH$} {value}\n")
 }
 
 /// Actions as the lines of a scenario. Those on a whole site share one.

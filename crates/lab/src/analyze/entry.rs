@@ -1,7 +1,7 @@
 //! `analyze --entry` and `--violation`: the page's answers, with both searches where the logs do not decide.
 
 use crate::Result;
-use crate::exhaustive::{DEFAULT_MB, Summary, advance_for};
+use crate::exhaustive::{DEFAULT_MB, Summary, advance_until_stopped};
 use explore::internal::{Combined, Goal};
 use playback::{Opening, Playback};
 use raft::NodeId;
@@ -81,7 +81,7 @@ impl Entry {
 
         let mut searches = Vec::new();
         for goal in goals {
-            searches.push(Search::of(timeline, goal, seconds, language)?);
+            searches.push(Search::run(timeline, goal, seconds, language)?);
         }
         Ok(Self { server: id.to_string(), index, sentences, searches })
     }
@@ -95,16 +95,20 @@ impl Entry {
 }
 
 impl Search {
-    /// Searches from the timeline's moment for at most `seconds`.
-    pub(super) fn of(
+    /// Runs the exhaustive and the random search in turns from the timeline's moment. After `seconds` or Ctrl-C,
+    /// the result is what they have found so far.
+    pub(super) fn run(
         timeline: &Timeline,
         goal: Goal,
         seconds: u64,
         language: Language,
     ) -> Result<Self> {
-        let mut search = Combined::new(timeline, goal, usize::from(DEFAULT_MB) << 20)
-            .map_err(|obstacle| playback::internal::search::obstacle(obstacle, language).0)?;
-        let took = advance_for(
+        let max_bytes = usize::from(DEFAULT_MB) * 1024 * 1024;
+        let mut search = Combined::new(timeline, goal, max_bytes).map_err(|obstacle| {
+            let (reason, _) = playback::internal::search::obstacle(obstacle, language);
+            reason
+        })?;
+        let took = advance_until_stopped(
             || {
                 search.advance();
                 search.is_final()
@@ -115,12 +119,16 @@ impl Search {
         let report = search.report();
         let (view, run) = SearchView::stopped(timeline, goal, report.clone(), language);
         let mut sentences = vec![view.question];
-        if let Some((word, rest)) = view.verdict {
-            sentences.push(format!("{word} {rest}").trim_end().to_owned());
+        if let Some((answer, explanation)) = view.verdict {
+            sentences.push(format!("{answer} {explanation}").trim_end().to_owned());
         }
         sentences.extend(view.steps);
         sentences.extend(view.sentences);
         sentences.extend(view.details);
+
+        // A run that does not fit in a link is still told by its steps.
+        let playback = run.map(|run| Playback::open(Opening::scenario(run)).playback);
+        let link = playback.and_then(|playback| playback.link().ok());
 
         Ok(Self {
             goal: match goal {
@@ -130,7 +138,7 @@ impl Search {
             },
             summary: Summary::of(report, took, timeline.world()),
             sentences,
-            link: run.and_then(|run| Playback::open(Opening::scenario(run)).playback.link().ok()),
+            link,
         })
     }
 

@@ -37,7 +37,7 @@ struct Analysis {
     can_search: bool,
     history: Vec<String>,
     servers: Vec<Server>,
-    recovery: Vec<recovery::Cost>,
+    recovery: Vec<recovery::RecoveryRow>,
     #[serde(skip_serializing_if = "Option::is_none")]
     entry: Option<Entry>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -77,7 +77,7 @@ pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
     }
     if args.violation {
         let search =
-            Search::of(playback.timeline(), Goal::Violation(None), args.seconds, language)?;
+            Search::run(playback.timeline(), Goal::Violation(None), args.seconds, language)?;
         analysis.violation = Some(search);
     }
     let world = playback.timeline().world();

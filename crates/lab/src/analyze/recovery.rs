@@ -12,11 +12,11 @@ const MAX_WRITES: usize = 20;
 
 /// The cost of one recovery. A missing value is not known.
 #[derive(Debug, Serialize)]
-pub(super) struct Cost {
+pub(super) struct RecoveryRow {
     server: String,
     is_up: bool,
     style: &'static str,
-    /// True if the run accepts the action.
+    /// True if the run accepts the action once the server is stopped.
     possible: bool,
     kept_through: Option<u64>,
     lost: Option<Vec<Write>>,
@@ -31,7 +31,7 @@ struct Write {
     command: String,
 }
 
-pub(super) fn costs(world: &World, language: Language) -> Vec<Cost> {
+pub(super) fn costs(world: &World, language: Language) -> Vec<RecoveryRow> {
     let mut costs = Vec::new();
     for server in world.servers() {
         for style in RecoveryStyle::ALL {
@@ -47,25 +47,27 @@ fn recovery_row(
     server: &sim::Server,
     style: RecoveryStyle,
     language: Language,
-) -> Cost {
+) -> RecoveryRow {
     let id = server.node().id();
     let result = Recovery { server: id, style }.cost(world);
-    let refusal = if let Err(CostError::Refused(why)) = &result { Some(why) } else { None };
 
     // An unknown log runs as an empty one, which is refused as `NotOnDisk`. Neither that refusal nor a cost
     // says anything about the real log.
-    let depends_on_log = matches!(refusal, None | Some(Refusal::NotOnDisk(..)));
+    let depends_on_log = match &result {
+        Ok(_) | Err(CostError::Diverged(_)) => true,
+        Err(CostError::Refused(why)) => matches!(why, Refusal::NotOnDisk(..)),
+    };
     let is_unknown = depends_on_log && world.settings().start.unknown().contains(id);
-    let known = if is_unknown { None } else { result.as_ref().ok() };
+    let known_cost = if is_unknown { None } else { result.as_ref().ok() };
 
-    Cost {
+    RecoveryRow {
         server: id.to_string(),
         is_up: server.running().is_some(),
         style: style.id(),
-        possible: refusal.is_none(),
-        kept_through: known.map(|cost| cost.kept_through.0),
-        lost: known.map(|cost| writes(&cost.lost)),
-        forced: known.map(|cost| writes(&cost.forced)),
+        possible: !matches!(result, Err(CostError::Refused(_))),
+        kept_through: known_cost.map(|cost| cost.kept_through.0),
+        lost: known_cost.map(|cost| writes(&cost.lost)),
+        forced: known_cost.map(|cost| writes(&cost.forced)),
         sentence: if is_unknown {
             say!(language, "fate-unknown-logs").to_owned()
         } else {
@@ -82,7 +84,7 @@ fn writes(affected: &[AffectedWrite]) -> Vec<Write> {
 }
 
 /// True if the running servers are no majority, and a recovery is possible.
-pub(super) fn is_needed(world: &World, costs: &[Cost]) -> bool {
+pub(super) fn is_needed(world: &World, costs: &[RecoveryRow]) -> bool {
     let up = world
         .servers()
         .iter()
@@ -92,7 +94,7 @@ pub(super) fn is_needed(world: &World, costs: &[Cost]) -> bool {
     result != raft::VoteResult::Won && costs.iter().any(|cost| cost.possible)
 }
 
-pub(super) fn text(world: &World, costs: &[Cost], language: Language) -> String {
+pub(super) fn text(world: &World, costs: &[RecoveryRow], language: Language) -> String {
     let title = say!(language, "recovery-title");
     let means = say!(language, "recovery-means");
     let mut lines = vec![join([&format!("{title}{}", period(language)), means])];

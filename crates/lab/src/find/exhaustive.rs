@@ -3,7 +3,7 @@
 use super::finding::Finding;
 use super::report;
 use crate::arguments::Find;
-use crate::exhaustive::{Summary, advance_for};
+use crate::exhaustive::{Summary, advance_until_stopped};
 use crate::{FAILED, Result, print};
 use explore::internal::{
     Answer, Bound, Bounds, Exhaustive, Goal, Obstacle, Plan, Report, small_cluster,
@@ -44,7 +44,7 @@ pub(super) fn find(
     let goal = Goal::Violation(wanted.property);
     let bytes = usize::from(args.memory) << 20;
     let mut search = Exhaustive::new(&timeline, goal, plan, bytes).map_err(refusal)?;
-    let took = advance_for(|| search.advance(STATES_PER_SLICE).is_final(), args.seconds)?;
+    let took = advance_until_stopped(|| search.advance(STATES_PER_SLICE).is_final(), args.seconds)?;
 
     let result = search.report();
     if let Answer::Found(run) = &result.answer

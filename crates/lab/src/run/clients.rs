@@ -1,5 +1,6 @@
 //! The rows of the summary about what the clients saw.
 
+use super::NAME_WIDTH;
 use explore::history::{self, Verdict};
 use scenario::internal::Circumstances;
 use scenario::{Language, described};
@@ -33,7 +34,7 @@ pub(super) fn linearizability_text(world: &World, language: Language) -> String 
 
             let record = find_request(world, request).map_or(u64::MAX, |request| request.records.1);
             match Circumstances::of(world, record).cause(Property::ReadsAreCurrent, language) {
-                Some(cause) => format!("{text}\n{:<14} {cause}", ""),
+                Some(cause) => format!("{text}\n{:NAME_WIDTH$} {cause}", ""),
                 None => text,
             }
         }
@@ -59,12 +60,13 @@ fn has_query(world: &World) -> bool {
     requests.any(|request| matches!(request.wish, ClientOperation::Command(Command::Query { .. })))
 }
 
-/// A request as its client saw it: `  request 2  put x 2  801.2ms to 812.5ms`.
+/// A request as its client saw it: `  request 2  get x  801.2ms to 812.5ms: 1`. It is part of a contradiction, so
+/// it was not refused.
 fn request_line(request: &RequestLife) -> String {
     let operation = described::asks(&request.wish);
     let start = request.asked_at;
     let RequestStatus::Settled { at, outcome } = &request.life else {
-        return format!("{:<14} request {}  {operation}  from {start}", "", request.id.0);
+        return format!("{:NAME_WIDTH$} request {}  {operation}  from {start}", "", request.id.0);
     };
 
     let answer = if let Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } =
@@ -75,7 +77,7 @@ fn request_line(request: &RequestLife) -> String {
     } else {
         String::new()
     };
-    format!("{:<14} request {}  {operation}  {start} to {at}{answer}", "", request.id.0)
+    format!("{:NAME_WIDTH$} request {}  {operation}  {start} to {at}{answer}", "", request.id.0)
 }
 
 /// The number of requests with each outcome, such as `3 acknowledged, 1 pending`, or `none` without requests.

@@ -13,25 +13,31 @@ impl Behaviour {
     /// Takes the steps that give the leader `i` its new entries and its commit index.
     pub(super) fn catch_up_leader(&mut self, i: Id, run_state: &RunState) {
         while let Some(entry) = run_state.log.get(self.spec.servers[i].log.len()) {
-            // A heartbeat without entries can only be sent before there is a next one.
-            self.send_heartbeats(i);
+            // The run may deliver an empty heartbeat later, which raft.tla can send only before the next entry exists.
+            self.broadcast_append_entries(i);
             self.spec.client_request(i, entry.value);
         }
 
         if self.spec.servers[i].highest_commit < run_state.commit {
-            self.send_heartbeats(i);
+            // Likewise, this is the last chance to send a request with the old commit index.
+            self.broadcast_append_entries(i);
+
+            // raft.tla commits as far as `matchIndex` allows, so that is raised or lowered to at most the run's commit index.
             for j in (0..SERVERS).filter(|j| *j != i) {
-                let best = self.acknowledged(i, j).filter(|index| *index <= run_state.commit).max();
+                let best = self
+                    .acknowledged_indexes(i, j)
+                    .filter(|index| *index <= run_state.commit)
+                    .max();
                 let best = best.unwrap_or_default();
                 if self.spec.servers[i].matched[j] != best {
-                    self.acknowledge(i, j, best);
+                    self.receive_acknowledgement(i, j, best);
                 }
             }
             self.spec.advance_commit_index(i);
         }
     }
 
-    fn send_heartbeats(&mut self, i: Id) {
+    fn broadcast_append_entries(&mut self, i: Id) {
         for j in (0..SERVERS).filter(|j| *j != i) {
             self.spec.append_entries(i, j);
         }
@@ -48,7 +54,7 @@ impl Behaviour {
     }
 
     /// The indexes that `j` has acknowledged to the leader `i`.
-    fn acknowledged(&self, i: Id, j: Id) -> impl Iterator<Item = usize> {
+    fn acknowledged_indexes(&self, i: Id, j: Id) -> impl Iterator<Item = usize> {
         self.inbox(i, j).filter_map(|message| match message.body {
             Body::Success { matched } => Some(matched),
             Body::RequestVote { .. }
@@ -58,8 +64,8 @@ impl Behaviour {
         })
     }
 
-    /// The leader `i` receives the acknowledgement of this index, again if it had it.
-    fn acknowledge(&mut self, i: Id, j: Id, matched: usize) {
+    /// The leader `i` receives the acknowledgement of this index, again if it had it. Does nothing if `j` never sent one.
+    fn receive_acknowledgement(&mut self, i: Id, j: Id, matched: usize) {
         let answer = Body::Success { matched };
         let answer = self.inbox(i, j).find(|message| message.body == answer);
         if let Some(answer) = answer {
@@ -89,9 +95,9 @@ impl Behaviour {
             return true;
         }
 
-        let was_acknowledged = self.acknowledged(i, j).any(|index| index + 1 == next);
+        let was_acknowledged = self.acknowledged_indexes(i, j).any(|index| index + 1 == next);
         if was_acknowledged || self.provoke_acknowledgement(i, j, next - 1) {
-            self.acknowledge(i, j, next - 1);
+            self.receive_acknowledgement(i, j, next - 1);
             return true;
         }
 
@@ -100,10 +106,11 @@ impl Behaviour {
             return false;
         };
         if current < next {
-            let Some(above) = self.acknowledged(i, j).filter(|index| *index >= next).min() else {
+            let Some(above) = self.acknowledged_indexes(i, j).filter(|index| *index >= next).min()
+            else {
                 return false;
             };
-            self.acknowledge(i, j, above);
+            self.receive_acknowledgement(i, j, above);
         }
 
         while self.spec.servers[i].next[j] > next {

@@ -87,6 +87,7 @@ pub(super) struct Server {
 }
 
 impl Server {
+    /// A server as in `Init`. Terms start at 1 in raft.tla, so each is one above the run's.
     const fn new() -> Self {
         Self {
             term: 1,
