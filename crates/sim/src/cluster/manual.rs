@@ -14,13 +14,14 @@ use raft::Timer;
 pub const STEP: Span = Span::ms(1);
 
 impl Cluster {
-    /// Resolves an `id` with the number 0 to the oldest eligible message on its link. None for any other number.
+    /// Resolves an `id` without a number to the oldest eligible message on its link, for manual mode and for edits.
+    /// None if it has a number, or if there is no such message.
     pub(crate) fn oldest(
         &self,
         id: MessageId,
         is_eligible: &dyn Fn(&InFlight) -> bool,
     ) -> Option<MessageId> {
-        if id.number != 0 {
+        if id.number != MessageId::UNNUMBERED {
             return None;
         }
 

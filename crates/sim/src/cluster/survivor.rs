@@ -14,7 +14,8 @@ impl Cluster {
         if self.settings.raft.paxos {
             return Err(Refusal::NotInPaxos);
         }
-        if self.settings.own.is_some() {
+        let runs_user_code = self.settings.own.is_some();
+        if runs_user_code {
             return Err(Recovery::NOT_FOR_USER_SERVERS);
         }
 
@@ -22,6 +23,8 @@ impl Cluster {
         if let Some(index) = server.disk.corrupt() {
             return Err(Refusal::Corrupt(id, index));
         }
+
+        // `Refusal` is released and has no variant for an empty log, so this names its missing first entry.
         let is_empty = server.disk.durable().log.last_index() == Index::ZERO;
         if is_empty { Err(Refusal::NotOnDisk(id, Index(1))) } else { Ok(server) }
     }

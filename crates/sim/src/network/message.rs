@@ -21,6 +21,8 @@ impl MessageId {
     /// The first number of copies. They have numbers of their own, so that a copy shifts no other
     /// message's number.
     const COPIES: u32 = 1 << 31;
+    /// The number in an identifier that names only a link, and so means its oldest message.
+    pub(crate) const UNNUMBERED: u32 = 0;
 
     /// The identifier of the n-th copy on this link, counted from 1.
     #[must_use]
@@ -41,7 +43,7 @@ impl fmt::Display for MessageId {
         let Self { from, to, number } = self;
         match self.as_copy() {
             Some(copy) => write!(f, "{from}->{to} copy#{copy}"),
-            None if *number == 0 => write!(f, "{from}->{to}"),
+            None if *number == Self::UNNUMBERED => write!(f, "{from}->{to}"),
             None => write!(f, "{from}->{to} #{number}"),
         }
     }
