@@ -9,25 +9,27 @@ use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
-/// The list. A violated property leads to the record that violated it.
+/// Draws a badge for each violated property, which leads to the record that violated it, and one for all that hold.
 pub(crate) fn badges(
-    lamps: &frame::PropertyBadges,
+    properties: &frame::PropertyBadges,
     is_crowded: bool,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
+    // The frame also names a few properties that hold. The page counts those with the rest.
     let named =
-        lamps.named.iter().filter(|badge| badge.broken.is_none()).map(|badge| badge.property);
-    let holding: Vec<Property> = named.chain(lamps.others.iter().copied()).collect();
+        properties.named.iter().filter(|badge| badge.broken.is_none()).map(|badge| badge.property);
+    let holding: Vec<Property> = named.chain(properties.others.iter().copied()).collect();
+
     html! {
         <ul class="lamps" aria-label={say!(language, "properties")}>
-            { for lamps.named.iter().filter_map(|badge| violated(badge, language, dispatch)) }
-            if !holding.is_empty() { <li>{ others(&holding, is_crowded, language) }</li> }
+            { for properties.named.iter().filter_map(|badge| violated_badge(badge, language, dispatch)) }
+            if !holding.is_empty() { <li>{ holding_badge(&holding, is_crowded, language) }</li> }
         </ul>
     }
 }
 
-fn violated(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Option<Html> {
+fn violated_badge(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Option<Html> {
     let (record, says) = badge.broken.as_ref()?;
     let name = language.part("property", badge.property.id(), 0);
     Some(html! {
@@ -50,13 +52,13 @@ fn violated(badge: &Lamp, language: Language, dispatch: &Dispatch) -> Option<Htm
 }
 
 /// The properties that hold: a click lists them. Beside the buttons of a crowded table there is only their number.
-fn others(others: &[Property], is_crowded: bool, language: Language) -> Html {
-    let names = others.iter().map(|property| language.part("property", property.id(), 0));
-    let count = match others.len() {
+fn holding_badge(holding: &[Property], is_crowded: bool, language: Language) -> Html {
+    let names = holding.iter().map(|property| language.part("property", property.id(), 0));
+    let count = match holding.len() {
         1 => say!(language, "property-holds").to_owned(),
         count => say!(language, "properties-hold", count = count),
     };
-    let text = if is_crowded { others.len().to_string() } else { count.clone() };
+    let text = if is_crowded { holding.len().to_string() } else { count.clone() };
 
     html! {
         <details class="others">
