@@ -92,7 +92,7 @@ pub(crate) fn with_server<T>(
     let Some(server) = server else { return Ok(play(scenario)) };
     let session = server.session()?;
 
-    if scenario.script.settings.start.has_details() {
+    if !scenario.script.settings.start.is_empty() {
         return Err(scenario::say!(scenario::Language::ENGLISH, "table-needs-core").to_owned());
     }
     Ok(play(&Scenario { script: session.script(&scenario.script), ..scenario.clone() }))
