@@ -98,6 +98,7 @@ pub mod internal {
     pub use crate::judge::text_warnings::{
         LineWarning, all_warnings, line_warnings, static_warnings,
     };
+    pub use crate::judge::trace::response_text;
     pub use crate::judge::warnings::{Warning, warnings};
     pub use crate::language::{exercise_text, missing_text, row_text, typography};
     #[cfg(feature = "fetched-texts")]

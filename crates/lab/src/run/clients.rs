@@ -69,15 +69,18 @@ fn request_line(request: &RequestLife) -> String {
         return format!("{:NAME_WIDTH$} request {}  {operation}  from {start}", "", request.id.0);
     };
 
-    let answer = if let Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } =
-        outcome
-        && let Response::Value(value) = response
-    {
-        value.as_ref().map_or(": no value".to_owned(), |value| format!(": {value}"))
-    } else {
-        String::new()
+    let line = format!("{:NAME_WIDTH$} request {}  {operation}  {start} to {at}", "", request.id.0);
+    let (Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. }) = outcome else {
+        return line;
     };
-    format!("{:NAME_WIDTH$} request {}  {operation}  {start} to {at}{answer}", "", request.id.0)
+
+    if *response == Response::Done {
+        line
+    } else if *response == Response::Value(None) {
+        format!("{line}: no value")
+    } else {
+        format!("{line}: {}", scenario::internal::response_text(response))
+    }
 }
 
 /// The number of requests with each outcome, such as `3 acknowledged, 1 pending`, or `none` without requests.

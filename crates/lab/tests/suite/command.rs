@@ -391,6 +391,8 @@ fn what_clients_saw_is_judged_without_a_look_into_the_servers() {
     assert!(told.contains("history is not linearizable: see the reply to request 3"), "{told}");
     assert!(told.contains("request 1  put x 1  350ms to "), "{told}");
     assert!(told.contains("request 3  read x read-index  900ms to 900ms: 1"), "{told}");
+    let (_, told, _) = lab(&["run", "-"], &stale.replace("put x 2", "cas x 1 2"));
+    assert!(told.contains("cas x 1 2  800ms to 833.91ms: as expected, and set"), "{told}");
     let (_, told, _) = lab(&["run", "-"], &stale.replace("rules off confirms-leadership\n", ""));
     assert!(told.contains("history is linearizable"), "{told}");
 }

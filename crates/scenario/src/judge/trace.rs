@@ -363,7 +363,9 @@ fn write_outcome(f: &mut String, outcome: &Outcome) -> fmt::Result {
     }
 }
 
-fn response_text(response: &Response) -> String {
+/// A state machine's response in English, such as `deleted` or the value that was read.
+#[must_use]
+pub fn response_text(response: &Response) -> String {
     let text = match response {
         Response::Found { .. } => return response.listed(),
         Response::Line(line) => return format!("line {line}"),
