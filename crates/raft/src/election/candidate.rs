@@ -25,7 +25,7 @@ impl Node {
         out.effect(Effect::Reset(Timer::Election));
         // The leader has been silent for a whole timeout, so stickiness no longer protects it.
         self.last_contact = None;
-        if self.has_replaced_disk(out) {
+        if self.abstains_after_wipe(out) {
             return;
         }
         if !self.may_campaign(out) {

@@ -56,9 +56,9 @@ impl Node {
         (!are_voters && self.config.disregards(rule, out)).then_some(Fired::Disregards { rule })
     }
 
-    /// True if this server may have forgotten promises because its disk was replaced.
+    /// True if this server takes no part, which this also reports: with its disk replaced, it may have forgotten promises.
     #[inline]
-    pub(crate) fn has_replaced_disk(&self, out: &mut impl Out) -> bool {
+    pub(crate) fn abstains_after_wipe(&self, out: &mut impl Out) -> bool {
         let lost = self.persistent.replaced && !self.config.disregards(Rule::LostItsIdentity, out);
         if lost {
             out.fired(Fired::LostItsIdentity { server: self.id });

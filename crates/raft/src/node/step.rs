@@ -69,23 +69,26 @@ impl Node {
         }
     }
 
+    /// Applies the rules for all messages, and calls the handler. The guards come first, because a message that
+    /// they stop must not raise the term.
     fn receive(&mut self, message: Message, out: &mut impl Out) {
         let Message { from, to, term, body } = message;
         if to != self.id || from == self.id {
             return;
         }
-        if self.has_replaced_disk(out) {
+        if self.abstains_after_wipe(out) {
             return;
         }
         if self.try_deny_disruptive_vote(from, term, &body, out) {
             return;
         }
 
-        if self.variants.ignore_stale && term < self.current_term() && expects_response(&body) {
+        if self.variants.ignore_stale && term < self.current_term() && is_rejected_if_stale(&body) {
             return out.fired(Fired::StaleRequest { ours: self.current_term(), theirs: term });
         }
 
         // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower".
+        // A pre-vote carries its sender's current term, not the proposed one, so it is no exception.
         if self.current_term() < term {
             out.fired(Fired::NewerTerm { ours: self.current_term(), theirs: term });
             self.adopt_term(term, out);
@@ -264,7 +267,7 @@ impl Node {
 }
 
 /// True if the receiver of this message would reject it, if its term were old.
-const fn expects_response(body: &Body) -> bool {
+const fn is_rejected_if_stale(body: &Body) -> bool {
     matches!(
         body,
         Body::RequestVoteRequest { .. }
