@@ -24,17 +24,18 @@ const SEARCHES_PER_RULE: u64 = 3;
 /// The distance between their seeds.
 const SEED_STRIDE: u64 = 1_000;
 
+/// Runs the search that the arguments select. A finding makes the exit code a failure, except with `--all-rules`.
 pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     if !args.merge.is_empty() {
         return merge::merge(&args.merge);
     }
 
-    let mut server = own::Server::load(args.server.as_deref())?;
+    let mut user_server = own::Server::load(args.server.as_deref())?;
     let mut script = None;
     if let Some(run) = &args.run {
         let source = Source::read_and_warn(run)?;
         let scenario = source.scenario()?;
-        server = own::Server::for_scenario(&source, &scenario, server.as_ref())?;
+        user_server = own::Server::for_scenario(&source, &scenario, user_server.as_ref())?;
         script = Some(scenario.script);
     }
 
@@ -48,15 +49,15 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
 
     if args.exhaustive {
         let wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
-        return exhaustive::find(args, &wanted, script, server.is_some());
+        return exhaustive::find(args, &wanted, script, user_server.is_some());
     }
 
     // The session keeps the user's program loaded until the search ends.
-    let session = match &server {
-        Some(server) => Some(server.session()?),
+    let session = match &user_server {
+        Some(user_server) => Some(user_server.session()?),
         None => None,
     };
-    if server.is_some()
+    if user_server.is_some()
         && let Some(script) = &mut script
         && !script.settings.start.is_empty()
     {
@@ -69,9 +70,9 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     let mut wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
     check_initial_logs(&wanted.settings)?;
 
-    // A search from a moment must continue the run as it is; any other makes new runs.
+    // A run that is continued keeps its revision of the simulator. New runs get the one that their start needs.
     if args.at.is_none() {
-        wanted.settings = sim::internal::revised(wanted.settings);
+        wanted.settings = sim::internal::with_needed_revision(wanted.settings);
     }
     wanted.settings.own = session.as_ref().map(|session| session.program());
     if let Some(script) = &mut script {
@@ -80,6 +81,7 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
 
     let campaign = Campaign {
         wanted,
+        // The scenario's actions count only with `--at`.
         continues_from: script.zip(args.at),
         time_limit: match args.records {
             Some(_) => Duration::MAX,
@@ -91,13 +93,13 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
         jobs: args.jobs.map_or_else(processors, usize::from),
     };
 
-    check_start(&campaign, server.is_some())?;
+    check_start(&campaign, user_server.is_some())?;
 
     if args.all_rules {
         return search_without_each_rule(&campaign);
     }
     interrupt::install()?;
-    search(args, campaign, server.as_ref())
+    search(args, campaign, user_server.as_ref())
 }
 
 /// Refuses a moment from which the search cannot continue.

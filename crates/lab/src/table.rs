@@ -2,6 +2,9 @@
 
 use unicode_width::UnicodeWidthStr;
 
+/// The number of spaces between two columns.
+const COLUMN_GAP: usize = 2;
+
 /// The rows in columns that are as wide as their widest cell, without a final line break.
 pub(crate) fn aligned(rows: &[impl AsRef<[String]>]) -> String {
     let mut widths = Vec::new();
@@ -17,7 +20,7 @@ pub(crate) fn aligned(rows: &[impl AsRef<[String]>]) -> String {
         let mut line = String::new();
         for (cell, width) in row.as_ref().iter().zip(&widths) {
             line += cell;
-            line += &" ".repeat(width - cell.width() + 2);
+            line += &" ".repeat(width - cell.width() + COLUMN_GAP);
         }
         lines.push(line.trim_end().to_owned());
     }

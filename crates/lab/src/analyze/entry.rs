@@ -13,7 +13,7 @@ use view::internal::{Answers, SearchView};
 
 /// The answers about one entry and its server.
 #[derive(Debug, Serialize)]
-pub(super) struct Entry {
+pub(super) struct EntryReport {
     server: String,
     index: usize,
     /// The answers from the logs alone.
@@ -37,8 +37,9 @@ pub(super) fn vote_line((is_granted, voters, reason): &(bool, String, &str)) -> 
     format!("  {} {voters}: {reason}", if *is_granted { '✓' } else { '✗' })
 }
 
-impl Entry {
-    /// Without an index, the answers are about the server's last entry.
+impl EntryReport {
+    /// Answers whether an entry can be lost, and whether its server can be elected. Each question that the logs
+    /// leave open gets a search of up to `seconds`. Without an index, the entry is the server's last.
     pub(super) fn of(
         timeline: &Timeline,
         (id, index): (NodeId, Option<usize>),
@@ -63,18 +64,19 @@ impl Entry {
         let (answers, goals) = Answers::in_run(timeline, (id, index), language);
         let rows = timeline.world().settings().start.rows(server_count as u8);
         let mut sentences = Vec::new();
-        if let Some(row) = rows.get(row(id))
-            && !row.label.is_empty()
+        if let Some(initial) = rows.get(row(id))
+            && !initial.label.is_empty()
         {
             sentences.push(scenario::say!(
                 language,
                 "analyze-label",
                 server = id,
-                label = row.label
+                label = initial.label
             ));
         }
 
-        sentences.extend(answers.fate.into_iter().chain(answers.election).map(|answer| answer.0));
+        sentences
+            .extend(answers.fate.into_iter().chain(answers.election).map(|(sentence, _)| sentence));
         sentences.extend(answers.votes.iter().map(vote_line));
         sentences.extend(answers.unsupported.map(str::to_owned));
         sentences.extend(answers.assumptions);

@@ -44,7 +44,10 @@ pub(super) fn read(
     let start = InitialLogs::from_rows(&rows).unwrap_or_default();
     let settings =
         Settings { start, servers: rows.len() as u8, manual: true, ..Settings::default() };
-    Ok(Some(Script { settings: sim::internal::revised(settings), ..Script::default() }))
+    Ok(Some(Script {
+        settings: sim::internal::with_needed_revision(settings),
+        ..Script::default()
+    }))
 }
 
 /// The possible readings of a table, each indented below the option that chooses it.

@@ -7,7 +7,7 @@ mod recovery;
 use crate::arguments::Analyze;
 use crate::input::{Source, open_at_moment};
 use crate::{Result, print};
-use entry::{Entry, Search, vote_line};
+use entry::{EntryReport, Search, vote_line};
 use explore::internal::{Fate, Goal, Occurrence, Question, Unsupported, refusal};
 use playback::internal::table;
 use playback::{Destination, Playback};
@@ -39,7 +39,7 @@ struct Analysis {
     servers: Vec<Server>,
     recovery: Vec<recovery::RecoveryRow>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    entry: Option<Entry>,
+    entry: Option<EntryReport>,
     #[serde(skip_serializing_if = "Option::is_none")]
     violation: Option<Search>,
 }
@@ -73,7 +73,7 @@ pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
 
     analysis.can_search = refusal(playback.timeline(), Goal::Violation(None)).is_none();
     if let Some(entry) = args.entry {
-        analysis.entry = Some(Entry::of(playback.timeline(), entry, args.seconds, language)?);
+        analysis.entry = Some(EntryReport::of(playback.timeline(), entry, args.seconds, language)?);
     }
     if args.violation {
         let search =

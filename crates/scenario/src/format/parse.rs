@@ -29,7 +29,7 @@ use sim::{Setting, Settings, Time};
 pub const TEXT_VERSION: u32 = 1;
 
 /// The line after which everything is the program of the servers.
-pub(crate) const PROGRAM: &str = "program";
+pub(crate) const PROGRAM_KEYWORD: &str = "program";
 
 /// Reads a scenario.
 ///
@@ -85,7 +85,7 @@ pub fn parse_built_in(text: &str) -> Result<Scenario, Mistakes> {
     let text = with_line_feeds(text);
     let (before_program, _) = split_program(&text);
     let line = before_program.lines().count() as u32 + 1;
-    let words = Words::new(line, PROGRAM);
+    let words = Words::new(line, PROGRAM_KEYWORD);
     let error = words.error(words.peek(), phrase!("wants-built-in"));
     Err(error.with_hint(phrase!("hint-program")).into())
 }
@@ -163,7 +163,7 @@ pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
 fn split_program(text: &str) -> (&str, &str) {
     let mut end = 0;
     for line in text.split_inclusive('\n') {
-        if line.trim().eq_ignore_ascii_case(PROGRAM) {
+        if line.trim().eq_ignore_ascii_case(PROGRAM_KEYWORD) {
             return (&text[..end], &text[end + line.len()..]);
         }
         end += line.len();

@@ -1,6 +1,6 @@
 //! A scenario as text.
 
-use crate::format::parse::{PROGRAM, TEXT_VERSION};
+use crate::format::parse::{PROGRAM_KEYWORD, TEXT_VERSION};
 use crate::language::Language;
 use crate::language::text::Text;
 use crate::language::typography::breakable;
@@ -51,7 +51,7 @@ impl fmt::Display for Scenario {
             writeln!(f, "\nend {}", self.end)?;
         }
         if !self.program.is_empty() {
-            write!(f, "\n{PROGRAM}\n{}", self.program)?;
+            write!(f, "\n{PROGRAM_KEYWORD}\n{}", self.program)?;
         }
         Ok(())
     }

@@ -56,7 +56,7 @@ impl Recovery {
     }
 
     pub(super) fn allows(self, cluster: &Cluster) -> Result<(), Refusal> {
-        let is_up = cluster.survivor(self.server)?.running().is_some();
+        let is_up = cluster.check_survivor(self.server)?.running().is_some();
         if is_up { Err(Refusal::Up(self.server)) } else { Ok(()) }
     }
 

@@ -78,7 +78,7 @@ pub(crate) struct Checks {
     pub(crate) once: Once,
 }
 
-/// Checks the properties of two successive states of one server.
+/// Checks the properties of two successive states of one server. A crash, which resets indexes, is no such step.
 fn check_transition(
     before: &Summary,
     after: &Summary,
@@ -107,7 +107,7 @@ fn check_transition(
     }
 }
 
-/// A violation that involves only this server, in its current term.
+/// A violation that involves only this server, in its current term. The index is 0 if it concerns no entry.
 fn violation_by(node: &Node, property: Property, index: Index) -> Violation {
     Violation { property, server: node.id(), other: None, term: node.current_term(), index }
 }

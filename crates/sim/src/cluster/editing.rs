@@ -236,19 +236,23 @@ fn check_state(server: &Server, field: Field) -> Result<(), EditRefusal> {
     Ok(())
 }
 
-/// Changes the persistent state, if the field is a part of it.
+/// Changes the persistent state and what is derived from it, if the field is a part of it.
 fn edit_disk(server: &mut Server, Edit { field, value, .. }: Edit) {
     let disk = server.disk.durable_mut();
     match field {
         Field::CurrentTerm => disk.current_term = Term(value),
+        // The value 0 is no server, and clears the vote.
         Field::VotedFor => disk.voted_for = NodeId::new(value as u8),
         Field::LastLogIndex => {
             let last = Index(value);
             disk.log.delete_from(last.next());
+
+            // The entries' times of arrival, their effects and their commit go with them.
             server.tally.truncate(last);
             server.cached_machine = None;
             server.commit_at_crash = server.commit_at_crash.min(last);
         }
+        // The first two are edited in memory, and the others belong to a message.
         Field::Members | Field::Role | Field::VoteGranted | Field::Term | Field::Data => {}
     }
 }

@@ -207,9 +207,7 @@ impl Cluster {
             return;
         }
 
-        let is_new_election = before.standing == RoleKind::Candidate && before.term != term;
-        let edge = Edge::between(before.standing, role)
-            .filter(|edge| *edge != Edge::NewElection || is_new_election);
+        let edge = Edge::between(before.standing, role);
         if let Some(edge) = edge {
             server.tally.count_edge(edge);
         }

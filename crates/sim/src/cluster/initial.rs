@@ -25,7 +25,7 @@ pub fn missing_revision(settings: &Settings) -> Option<u32> {
 
 /// The settings with the revision that their initial state needs, for a run that is new.
 #[must_use]
-pub fn revised(settings: Settings) -> Settings {
+pub fn with_needed_revision(settings: Settings) -> Settings {
     Settings { revision: missing_revision(&settings).unwrap_or(settings.revision), ..settings }
 }
 

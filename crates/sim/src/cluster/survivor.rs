@@ -9,8 +9,9 @@ use alloc::sync::Arc;
 use raft::{Body, Configuration, Index, Message, NodeId, Snapshot};
 
 impl Cluster {
-    /// The server, if its disk can be recovered.
-    pub(crate) fn survivor(&self, id: NodeId) -> Result<&Server, Refusal> {
+    /// The server, if a forced recovery can start from its disk. It may still be running, so that the cost can be
+    /// shown before it is stopped.
+    pub(crate) fn check_survivor(&self, id: NodeId) -> Result<&Server, Refusal> {
         if self.settings.raft.paxos {
             return Err(Refusal::NotInPaxos);
         }
@@ -24,7 +25,7 @@ impl Cluster {
             return Err(Refusal::Corrupt(id, index));
         }
 
-        // `Refusal` is released and has no variant for an empty log, so this names its missing first entry.
+        // A variant for an empty log would break the public `Refusal`, so this names its missing first entry.
         let is_empty = server.disk.durable().log.last_index() == Index::ZERO;
         if is_empty { Err(Refusal::NotOnDisk(id, Index(1))) } else { Ok(server) }
     }

@@ -53,7 +53,7 @@ impl Recovery {
     /// # Errors
     /// The recovery is impossible, or its cost cannot be known.
     pub fn cost(self, world: &World) -> Result<RecoveryCost, CostError> {
-        let server = world.cluster.survivor(self.server).map_err(CostError::Refused)?;
+        let server = world.cluster.check_survivor(self.server).map_err(CostError::Refused)?;
         let mut violated = world.broken().iter().map(|(_, it)| it.property);
         let diverges =
             |it: &Property| Property::FIGURE_3.contains(it) && *it != Property::LeaderCompleteness;

@@ -162,6 +162,6 @@ pub struct RoleChange {
     pub to: RoleKind,
     /// The term it is in now.
     pub term: Term,
-    /// The edge of the role diagram, unless only the term changed.
+    /// The edge of the role diagram, if it has one for this change. A follower's new term has none.
     pub edge: Option<Edge>,
 }

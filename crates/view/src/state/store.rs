@@ -327,7 +327,10 @@ impl Store {
             // A preset or a pasted table is another cluster.
             settings.sites = Sites::default();
         }
-        Some(Script { settings: sim::internal::revised(settings), ..Script::default() })
+        Some(Script {
+            settings: sim::internal::with_needed_revision(settings),
+            ..Script::default()
+        })
     }
 
     /// That run, with the table's note.

@@ -122,8 +122,10 @@ impl Checks {
         !self.contains(leader.id(), persistent(leader), index, entry)
     }
 
-    /// Checks an initial state. Every pair of servers is compared, so their numbers do not matter.
+    /// Checks an initial state, whose committed entries have been recorded. Every pair of servers is compared, so
+    /// their order does not matter.
     pub(crate) fn check_start(&mut self, servers: &[Server], violations: &mut Vec<Violation>) {
+        // Loading the state discarded its violations, so none of them counts as reported.
         self.secondary.clear();
 
         for (slot, server) in servers.iter().enumerate() {
@@ -132,9 +134,11 @@ impl Checks {
                 self.compare_initial(node, other.node(), violations);
             }
 
+            // A server in a lower term shows that its entry was committed earlier than recorded, which binds
+            // the leaders in between too.
             for index in (1..=node.last_applied().0).map(Index) {
-                let first = self.committed.get(committed_position(index));
-                if first.is_some_and(|first| node.current_term() < first.learned_in) {
+                let recorded = self.committed.get(committed_position(index));
+                if recorded.is_some_and(|commit| node.current_term() < commit.learned_in) {
                     self.add_conflict(node, index);
                 }
             }
