@@ -383,3 +383,10 @@ fn every_command_that_plays_a_user_server_refuses_initial_logs() {
         assert!(code != 0 && text.contains("remove the initial logs"), "{words:?}: {text}");
     }
 }
+
+#[test]
+fn the_exhaustive_search_sets_the_revision_that_its_start_needs() {
+    let lines = "servers 3\nlog S1 1 1\nterm S2 1\nterm S3 1\nleader S1\nnext S2 1";
+    let (code, text) = on(&["find", "-", "--exhaustive", "--off", "keeps-vote"], lines);
+    assert!(code == 1 && text.contains("\nrevision 2\n"), "{text}");
+}
