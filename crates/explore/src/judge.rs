@@ -2,13 +2,12 @@
 
 use crate::faults::Mix;
 use crate::liveness::{Liveness, LivenessWatch};
-use crate::table::witness::is_disk_blocked;
 use crate::target::Target;
 use raft::RuleSet;
-use sim::internal::ActKind;
+use sim::internal::{ActKind, ServerFault};
 use sim::{
-    Act, Amount, LinkAct, Property, RoleKind, Run, Script, Server, SettingAct, Settings, Span,
-    Time, TimedAction, Violation, World,
+    Act, Amount, LinkAct, Property, Run, Script, SettingAct, Settings, Span, Time, TimedAction,
+    Violation, World,
 };
 
 /// The subject of a search.
@@ -257,14 +256,10 @@ fn may_disturb_for_ever(timed: &TimedAction) -> bool {
 /// leader has committed. False while a fault or manual mode holds the cluster back.
 pub(crate) fn is_stuck(world: &World) -> bool {
     let is_whole = world.allows(&LinkAct::Heal().into()).is_err();
-    let is_held =
-        |it: &Server| it.standing() == RoleKind::Down || it.is_frozen() || is_disk_blocked(it);
+    let mut faults = world.servers().iter().flat_map(ServerFault::of);
+    let is_held = faults.any(|fault| fault.stops_server() || fault.blocks_disk());
     let is_left_alone = !world.settings().manual && world.trouble().0.is_none();
-    if !is_whole
-        || !is_left_alone
-        || !world.settings().is_timely()
-        || world.servers().iter().any(is_held)
-    {
+    if !is_whole || !is_left_alone || !world.settings().is_timely() || is_held {
         return false;
     }
     let Some(leader) = world.leader().and_then(|id| world.server(id)) else { return true };

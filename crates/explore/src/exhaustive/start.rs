@@ -180,7 +180,6 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         own: _,
     } = world.settings();
 
-    let mut faults = world.servers().iter().flat_map(ServerFault::of);
     let features = [
         (logs == Some(Unsupported::Program), Obstacle::Program),
         (logs == Some(Unsupported::Paxos), Obstacle::Paxos),
@@ -190,17 +189,25 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         (world.servers().iter().any(|it| it.node().snapshot().is_some()), Obstacle::Snapshots),
         (raft.lease_reads, Obstacle::Leases),
         (0 < clients.sessions, Obstacle::Sessions),
-        (faults.any(is_beyond_model), Obstacle::CorruptDisk),
-        (MAX_SERVERS < world.servers().len(), Obstacle::Servers),
     ];
-    let feature = features.into_iter().find_map(|(is_used, it)| is_used.then_some(it));
-    feature.or_else(|| raft.off.iter().find(|rule| !is_modelled(*rule)).map(Obstacle::Rule))
+    if let Some((_, obstacle)) = features.into_iter().find(|(is_used, _)| *is_used) {
+        return Some(obstacle);
+    }
+
+    let mut faults = world.servers().iter().flat_map(ServerFault::of);
+    if let Some(obstacle) = faults.find_map(obstacle_of_fault) {
+        return Some(obstacle);
+    }
+    if world.servers().len() > MAX_SERVERS {
+        return Some(Obstacle::Servers);
+    }
+    raft.off.iter().find(|rule| !is_modelled(*rule)).map(Obstacle::Rule)
 }
 
-/// True if the search cannot start from a server with this fault.
-const fn is_beyond_model(fault: ServerFault) -> bool {
+/// The reason why the search cannot start from a server with this fault, if it cannot.
+const fn obstacle_of_fault(fault: ServerFault) -> Option<Obstacle> {
     match fault {
-        ServerFault::CorruptDisk(_) => true,
+        ServerFault::CorruptDisk(_) => Some(Obstacle::CorruptDisk),
         ServerFault::Down
         | ServerFault::Frozen
         | ServerFault::SlowDisk
@@ -209,6 +216,6 @@ const fn is_beyond_model(fault: ServerFault) -> bool {
         | ServerFault::TornWrite
         | ServerFault::WipedDisk
         | ServerFault::ClockRate(_)
-        | ServerFault::ClockJump(_) => false,
+        | ServerFault::ClockJump(_) => None,
     }
 }

@@ -3,6 +3,7 @@
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::{Index, Log, NodeId, NodeSet};
+use sim::internal::ServerFault;
 use sim::internal::table::Leadership;
 use sim::internal::{STEP, script_so_far, set, stay_down, wait_until};
 use sim::{
@@ -54,8 +55,8 @@ const MAX_TIMEOUTS: usize = 300;
 
 /// True if the server's disk begins no write.
 #[must_use]
-pub(crate) const fn is_disk_blocked(server: &Server) -> bool {
-    matches!(server.disk().state(), DiskState::Stalled | DiskState::Full)
+pub(crate) fn is_disk_blocked(server: &Server) -> bool {
+    ServerFault::of(server).into_iter().any(ServerFault::blocks_disk)
 }
 
 /// A moment of a run, from which drivers start.

@@ -36,8 +36,10 @@ pub(crate) struct Links {
 }
 
 impl Links {
+    /// True if no link has a fault that `heal` would end.
     pub(crate) fn is_usual(&self) -> bool {
-        self.cut.is_empty() && self.own.is_empty()
+        let Self { cut, own } = self;
+        cut.is_empty() && own.is_empty()
     }
 
     /// True if some link has settings of its own.

@@ -1,6 +1,7 @@
 //! The faults of a cluster at one moment, and the actions that end each one alone.
 //!
-//! The views match these lists in full, so a listed fault cannot be missing from any.
+//! The views match these lists in full, so a listed fault cannot be missing from any. The safety
+//! checks use none of them.
 
 use crate::act::{Act, ClockAct, DiskAct, LinkAct, ServerAct, SettingAct};
 use crate::cluster::state::Cluster;
@@ -76,20 +77,19 @@ impl NetworkFault {
     /// All faults of the network.
     #[must_use]
     pub fn of(world: &World) -> Vec<Self> {
-        let mut faults = Vec::new();
-        if !world.groups().is_empty() {
-            faults.push(Self::Partition);
+        let mut partition = None;
+        let mut cuts = None;
+        let mut link_settings = None;
+        for fault in LinkFault::all(world) {
+            match fault {
+                LinkFault::Partition => partition = Some(Self::Partition),
+                LinkFault::Cut => cuts = Some(Self::Cuts(common_ends_of_cuts(world))),
+                LinkFault::Setting(..) => link_settings = Some(Self::LinkSettings),
+            }
         }
 
-        let cuts = all_links(world).filter(|(from, to)| world.is_cut(*from, *to));
-        let ends = cuts.map(|(from, to)| NodeSet::from_iter([from, to]));
-        if let Some(common_ends) = ends.reduce(NodeSet::and) {
-            faults.push(Self::Cuts(common_ends));
-        }
-
-        if LinkFault::all(world).iter().any(|fault| matches!(fault, LinkFault::Setting(..))) {
-            faults.push(Self::LinkSettings);
-        }
+        let mut faults: Vec<Self> =
+            [partition, cuts, link_settings].into_iter().flatten().collect();
         faults.extend(Self::shared(world).map(|(setting, amount)| Self::Shared(setting, amount)));
         faults
     }
@@ -121,18 +121,29 @@ impl NetworkFault {
     }
 }
 
+/// The servers that are an end of every cut link.
+fn common_ends_of_cuts(world: &World) -> NodeSet {
+    let cuts = all_links(world).filter(|(from, to)| world.is_cut(*from, *to));
+    cuts.map(|(from, to)| NodeSet::from_iter([from, to])).fold(world.all(), NodeSet::and)
+}
+
 /// Only `heal` ends a partition. It resets all links too, so their cuts and settings follow it.
 fn end_partition(world: &World) -> Vec<Act> {
     let mut acts = Vec::from([LinkAct::Heal().into()]);
-    for links in LinkFault::Cut.links(world) {
-        acts.push(LinkAct::Cut(links).into());
-    }
+    let mut settings = Vec::new();
     for fault in LinkFault::all(world) {
-        let LinkFault::Setting(setting, amount) = fault else { continue };
         for links in fault.links(world) {
-            acts.push(LinkAct::Turn(links, (setting, amount)).into());
+            match fault {
+                LinkFault::Partition => {}
+                LinkFault::Cut => acts.push(LinkAct::Cut(links).into()),
+                LinkFault::Setting(setting, amount) => {
+                    settings.push(LinkAct::Turn(links, (setting, amount)).into())
+                }
+            }
         }
     }
+
+    acts.append(&mut settings);
     acts
 }
 

@@ -3,6 +3,7 @@
 //! Invariant: the property checks do not use this module, so a mistake here cannot hide a violation.
 
 use super::world::World;
+use crate::server::fault::ServerFault;
 use crate::server::state::Server;
 use raft::{Configuration, NodeId, NodeSet};
 
@@ -107,7 +108,8 @@ pub fn servers_where(world: &World, holds: impl Fn(&Server) -> bool) -> NodeSet 
 /// True if the server is up, and neither frozen nor stopped by an exception.
 #[must_use]
 pub fn runs(server: &Server) -> bool {
-    server.running().is_some_and(|running| !running.is_stopped) && !server.is_frozen()
+    let has_thrown = server.running().is_some_and(|running| running.is_stopped);
+    !has_thrown && !ServerFault::of(server).into_iter().any(ServerFault::stops_server)
 }
 
 /// This server, and the running servers with which it can exchange messages.

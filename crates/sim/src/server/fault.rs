@@ -69,6 +69,22 @@ impl ServerFault {
         faults
     }
 
+    /// True if the server takes no steps because of it.
+    #[must_use]
+    pub const fn stops_server(self) -> bool {
+        match self {
+            Self::Down | Self::Frozen => true,
+            Self::CorruptDisk(_)
+            | Self::SlowDisk
+            | Self::StalledDisk
+            | Self::FullDisk
+            | Self::TornWrite
+            | Self::WipedDisk
+            | Self::ClockRate(_)
+            | Self::ClockJump(_) => false,
+        }
+    }
+
     /// True if the disk takes no writes because of it.
     #[must_use]
     pub const fn blocks_disk(self) -> bool {
