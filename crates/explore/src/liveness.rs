@@ -18,8 +18,6 @@ const HEARTBEATS_PER_ENTRY: u64 = 4;
 const RECORDS: u64 = 2_000;
 /// The number of records after which the check gives up.
 const MAX_RECORDS: u64 = 40_000;
-/// The largest cluster in which split votes are rare enough to rule out bad luck.
-const MAX_SERVERS: u8 = 9;
 
 /// The way in which a cluster makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,7 +104,7 @@ impl LivenessWatch {
             if world.now() <= calm_from + Span(TIMEOUTS * timeout.0) {
                 return None;
             }
-            if !elects_reliably(world) {
+            if !world.settings().elects_reliably() {
                 return Some(Liveness::Unknown);
             }
         }
@@ -137,7 +135,7 @@ impl LivenessWatch {
 
         // A longer log takes longer to repair. A flood of messages would spend the budget before the deadline.
         let entries = leader.log().last_index().0;
-        let pace = settings.heartbeat.max(round_trip(world));
+        let pace = settings.heartbeat.max(settings.broadcast_time());
         let deadline = Span((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
         let max_records = u64::from(settings.servers) * (RECORDS + 10 * entries * entries);
         let waited = now.since(calm_from.max(*since));
@@ -208,17 +206,4 @@ fn calm_from(world: &World) -> Time {
     let timeout = world.settings().election_timeout.most;
     let overlong = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
     ends.chain(overlong).fold(world.now().max(sim::internal::links_clear_at(world)), Time::max)
-}
-
-/// The longest time from a request to its reply, with a disk write on each side.
-pub(crate) fn round_trip(world: &World) -> Span {
-    let settings = world.settings();
-    Span(settings.longest_round_trip().0 + 2 * (settings.disk_sync.most.0 + settings.group_wait.0))
-}
-
-/// True if election timeouts are spread widely enough that a long series of split votes is no accident.
-fn elects_reliably(world: &World) -> bool {
-    let range = world.settings().election_timeout;
-    world.settings().servers <= MAX_SERVERS
-        && 3 * round_trip(world).0 < range.most.0 - range.least.0
 }

@@ -4,7 +4,6 @@
 //! later term of the same leader. Here that is the normal case.
 
 use crate::faults::{Fault, Mix};
-use crate::liveness::round_trip;
 use crate::random::attempt::Attempt;
 use crate::random::rng::Rng;
 use alloc::string::ToString;
@@ -185,7 +184,7 @@ impl<'a> Schedule<'a> {
             .filter(|id| world.connects(id.from, id.to));
         let chosen: Vec<_> =
             arriving.take(if self.rng.once_in(2) { 1 } else { world.all().len() }).collect();
-        let delay = Span(HELD * round_trip(world).0);
+        let delay = Span(HELD * world.settings().broadcast_time().0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
@@ -232,7 +231,7 @@ impl<'a> Schedule<'a> {
     /// Plays for a round trip and a half. True if it ended early because `is_done`.
     fn wait(&mut self, is_done: impl Fn(&World) -> bool) -> bool {
         let world = self.attempt.run.world();
-        let until = world.now() + Span(round_trip(world).0 * 3 / 2);
+        let until = world.now() + Span(world.settings().broadcast_time().0 * 3 / 2);
         while !is_done(self.attempt.run.world()) {
             if self.attempt.step(until).is_none() {
                 return false;

@@ -63,3 +63,16 @@ fn a_leader_is_due_twenty_timeouts_after_the_last_delay_ends() {
     assert_eq!(violating_runs(&lines, 15), 0);
     assert_eq!(violating_runs(&lines, 16), SEEDS);
 }
+
+#[test]
+fn split_votes_violate_nothing_where_they_are_likely() {
+    let runs = [
+        "servers 3\nnetwork latency 0us\ndisk sync 0us\nelection timeout 150ms..150ms",
+        "servers 9\nnetwork latency 20ms\ndisk sync 0us\nelection timeout 150ms..190ms\nat 0ms crash S1 S2 S3 S4",
+        "servers 25\nelection timeout 150ms..200ms\nat 0ms crash S1 S2 S3 S4 S5 S6 S7 S8 S9 S10 S11 S12",
+    ];
+    assert_eq!(runs.map(|lines| violating_runs(lines, 5)), [0; 3]);
+
+    let no_candidate = format!("servers 3\nelection timeout 150ms..200ms\n{WIPED}");
+    assert_eq!(violating_runs(&no_candidate, 5), SEEDS);
+}

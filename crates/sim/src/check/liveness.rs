@@ -77,6 +77,14 @@ impl LeaderWatch {
             return None;
         }
 
+        // Split votes may be bad luck, though not for as long as a user server is given.
+        let has_candidate = healthy.iter().any(|server| {
+            matches!(server.standing(), RoleKind::PreCandidate | RoleKind::Candidate)
+        });
+        if has_candidate && !cluster.settings.elects_reliably() && cluster.settings.own.is_none() {
+            return None;
+        }
+
         // An election is due only if the healthy servers reach each other, and no other server can disrupt them.
         for server in cluster.servers {
             let from = server.node.id();

@@ -114,6 +114,27 @@ impl Settings {
         Span(2 * self.link.latency.most.0 + self.sites.longest_round_trip().0)
     }
 
+    /// The longest time from a request to its reply, with a disk write on each side (§5.6).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broadcast_time(&self) -> Span {
+        let write = self.group_wait.0 + self.disk_sync.most.0;
+        let reordering =
+            if self.link.overtaken_ppm > 0 { self.link.reorder_delay().most.0 } else { 0 };
+        Span(self.longest_round_trip().0 + 2 * (write + reordering))
+    }
+
+    /// True if election timeouts are spread widely enough that a long series of split votes is no accident.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn elects_reliably(&self) -> bool {
+        /// The largest cluster in which split votes are rare enough to rule out bad luck.
+        const MAX_SERVERS: u8 = 9;
+
+        let SpanRange { least: Span(shortest), most: Span(longest) } = self.election_timeout;
+        self.servers <= MAX_SERVERS && longest > shortest + 3 * self.broadcast_time().0
+    }
+
     /// True if "broadcastTime ≪ electionTimeout" (§5.6) and no message is lost or delayed by chance.
     /// Only then does Raft promise a leader.
     #[must_use]
@@ -122,9 +143,11 @@ impl Settings {
             election_timeout,
             heartbeat,
             link,
-            disk_sync,
-            group_wait,
-            // These add nothing to a broadcast, apart from the sites, which are in the round trip.
+            // These are in the broadcast time.
+            disk_sync: _,
+            group_wait: _,
+            sites: _,
+            // These add nothing to it.
             servers: _,
             batch_wait: _,
             clients: _,
@@ -137,29 +160,14 @@ impl Settings {
             ignore_stale: _,
             early_vote: _,
             start: _,
-            sites: _,
             own: _,
         } = self;
 
-        let Link {
-            loss_ppm,
-            tail_ppm,
-            bandwidth,
-            overtaken_ppm,
-            // The latency is in the round trip. The others lose no message, and delay none by themselves.
-            latency: _,
-            tail: _,
-            twice_ppm: _,
-            in_order: _,
-        } = *link;
-
-        let is_reliable = loss_ppm == 0 && tail_ppm == 0 && bandwidth == 0;
-        let write = group_wait.0 + disk_sync.most.0;
-        let reordering = if overtaken_ppm > 0 { link.reorder_delay().most.0 } else { 0 };
-        let broadcast = self.longest_round_trip().0 + 2 * (write + reordering);
+        let is_reliable = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
+        let Span(broadcast) = self.broadcast_time();
 
         let SpanRange { least: Span(shortest), most: Span(longest) } = *election_timeout;
-        let can_avoid_split_votes = shortest + broadcast <= longest;
+        let can_avoid_split_votes = shortest < longest && shortest + broadcast <= longest;
         let can_finish_election = 2 * broadcast < shortest;
         let can_keep_leader = heartbeat.0 + broadcast < shortest;
         is_reliable && can_avoid_split_votes && can_finish_election && can_keep_leader
