@@ -104,7 +104,7 @@ impl LivenessWatch {
             if world.now() <= calm_from + Span(TIMEOUTS * timeout.0) {
                 return None;
             }
-            if !world.settings().elects_reliably() {
+            if !world.settings().elects_reliably(world.servers().len()) {
                 return Some(Liveness::Unknown);
             }
         }

@@ -76,3 +76,23 @@ fn split_votes_violate_nothing_where_they_are_likely() {
     let no_candidate = format!("servers 3\nelection timeout 150ms..200ms\n{WIPED}");
     assert_eq!(violating_runs(&no_candidate, 5), SEEDS);
 }
+
+#[test]
+fn a_candidate_that_can_never_win_is_no_split_vote() {
+    let lines = "servers 3\nelection timeout 150ms..200ms\n\
+        at 0ms crash S1 S2\nat 0ms wipe S1\nat 0ms wipe S2\nat 0ms restart S1 S2";
+    assert_eq!(violating_runs(lines, 5), SEEDS);
+}
+
+#[test]
+fn added_servers_make_split_votes_likely_too() {
+    let mut text = "raft-scenario 1\nseed 13\nservers 3\nnetwork latency 20ms\ndisk sync 0us\n\
+        election timeout 1000ms..1121ms\nheartbeat 500ms\nat 0ms timeout S1\n"
+        .to_owned();
+    for server in 4..=25 {
+        text += &format!("at {}ms add S{server}\n", server * 200);
+    }
+    text +=
+        "at 6s crash S1 S2 S3 S4 S5 S6 S7 S8 S9 S10 S11 S12\nexpect always leader-in-time\nend 31s";
+    assert_eq!(check(&parse(&text).expect("a valid scenario")), []);
+}

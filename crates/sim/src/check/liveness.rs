@@ -7,7 +7,7 @@ use crate::network::links::Links;
 use crate::network::message::Partition;
 use crate::server::fault::ServerFault;
 use crate::server::role_kind::RoleKind;
-use crate::server::state::{Server, Status};
+use crate::server::state::Server;
 use crate::settings::values::Settings;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
@@ -73,15 +73,7 @@ impl LeaderWatch {
         let healthy: Vec<&Server> =
             cluster.servers.iter().filter(|server| is_healthy(server)).collect();
         let has_leader = healthy.iter().any(|server| server.standing() == RoleKind::Leader);
-        if has_leader || !is_quorum(&healthy) {
-            return None;
-        }
-
-        // Split votes may be bad luck, though not for as long as a user server is given.
-        let has_candidate = healthy.iter().any(|server| {
-            matches!(server.standing(), RoleKind::PreCandidate | RoleKind::Candidate)
-        });
-        if has_candidate && !cluster.settings.elects_reliably() && cluster.settings.own.is_none() {
+        if has_leader || !is_quorum(&healthy) || may_split_by_chance(cluster, &healthy) {
             return None;
         }
 
@@ -92,7 +84,7 @@ impl LeaderWatch {
             let can_prevent_election = if is_healthy(server) {
                 others.any(|to| !cluster.is_timely_link(from, to))
             } else {
-                let can_send = matches!(server.status, Status::Up(_)) && !server.is_frozen();
+                let can_send = !ServerFault::of(server).into_iter().any(ServerFault::stops_server);
                 can_send && others.any(|to| cluster.may_reach(from, to))
             };
             if can_prevent_election {
@@ -103,6 +95,22 @@ impl LeaderWatch {
         self.is_reported = true;
         Some(Property::LeaderInTime)
     }
+}
+
+/// True if the healthy servers could elect a leader, and may have been unlucky with their timeouts so far.
+fn may_split_by_chance(cluster: &ClusterView<'_>, healthy: &[&Server]) -> bool {
+    // A user server gets a longer time limit, which rules out bad luck.
+    if cluster.settings.own.is_some() || cluster.settings.elects_reliably(cluster.servers.len()) {
+        return false;
+    }
+
+    // A server whose disk was wiped does not vote.
+    let mut voters = healthy.to_vec();
+    voters.retain(|server| !server.disk.durable().replaced);
+    let has_candidate = voters
+        .iter()
+        .any(|server| matches!(server.standing(), RoleKind::PreCandidate | RoleKind::Candidate));
+    has_candidate && is_quorum(&voters)
 }
 
 /// True if these servers are a majority in each of their configurations, and are all members of it. A

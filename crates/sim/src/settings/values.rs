@@ -127,12 +127,12 @@ impl Settings {
     /// True if election timeouts are spread widely enough that a long series of split votes is no accident.
     #[doc(hidden)]
     #[must_use]
-    pub fn elects_reliably(&self) -> bool {
+    pub fn elects_reliably(&self, server_count: usize) -> bool {
         /// The largest cluster in which split votes are rare enough to rule out bad luck.
-        const MAX_SERVERS: u8 = 9;
+        const MAX_SERVERS: usize = 9;
 
         let SpanRange { least: Span(shortest), most: Span(longest) } = self.election_timeout;
-        self.servers <= MAX_SERVERS && longest > shortest + 3 * self.broadcast_time().0
+        server_count <= MAX_SERVERS && longest > shortest + 3 * self.broadcast_time().0
     }
 
     /// True if "broadcastTime ≪ electionTimeout" (§5.6) and no message is lost or delayed by chance.
