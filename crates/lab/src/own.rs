@@ -83,7 +83,7 @@ impl Server {
 }
 
 /// Calls `play` with the scenario. If a user's `server` is given, all nodes run its code, in a new JavaScript engine.
-/// That fails if the code does not load, or if the scenario has an initial state, which user code cannot start from.
+/// That fails if the code does not load, or if the scenario starts with more than terms, such as a leader.
 pub(crate) fn with_server<T>(
     server: Option<&Server>,
     scenario: &Scenario,
@@ -92,7 +92,8 @@ pub(crate) fn with_server<T>(
     let Some(server) = server else { return Ok(play(scenario)) };
     let session = server.session()?;
 
-    if !scenario.script.settings.start.is_empty() {
+    // Released scenarios with only `log` and `term` lines must keep playing, although `examine` does not judge them.
+    if scenario.script.settings.start.has_details() {
         return Err(scenario::say!(scenario::Language::ENGLISH, "table-needs-core").to_owned());
     }
     Ok(play(&Scenario { script: session.script(&scenario.script), ..scenario.clone() }))

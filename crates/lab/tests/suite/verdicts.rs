@@ -374,17 +374,6 @@ fn a_get_that_a_stale_read_missed_is_not_called_a_write() {
 }
 
 #[test]
-fn every_command_that_plays_a_user_server_refuses_initial_logs() {
-    let server = own::internal::standalone_server();
-    let lines = format!("servers 3\nlog S1 1 1\nlog S2 1 1\nend 400ms\nprogram\n{server}");
-    for words in [&["run", "-"][..], &["trace", "-"], &["compare", "-", "--with", "heartbeat 20ms"]]
-    {
-        let (code, text) = on(words, &lines);
-        assert!(code != 0 && text.contains("remove the initial logs"), "{words:?}: {text}");
-    }
-}
-
-#[test]
 fn the_exhaustive_search_sets_the_revision_that_its_start_needs() {
     let lines = "servers 3\nlog S1 1 1\nterm S2 1\nterm S3 1\nleader S1\nnext S2 1";
     let (code, text) = on(&["find", "-", "--exhaustive", "--off", "keeps-vote"], lines);
