@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { becomes, drawn, resize, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { click, openLab } from './support/lab.mjs';
@@ -87,6 +88,28 @@ test('the run follows the scenario text, a line leads to its moment, and a lesso
   assert.match(await editor.text(), /restart S3$/);
   await click(page, 'Present');
   await page.locator('.is-presented').getByText('S2 is down.').waitFor();
+});
+
+test('a slow reload right after a step keeps the scenario text', async (t) => {
+  const page = await openLab(t, here, `${RUN};text`, { width: 1440, height: 900 });
+  const editor = editorOf(page);
+  await editor.fill('raft-scenario 1\nservers 3 # mine');
+  await becomes(() => page.locator('.stage .server').count(), (count) => count === 3);
+  await becomes(() => page.evaluate(() => window.history.state?.draft ?? ''), (draft) => draft.endsWith('# mine'));
+
+  // The step's update of the address falls due while the reload waits for the network.
+  await page.route(here.dist.url, async (route) => {
+    await sleep(1000);
+    await route.continue();
+  });
+  const loaded = page.waitForEvent('load');
+  await page.getByRole('button', { name: 'One step forward' }).evaluate(async (button) => {
+    button.click();
+    await Promise.resolve();
+    window.location.reload();
+  });
+  await loaded;
+  assert.match(await editor.text(), /# mine$/);
 });
 
 test('without its download, the scenario editor is a plain field', async (t) => {
