@@ -85,6 +85,13 @@ fn a_candidate_that_can_never_win_is_no_split_vote() {
 }
 
 #[test]
+fn wiped_servers_that_may_vote_may_split_the_vote() {
+    let lines = "servers 25\nelection timeout 150ms..200ms\nrules off lost-its-identity\n\
+        at 0ms crash S1 S2 S3 S4 S5 S6 S7 S8 S9 S10 S11 S12 S13\nat 0ms wipe S5\nat 0ms restart S5";
+    assert_eq!(violating_runs(lines, 5), 0);
+}
+
+#[test]
 fn added_servers_make_split_votes_likely_too() {
     let mut text = "raft-scenario 1\nseed 13\nservers 3\nnetwork latency 20ms\ndisk sync 0us\n\
         election timeout 1000ms..1121ms\nheartbeat 500ms\nat 0ms timeout S1\n"

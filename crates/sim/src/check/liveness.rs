@@ -11,7 +11,7 @@ use crate::server::state::Server;
 use crate::settings::values::Settings;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
-use raft::{NodeId, NodeSet, VoteResult};
+use raft::{NodeId, NodeSet, Rule, VoteResult};
 
 /// The state of the check that a leader is elected in time.
 #[derive(Clone, Copy, Debug)]
@@ -104,9 +104,12 @@ fn may_split_by_chance(cluster: &ClusterView<'_>, healthy: &[&Server]) -> bool {
         return false;
     }
 
-    // A server whose disk was wiped does not vote.
+    // This rule keeps a server whose disk was wiped from voting.
     let mut voters = healthy.to_vec();
-    voters.retain(|server| !server.disk.durable().replaced);
+    if !cluster.settings.raft.off.contains(Rule::LostItsIdentity) {
+        voters.retain(|server| !server.disk.durable().replaced);
+    }
+
     let has_candidate = voters
         .iter()
         .any(|server| matches!(server.standing(), RoleKind::PreCandidate | RoleKind::Candidate));
