@@ -18,13 +18,15 @@ use raft::{NodeId, NodeSet, Rule, VoteResult};
 pub(crate) struct LeaderWatch {
     /// The time since which no action happened and the leader, or its absence, is the same.
     pub(crate) since: Time,
+    /// True if no delay from before that time is left. Only an action can cause another.
+    pub(crate) are_delays_over: bool,
     /// True if the missing leader was reported.
     is_reported: bool,
 }
 
 impl Default for LeaderWatch {
     fn default() -> Self {
-        Self { since: Time::ZERO, is_reported: false }
+        Self { since: Time::ZERO, are_delays_over: false, is_reported: false }
     }
 }
 
@@ -57,7 +59,7 @@ impl ClusterView<'_> {
 impl LeaderWatch {
     /// Restarts the check after an action, or after a change of leader.
     pub(crate) fn restart(&mut self, now: Time) {
-        *self = Self { since: now, is_reported: false };
+        *self = Self { since: now, ..Self::default() };
     }
 
     /// Checks for a leader. Called at each expired election timer, which happens repeatedly without

@@ -2,10 +2,9 @@
 //!
 //! The cluster then has no fault, but does not meet the timing requirement of §5.6 yet.
 
-use crate::check::liveness::is_healthy;
+use crate::check::liveness::{ClusterView, is_healthy};
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
-use crate::network::fault::{LinkFault, link_faults};
 use crate::server::state::Server;
 use crate::time::Span;
 use raft::Timer;
@@ -14,12 +13,18 @@ impl Cluster {
     /// Restarts the time limit of the liveness checks while such a delay lasts. Called before a timer fires,
     /// because that timer may be the late one.
     pub(crate) fn defer_liveness_checks(&mut self) {
+        if self.leader_watch.are_delays_over {
+            return;
+        }
+
         let has_late_server = self.servers.iter().any(|server| {
             let is_late = self.has_late_timer(server) || self.has_late_sync(server);
             is_late && is_healthy(server)
         });
         if has_late_server || self.has_late_link() {
             self.leader_watch.restart(self.now);
+        } else {
+            self.leader_watch.are_delays_over = true;
         }
     }
 
@@ -47,12 +52,11 @@ impl Cluster {
             return false;
         }
 
-        let one_way = Span(self.settings.longest_round_trip().0.div_ceil(2));
+        let Self { settings, servers, partition, links, .. } = self;
+        let cluster = ClusterView { now: self.now, settings, servers, partition, links };
+        let one_way = Span(settings.longest_round_trip().0.div_ceil(2));
         self.traffic.links_busy_after(self.now + one_way).any(|(sender, receiver)| {
-            let from = self.servers[sender].node.id();
-            let to = self.servers[receiver].node.id();
-            let faults = link_faults(&self.partition, &self.links, &self.settings, from, to);
-            !faults.into_iter().any(LinkFault::breaks_timing)
+            cluster.is_timely_link(servers[sender].node.id(), servers[receiver].node.id())
         })
     }
 }
