@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
-use sim::internal::ActKind;
+use sim::internal::{ActKind, broadcast_time, elects_reliably};
 use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
@@ -104,7 +104,7 @@ impl LivenessWatch {
             if world.now() <= calm_from + Span(TIMEOUTS * timeout.0) {
                 return None;
             }
-            if !world.settings().elects_reliably(world.servers().len()) {
+            if !elects_reliably(world) {
                 return Some(Liveness::Unknown);
             }
         }
@@ -135,7 +135,7 @@ impl LivenessWatch {
 
         // A longer log takes longer to repair. A flood of messages would spend the budget before the deadline.
         let entries = leader.log().last_index().0;
-        let pace = settings.heartbeat.max(settings.broadcast_time());
+        let pace = settings.heartbeat.max(broadcast_time(world));
         let deadline = Span((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
         let max_records = u64::from(settings.servers) * (RECORDS + 10 * entries * entries);
         let waited = now.since(calm_from.max(*since));

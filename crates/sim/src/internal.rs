@@ -62,7 +62,7 @@ use crate::records::history::History;
 use crate::server::role_kind::RoleChange;
 use crate::server::state::Server;
 use crate::settings::setting::Amount;
-use crate::time::Time;
+use crate::time::{Span, Time};
 use alloc::vec::Vec;
 
 /// The recent console output of user servers, oldest first.
@@ -101,6 +101,18 @@ pub fn is_stopped(server: &Server) -> bool {
 #[must_use]
 pub fn is_healthy(server: &Server) -> bool {
     liveness::is_healthy(server)
+}
+
+/// The longest time from a request to its reply, with a disk write on each side (§5.6).
+#[must_use]
+pub fn broadcast_time(world: &World) -> Span {
+    world.settings().broadcast_time()
+}
+
+/// True if election timeouts are spread widely enough that a long series of split votes is no accident.
+#[must_use]
+pub fn elects_reliably(world: &World) -> bool {
+    world.settings().elects_reliably(world.servers().len())
 }
 
 /// The servers that are down, and that the initial state says stay down. No answer or search restarts them.

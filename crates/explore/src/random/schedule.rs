@@ -9,6 +9,7 @@ use crate::random::rng::Rng;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::NodeId;
+use sim::internal::broadcast_time;
 use sim::{
     ClientAct, InFlight, LinkAct, LinkSelector, MessageAct, MessageKind, RoleKind, Server,
     ServerAct, Settings, Several, Span, SpanRange, Target, World,
@@ -184,7 +185,7 @@ impl<'a> Schedule<'a> {
             .filter(|id| world.connects(id.from, id.to));
         let chosen: Vec<_> =
             arriving.take(if self.rng.once_in(2) { 1 } else { world.all().len() }).collect();
-        let delay = Span(HELD * world.settings().broadcast_time().0);
+        let delay = Span(HELD * broadcast_time(world).0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
@@ -231,7 +232,7 @@ impl<'a> Schedule<'a> {
     /// Plays for a round trip and a half. True if it ended early because `is_done`.
     fn wait(&mut self, is_done: impl Fn(&World) -> bool) -> bool {
         let world = self.attempt.run.world();
-        let until = world.now() + Span(world.settings().broadcast_time().0 * 3 / 2);
+        let until = world.now() + Span(broadcast_time(world).0 * 3 / 2);
         while !is_done(self.attempt.run.world()) {
             if self.attempt.step(until).is_none() {
                 return false;

@@ -115,9 +115,7 @@ impl Settings {
     }
 
     /// The longest time from a request to its reply, with a disk write on each side (§5.6).
-    #[doc(hidden)]
-    #[must_use]
-    pub fn broadcast_time(&self) -> Span {
+    pub(crate) fn broadcast_time(&self) -> Span {
         let write = self.group_wait.0 + self.disk_sync.most.0;
         let reordering =
             if self.link.overtaken_ppm > 0 { self.link.reorder_delay().most.0 } else { 0 };
@@ -125,9 +123,7 @@ impl Settings {
     }
 
     /// True if election timeouts are spread widely enough that a long series of split votes is no accident.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn elects_reliably(&self, server_count: usize) -> bool {
+    pub(crate) fn elects_reliably(&self, server_count: usize) -> bool {
         /// The largest cluster in which split votes are rare enough to rule out bad luck.
         const MAX_SERVERS: usize = 9;
 
