@@ -5,10 +5,10 @@
 use crate::format::parse::{TEXT_VERSION, parse};
 use crate::language::Language;
 use crate::language::phrase::{Mismatch, Phrase, phrase};
-use crate::model::expect::time;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::LONGEST_LINK;
 use crate::syntax::percent::decoded;
+use crate::syntax::time::read_time;
 use crate::syntax::words::Words;
 use alloc::boxed::Box;
 use alloc::format;
@@ -160,7 +160,7 @@ pub fn fresh(pairs: &[(String, String)]) -> Result<Fresh, ParameterError> {
 /// The text is not a single time with a unit.
 pub fn moment(text: &str) -> Result<Time, ParseError> {
     let mut words = Words::new(1, text);
-    let at = time(&mut words)?;
+    let at = read_time(&mut words)?;
     words.end()?;
     Ok(at)
 }

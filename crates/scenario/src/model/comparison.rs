@@ -4,10 +4,10 @@ use crate::explain::rules::did;
 use crate::explain::sentences::headline;
 use crate::language::Language;
 use crate::language::phrase::phrase;
-use crate::model::expect;
 use crate::syntax::error::ParseError;
 use crate::syntax::profile::Profile;
 use crate::syntax::setting::{self, AmountText};
+use crate::syntax::time::read_time;
 use crate::syntax::words::Words;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -143,7 +143,7 @@ impl Comparison {
 
     /// Reads the words after `compare`.
     pub(crate) fn parse(words: &mut Words<'_>) -> Result<Self, ParseError> {
-        let from = if words.take("from") { Some(expect::time(words)?) } else { None };
+        let from = if words.take("from") { Some(read_time(words)?) } else { None };
         let start = words.clone();
         let first = words.peek();
         let change = Change::parse(words)?;

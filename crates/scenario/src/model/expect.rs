@@ -5,6 +5,7 @@ use crate::language::phrase::phrase;
 use crate::model::cost::Cost;
 use crate::model::detail::{self, Detail, Stored};
 use crate::syntax::error::ParseError;
+use crate::syntax::time::read_time;
 use crate::syntax::value;
 use crate::syntax::verb;
 use crate::syntax::words::Words;
@@ -199,7 +200,7 @@ const FATES: [(&str, RequestFate); 6] = [
 pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, ParseError> {
     let choices = [("at", When::At), ("finally", When::Finally), ("always", When::Always)];
     let claim = match words.choice(&choices, None)? {
-        When::At => at(time(words)?, words, servers)?,
+        When::At => at(read_time(words)?, words, servers)?,
         When::Finally => match Cost::parse(words) {
             Some(cost) => Claim::Costs(cost?),
             None => at(Time::NEVER, words, servers)?,
@@ -246,32 +247,6 @@ fn at(time: Time, words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, Pars
         None => Ok(Claim::At(time, fact_or_detail(words, servers)?)),
     }
 }
-
-/// A moment of the scenario.
-pub(crate) fn time(words: &mut Words<'_>) -> Result<Time, ParseError> {
-    let within = |time: &Time| *time <= crate::syntax::limits::LATEST;
-    let read = |word: &str| {
-        let word = word.trim_start_matches(OPENS).trim_end_matches(CLOSES);
-        value::span(word).map(|span| Time(span.0)).filter(within)
-    };
-    let mut time = words.value(&phrase!("wants-moment"), read)?;
-    let mut last = time;
-    // `1s 500ms` is one time, and `500ms, put x 1` or `500ms – put x 1` means what it says.
-    while let Some(next) = words.peek() {
-        let is_sign = next.text.chars().all(|sign| CLOSES.contains(&sign));
-        match read(next.text).filter(|more| *more < last) {
-            Some(more) => (time, last) = (Time(time.0 + more.0), more),
-            None if is_sign => {}
-            None => break,
-        }
-        words.next();
-    }
-    Ok(time)
-}
-
-/// The signs that people put around a time.
-const OPENS: [char; 2] = ['(', '['];
-const CLOSES: [char; 9] = [',', ';', ':', ')', ']', '-', '–', '—', '→'];
 
 /// Any fact that an expectation can state. A lesson's goal takes no details, because it has no sentences for them.
 pub(crate) fn fact_or_detail(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseError> {

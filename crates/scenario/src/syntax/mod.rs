@@ -9,6 +9,7 @@ pub(crate) mod percent;
 pub(crate) mod profile;
 pub(crate) mod rewrite;
 pub(crate) mod setting;
+pub(crate) mod time;
 pub(crate) mod value;
 pub(crate) mod verb;
 pub(crate) mod words;

@@ -12,6 +12,7 @@ use crate::model::moment::Moment;
 use crate::syntax::error::{Correction, ParseError};
 use crate::syntax::group::Names;
 use crate::syntax::limits::{MAX_ACTS, MAX_EXPECTS, MAX_NOTES};
+use crate::syntax::time::read_time;
 use crate::syntax::value;
 use crate::syntax::words::Words;
 use alloc::format;
@@ -24,8 +25,7 @@ impl Reader {
     pub(super) fn read_at(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
         let start = words.clone();
         let previous = self.progress.moment.unwrap_or_default();
-        let at =
-            expect::time(&mut words).map_err(|error| with_plausible_unit(error, previous.at))?;
+        let at = read_time(&mut words).map_err(|error| with_plausible_unit(error, previous.at))?;
         let mut moment = Moment::new(at);
         if words.take("after") {
             moment.after = words.value(&phrase!("wants-after"), value::number)?;
@@ -163,7 +163,7 @@ impl Reader {
         }
 
         let error = words.error(words.peek(), phrase!("wants-moment"));
-        let time = expect::time(&mut words)?;
+        let time = read_time(&mut words)?;
         words.end()?;
 
         let without_comment = words.text().split("//").next().unwrap_or_default().trim_end();
