@@ -298,8 +298,7 @@ pub fn why_not_act(act: &Act, refusal: &Refusal, language: Language) -> String {
     if let Some(edit) = Edit::of(act) {
         return why_not_edit(edit, EditRefusal::of(*refusal), language);
     }
-    if matches!(ActKind::of(act), ActKind::Recovery(_))
-        && *refusal == Recovery::NOT_FOR_USER_SERVERS
+    if matches!(ActKind::of(act), ActKind::Recovery(_)) && *refusal == Recovery::USER_SERVER_REFUSAL
     {
         return crate::say!(language, "recovery-user-server").into();
     }

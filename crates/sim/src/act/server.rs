@@ -213,7 +213,7 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
 
     server.disk.crash();
     server.node.crash(server.disk.durable().clone());
-    server.tally.truncate(server.node.log().last_index());
+    server.tally.forget_entries_after(server.node.log().last_index());
     server.status = Status::Down;
 
     // Messages that waited for a frozen server are lost with its process.
@@ -257,7 +257,7 @@ fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     server.status = Status::Down;
 
     server.node.crash(server.disk.durable().clone());
-    server.tally.truncate(server.node.log().last_index());
+    server.tally.forget_entries_after(server.node.log().last_index());
     cluster.record_role_change(position, &before, consequences);
 }
 

@@ -42,7 +42,7 @@ impl EditRefusal {
     pub(crate) const fn released(self, is_paxos: bool) -> Refusal {
         match self {
             Self::OtherAlgorithm if is_paxos => Refusal::NotInPaxos,
-            Self::OtherAlgorithm => Recovery::NOT_FOR_USER_SERVERS,
+            Self::OtherAlgorithm => Recovery::USER_SERVER_REFUSAL,
             Self::NoMessage => Refusal::NoneOnTheirWay,
             Self::NoServer(id) => Refusal::NoSuchServer(id),
             Self::Frozen(id) => Refusal::Frozen(id),
@@ -248,7 +248,7 @@ fn edit_disk(server: &mut Server, Edit { field, value, .. }: Edit) {
             disk.log.delete_from(last.next());
 
             // The entries' times of arrival, their effects and their commit go with them.
-            server.tally.truncate(last);
+            server.tally.forget_entries_after(last);
             server.cached_machine = None;
             server.commit_at_crash = server.commit_at_crash.min(last);
         }

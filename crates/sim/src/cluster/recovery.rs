@@ -45,7 +45,7 @@ pub struct Recovery {
 impl Recovery {
     /// The refusal in a cluster with user servers. [`Refusal`] is released and exhaustive, so it has no variant for
     /// this.
-    pub const NOT_FOR_USER_SERVERS: Refusal = Refusal::NotMembers;
+    pub const USER_SERVER_REFUSAL: Refusal = Refusal::NotMembers;
 }
 
 /// A forced recovery that has happened.

@@ -17,7 +17,7 @@ impl Cluster {
         }
         let runs_user_code = self.settings.own.is_some();
         if runs_user_code {
-            return Err(Recovery::NOT_FOR_USER_SERVERS);
+            return Err(Recovery::USER_SERVER_REFUSAL);
         }
 
         let server = self.server(id).ok_or(Refusal::NoSuchServer(id))?;
@@ -61,7 +61,7 @@ impl Cluster {
 
         let Some(server) = self.servers.get_mut(slot) else { return };
         server.disk.overwrite(disk);
-        server.tally.truncate(last);
+        server.tally.forget_entries_after(last);
         server.cached_machine = None;
         server.commit_at_crash = last;
 

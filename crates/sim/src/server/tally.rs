@@ -56,8 +56,8 @@ impl Tally {
         self.heard.insert(from, now);
     }
 
-    /// Removes the entries after `last`.
-    pub(crate) fn truncate(&mut self, last: Index) {
+    /// Forgets the arrival times of the entries after `last`.
+    pub(crate) fn forget_entries_after(&mut self, last: Index) {
         while self.appended.back().is_some_and(|(index, _)| last < *index) {
             self.appended.pop_back();
         }
@@ -65,7 +65,7 @@ impl Tally {
 
     /// Records `count` entries appended after `previous`, in place of those that were there.
     pub(crate) fn count_appended(&mut self, previous: Index, count: usize, now: Time) {
-        self.truncate(previous);
+        self.forget_entries_after(previous);
         let last = previous.0 + count as u64;
         let first = (previous.0 + 1).max(last.saturating_sub(Self::LAST_ENTRIES as u64 - 1));
         self.appended.extend((first..=last).map(|index| (Index(index), now)));

@@ -32,12 +32,19 @@ impl PropertyBadges {
         let lamps: Vec<Lamp> = lamps.collect();
         let broken = lamps.iter().filter(|lamp| lamp.broken.is_some()).count();
         let mut room = MAX_NAMED.saturating_sub(broken);
-        let (named, others): (Vec<Lamp>, Vec<Lamp>) = lamps.into_iter().partition(|lamp| {
-            let is_of_paper = Property::FIGURE_3.contains(&lamp.property) && 0 < room;
-            room -= usize::from(is_of_paper && lamp.broken.is_none());
-            is_of_paper || lamp.broken.is_some()
-        });
-        Self { named, others: others.into_iter().map(|lamp| lamp.property).collect() }
+
+        let mut badges = Self { named: Vec::new(), others: Vec::new() };
+        for lamp in lamps {
+            if lamp.broken.is_some() {
+                badges.named.push(lamp);
+            } else if Property::FIGURE_3.contains(&lamp.property) && room > 0 {
+                room -= 1;
+                badges.named.push(lamp);
+            } else {
+                badges.others.push(lamp.property);
+            }
+        }
+        badges
     }
 
     pub(super) fn of(shown: &Observed<'_>, log: Option<&Trace>, narrator: &Narrator<'_>) -> Self {
