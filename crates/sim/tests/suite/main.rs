@@ -11,6 +11,7 @@ mod draws;
 mod faults;
 mod flow;
 mod leaderless;
+mod liveness;
 mod members;
 mod oracle;
 mod program;

@@ -1,0 +1,157 @@
+//! The liveness checks against an oracle that knows nothing of timing: it waits much longer.
+//!
+//! A reported stall must never end by itself, and one that outlasts all repairs must be reported.
+
+use crate::common::{Dice, any, ask, put, report, server};
+use raft::Rule;
+use sim::internal::set;
+use sim::{
+    Act, Amount, DiskAct, DiskState, LinkAct, Property, RoleKind, Run, Script, ServerAct, Settings,
+    Span, SpanRange, Target, TimedAction, Violation, World,
+};
+use std::collections::BTreeMap;
+
+/// Longer than any delay in these runs, plus three times the checks' time limit.
+const WAIT: Span = Span::ms(40_000);
+
+/// A run whose script grows while it plays.
+struct Trial {
+    script: Script,
+    run: Run,
+}
+
+impl Trial {
+    fn new(seed: u64, dice: &mut Dice) -> Self {
+        let mut settings = Settings { servers: dice.one_of(&[2, 3, 3, 5]), ..Settings::default() };
+        settings.revision = dice.below(3) as u32;
+        settings.raft.pre_vote = dice.below(4) == 0;
+        if dice.below(3) == 0 {
+            settings.raft.off = settings.raft.off.with(Rule::LostItsIdentity);
+        }
+
+        let script = Script { settings, seed, acts: Vec::new() };
+        Self { run: Run::new(&script), script }
+    }
+
+    fn world(&self) -> &World {
+        self.run.world()
+    }
+
+    fn act_after(&mut self, ms: u64, act: impl Into<Act>) {
+        let at = self.world().now() + Span::ms(ms);
+        self.script.acts.push(TimedAction { at, after: 0, act: act.into() });
+        while self.run.step(&self.script, at).is_some() {}
+    }
+
+    /// Injects a fault of any kind, often one that stalls a cluster or only seems to.
+    fn inject(&mut self, dice: &mut Dice, value: u64) {
+        let ms = dice.one_of(&[1, 60, 400]);
+        let id = server(1 + dice.below(self.world().servers().len() as u64) as u8);
+        match dice.below(8) {
+            0 => {
+                self.act_after(ms, ServerAct::Crash(id));
+                self.act_after(1, ServerAct::Wipe(id));
+                self.act_after(1, ServerAct::Restart(id));
+            }
+            1 => self.act_after(ms, ask(Target::Leader, put("x", value))),
+            2 => {
+                let (name, slow, usual) = dice.one_of(&timing_settings());
+                self.act_after(ms, set::<Act>(name, slow).expect(name));
+                self.act_after(400, set::<Act>(name, usual).expect(name));
+            }
+            _ => {
+                let verb = dice.one_of(&Act::verbs().collect::<Vec<_>>());
+                let act = any(verb, self.world(), dice, value);
+                self.act_after(ms, act);
+            }
+        }
+    }
+
+    fn repair(&mut self) {
+        self.act_after(1, sim::TroubleAct::Calm());
+        self.act_after(1, LinkAct::Heal());
+        for id in self.world().all().iter() {
+            self.act_after(1, DiskAct::Becomes(id, DiskState::Fine));
+            self.act_after(1, ServerAct::Resume(id));
+            self.act_after(1, ServerAct::Restart(id));
+        }
+    }
+
+    /// Plays on without actions, and asserts that no reported stall ends. Returns the reports.
+    fn wait(&mut self) -> Vec<Violation> {
+        let end = self.world().now() + WAIT;
+        let mut stalls: Vec<Violation> = Vec::new();
+        while self.run.step(&self.script, end).is_some() {
+            let world = self.world();
+            let violations = world.record().followed.violations.iter();
+            stalls.extend(violations.filter(|violation| violation.property.is_of_time()));
+            for stall in &stalls {
+                assert!(lasts(stall, world), "{stall:?} ended\n{}", report(&self.script));
+            }
+        }
+        stalls
+    }
+}
+
+/// Settings whose delays can outlast them, each with a slow value and its default.
+fn timing_settings() -> [(&'static str, Amount, Amount); 5] {
+    let usual = Settings::default();
+    let slow = Amount::Range(SpanRange::ms(8_000, 9_000));
+    [
+        ("election timeout", slow, Amount::Range(usual.election_timeout)),
+        ("heartbeat", Amount::Span(Span::ms(9_000)), Amount::Span(usual.heartbeat)),
+        ("disk sync", slow, Amount::Range(usual.disk_sync)),
+        ("disk group-wait", Amount::Span(Span::ms(9_000)), Amount::Span(usual.group_wait)),
+        ("network latency", slow, Amount::Range(usual.link.latency)),
+    ]
+}
+
+fn lasts(stall: &Violation, world: &World) -> bool {
+    if stall.property == Property::AgreementInTime {
+        return world.server(stall.server).unwrap().node().commit_index() < stall.index;
+    }
+    !world.record().followed.change.iter().any(|change| change.to == RoleKind::Leader)
+}
+
+/// True if all servers run at the usual pace, and each counts all of them as voters.
+fn is_whole(world: &World) -> bool {
+    world.servers().iter().all(|server| {
+        server.running().is_some()
+            && server.clock().rate_ppm() == 1_000_000
+            && server.node().configuration().0.voters == world.all()
+    })
+}
+
+/// The property that a repaired cluster violates after the long wait, if any.
+fn remaining_stall(world: &World) -> Option<Property> {
+    let Some(leader) = world.leader() else { return Some(Property::LeaderInTime) };
+    let committed = world.server(leader).unwrap().node().commit_index();
+    let lags = world.servers().iter().any(|server| server.node().commit_index() < committed);
+    lags.then_some(Property::AgreementInTime)
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_stall_is_reported_if_and_only_if_waiting_does_not_end_it() {
+    let mut verdicts: BTreeMap<Option<Property>, u64> = BTreeMap::new();
+    for seed in 0..scale::count(400).max(100) {
+        let dice = &mut Dice(seed);
+        let mut trial = Trial::new(seed, dice);
+        for value in 0..8 {
+            trial.inject(dice, value);
+        }
+        let is_repaired = dice.below(3) > 0;
+        if is_repaired {
+            trial.repair();
+        }
+
+        let stalls = trial.wait();
+        if is_repaired && is_whole(trial.world()) {
+            let reported = stalls.last().map(|stall| stall.property);
+            assert_eq!(reported, remaining_stall(trial.world()), "{}", report(&trial.script));
+            *verdicts.entry(reported).or_default() += 1;
+        }
+    }
+    println!("{verdicts:?}");
+    assert_eq!(verdicts.len(), 3, "{verdicts:?}");
+}
