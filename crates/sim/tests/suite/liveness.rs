@@ -108,7 +108,7 @@ fn timing_settings() -> [(&'static str, Amount, Amount); 5] {
 
 fn lasts(stall: &Violation, world: &World) -> bool {
     if stall.property == Property::AgreementInTime {
-        return world.server(stall.server).unwrap().node().commit_index() < stall.index;
+        return world.server(stall.server).expect("a server").node().commit_index() < stall.index;
     }
     !world.record().followed.change.iter().any(|change| change.to == RoleKind::Leader)
 }
@@ -125,7 +125,7 @@ fn is_whole(world: &World) -> bool {
 /// The property that a repaired cluster violates after the long wait, if any.
 fn remaining_stall(world: &World) -> Option<Property> {
     let Some(leader) = world.leader() else { return Some(Property::LeaderInTime) };
-    let committed = world.server(leader).unwrap().node().commit_index();
+    let committed = world.server(leader).expect("a server").node().commit_index();
     let lags = world.servers().iter().any(|server| server.node().commit_index() < committed);
     lags.then_some(Property::AgreementInTime)
 }
