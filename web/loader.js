@@ -12,6 +12,36 @@
  * @property {string[]} [front] the text nodes of the prerendered first screen
  */
 
+/**
+ * Carries the history's entry through a reload. If the address changes while a reload waits for the network, Chromium
+ * loads the old address without its saved visit.
+ */
+function keepVisitThroughReload() {
+  const key = 'raft-playground.reload';
+  let requested = '';
+  addEventListener('beforeunload', () => { requested = location.href; });
+  addEventListener('pagehide', () => {
+    try {
+      window.sessionStorage.removeItem(key);
+      if (requested !== location.href) window.sessionStorage.setItem(key, JSON.stringify({ requested, address: location.href, state: history.state }));
+    } catch {
+      // The storage is full or disabled.
+    }
+  });
+
+  try {
+    const saved = JSON.parse(window.sessionStorage.getItem(key) ?? '{}');
+    window.sessionStorage.removeItem(key);
+    const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+    if (navigation?.type === 'reload' && saved.requested === location.href) history.replaceState(saved.state, '', saved.address);
+  } catch {
+    // Without storage, the address alone opens the run.
+  }
+}
+
+const isFramed = window.parent !== window;
+if (!isFramed) keepVisitThroughReload();
+
 const root = document.documentElement;
 const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
 // The export to a single file needs the page as it came.
@@ -21,7 +51,6 @@ root.dataset.loader = 'runs';
 const { run } = root.dataset;
 if (run && location.hash.length < 2 && !history.state) location.replace(`#${run}`);
 const query = new URLSearchParams(location.search);
-const isFramed = window.parent !== window;
 if (query.has('embed')) root.dataset.embed = '';
 // From another origin, `embed.js` cannot otherwise tell a slow player from a host's error page.
 if (isFramed) window.parent.postMessage({ raftPlaygroundLoading: true }, '*');

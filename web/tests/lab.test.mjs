@@ -112,6 +112,26 @@ test('a slow reload right after a step keeps the scenario text', async (t) => {
   assert.match(await editor.text(), /# mine$/);
 });
 
+test('a step during a slow reload keeps the scenario text', async (t) => {
+  const page = await openLab(t, here, `${RUN};text`, { width: 1440, height: 900 });
+  const editor = editorOf(page);
+  await editor.fill('raft-scenario 1\nservers 3 # mine');
+  await becomes(() => page.locator('.stage .server').count(), (count) => count === 3);
+
+  await page.route(here.dist.url, async (route) => {
+    await sleep(1500);
+    await route.continue();
+  });
+  const loaded = page.waitForEvent('load');
+  await page.getByRole('button', { name: 'One step forward' }).evaluate((button) => {
+    window.setTimeout(() => button.click(), 300);
+    window.location.reload();
+  });
+  await loaded;
+  assert.match(await editor.text(), /# mine$/);
+  assert.equal(await page.evaluate(() => window.sessionStorage.length), 0);
+});
+
 test('without its download, the scenario editor is a plain field', async (t) => {
   const page = await openLab(t, here, RUN);
   await page.route(/own-editor-\w+\.js/, (route) => route.abort());

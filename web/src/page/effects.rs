@@ -15,8 +15,6 @@ use yew::prelude::*;
 
 /// The delay before the address is updated, in milliseconds. Browsers limit how often it may change.
 const FOLLOW_MS: u32 = 250;
-/// The time after which a navigation that has not replaced the page is taken as cancelled.
-const NAVIGATION_MS: u32 = 30_000;
 /// The delay before the focus is tried again, in milliseconds.
 const FOCUS_MS: u32 = 30;
 
@@ -91,14 +89,6 @@ impl App {
         let link = ctx.link().clone();
         let follow = move || link.send_message(AppMsg::UpdateAddress);
         self.address_timer = Some(Timeout::new(ms, follow));
-    }
-
-    /// Holds a scheduled update back during a navigation. If the address changes while a reload waits for the
-    /// network, Chromium loads the old address without its saved visit.
-    pub(super) fn postpone_address_update(&mut self, ctx: &Context<Self>) {
-        if self.address_timer.is_some() {
-            self.schedule_address_update(ctx, NAVIGATION_MS);
-        }
     }
 
     /// The focus goes there as soon as it can: now, or once it is drawn and no dialog covers it.

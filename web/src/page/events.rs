@@ -34,8 +34,6 @@ pub(crate) enum AppMsg {
     Focus(String, u8),
     /// Updates the address, because the run has paused or the page is left.
     UpdateAddress,
-    /// A reload or another navigation has begun.
-    BeforeUnload,
     /// Opens the exercise of a user server, with the run up to this moment.
     BackToCode,
     /// The page around this one says something.
@@ -51,7 +49,7 @@ pub(crate) enum AppMsg {
 }
 
 /// The listeners of the document and the handler of its keys. Their events go to `sender`.
-pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 7], Callback<KeyboardEvent>) {
+pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<KeyboardEvent>) {
     // A control that was clicked with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
@@ -96,8 +94,6 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 7], Callback<K
     let leave = sender.clone();
     let popped = sender.clone();
     let on_leave = move |_: Event| leave.emit(AppMsg::UpdateAddress);
-    let unloading = sender.clone();
-    let on_before_unload = move |_: Event| unloading.emit(AppMsg::BeforeUnload);
     // Back and Forward bring what was kept; an address that the user typed has nothing with it.
     let on_pop = move |_: Event| {
         // The root shows the first screen or an exercise then.
@@ -124,7 +120,6 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 7], Callback<K
         Listener::new(window.clone().into(), "click", on_click),
         Listener::new(window.clone().into(), "change", on_change),
         Listener::new(window.clone().into(), "paste", on_paste),
-        Listener::new(window.clone().into(), "beforeunload", on_before_unload),
         Listener::new(window.clone().into(), "pagehide", on_leave),
         Listener::new(window.clone().into(), "popstate", on_pop),
         Listener::new(window.into(), "fullscreenchange", on_screen),
