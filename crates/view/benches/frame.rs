@@ -20,12 +20,15 @@ const ROUNDS: usize = 200;
 fn played(records: u64) -> Store {
     let mut store = Store::open("https://example.org/", "", Language::ENGLISH, Theme::System);
     store.dispatch(Msg::Speed(40));
+
+    // Each action encodes all earlier ones for the link, so a longer run gets longer pauses, not more actions.
+    let ticks_per_step = 8 * records.div_ceil(30_000);
     let mut step = 0_u64;
     while Frame::of(&store).timeline.record < records {
         if !store.is_moving() {
             store.dispatch(Msg::PlayOrPause);
         }
-        for _ in 0..8 {
+        for _ in 0..ticks_per_step {
             store.dispatch(Msg::Tick(16.0));
         }
         let server = NodeId::new((step / 2 % 5 + 1) as u8).expect("S1 to S5");
