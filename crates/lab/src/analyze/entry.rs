@@ -18,6 +18,9 @@ pub(super) struct EntryReport {
     index: usize,
     /// The answers from the logs alone.
     sentences: Vec<String>,
+    /// The questions that the logs leave open.
+    #[serde(skip)]
+    goals: Vec<Goal>,
     searches: Vec<Search>,
 }
 
@@ -38,12 +41,11 @@ pub(super) fn vote_line((is_granted, voters, reason): &(bool, String, &str)) -> 
 }
 
 impl EntryReport {
-    /// Answers whether an entry can be lost, and whether its server can be elected. Each question that the logs
-    /// leave open gets a search of up to `seconds`. Without an index, the entry is the server's last.
+    /// Answers from the logs alone whether an entry can be lost, and whether its server can be elected.
+    /// Without an index, the entry is the server's last.
     pub(super) fn of(
         timeline: &Timeline,
         (id, index): (NodeId, Option<usize>),
-        seconds: u64,
         language: Language,
     ) -> Result<Self> {
         let server_count = timeline.world().servers().len();
@@ -81,11 +83,20 @@ impl EntryReport {
         sentences.extend(answers.unsupported.map(str::to_owned));
         sentences.extend(answers.assumptions);
 
-        let mut searches = Vec::new();
-        for goal in goals {
-            searches.push(Search::run(timeline, goal, seconds, language)?);
+        Ok(Self { server: id.to_string(), index, sentences, goals, searches: Vec::new() })
+    }
+
+    /// Searches for up to `seconds` for each question that the logs leave open.
+    pub(super) fn search(
+        &mut self,
+        timeline: &Timeline,
+        seconds: u64,
+        language: Language,
+    ) -> Result<()> {
+        for goal in &self.goals {
+            self.searches.push(Search::run(timeline, *goal, seconds, language)?);
         }
-        Ok(Self { server: id.to_string(), index, sentences, searches })
+        Ok(())
     }
 
     pub(super) fn text(&self, home: &str) -> String {

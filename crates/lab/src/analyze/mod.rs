@@ -15,7 +15,7 @@ use raft::{NodeId, NodeSet};
 use scenario::internal::typography::join;
 use scenario::{Language, Run};
 use serde::Serialize;
-use sim::{Time, World};
+use sim::{Time, Timeline, World};
 use std::process::ExitCode;
 
 /// The answers. A missing one is not known.
@@ -73,13 +73,15 @@ pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
 
     analysis.can_search = refusal(playback.timeline(), Goal::Violation(None)).is_none();
     if let Some(entry) = args.entry {
-        analysis.entry = Some(EntryReport::of(playback.timeline(), entry, args.seconds, language)?);
+        analysis.entry = Some(EntryReport::of(playback.timeline(), entry, language)?);
     }
-    if args.violation {
-        let search =
-            Search::run(playback.timeline(), Goal::Violation(None), args.seconds, language)?;
-        analysis.violation = Some(search);
+
+    // The answers about an entry are printed even if a search is refused.
+    let result = run_searches(args, playback.timeline(), &mut analysis).map(|()| ExitCode::SUCCESS);
+    if result.is_err() && analysis.entry.is_none() {
+        return result;
     }
+
     let world = playback.timeline().world();
     analysis.recovery = recovery::costs(world, language);
 
@@ -90,7 +92,20 @@ pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
         report(args, &analysis, world, home)
     };
     print(&(output + "\n"))?;
-    Ok(ExitCode::SUCCESS)
+    result
+}
+
+/// Adds the results of the searches that the options ask for, up to the first that is refused.
+fn run_searches(args: &Analyze, timeline: &Timeline, analysis: &mut Analysis) -> Result<()> {
+    let language = args.language.value;
+    if let Some(entry) = &mut analysis.entry {
+        entry.search(timeline, args.seconds, language)?;
+    }
+    if args.violation {
+        let search = Search::run(timeline, Goal::Violation(None), args.seconds, language)?;
+        analysis.violation = Some(search);
+    }
+    Ok(())
 }
 
 /// The answers that the options ask for. Without options, the costs of a recovery appear only if one is needed.

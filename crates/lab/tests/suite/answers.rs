@@ -234,3 +234,12 @@ fn end_stands_for_the_time_of_the_outcome() {
         assert_eq!(on(&[command, "-", flag, "end"], run), (0, expected));
     }
 }
+
+#[test]
+fn a_refused_search_keeps_the_other_answers() {
+    let table = "raft-scenario 1\nservers 3\nlog S1 1 2\nlog S2 2 2";
+    let words = ["analyze", "-", "--entry", "S1", "--violation", "--seconds", "0"];
+    let (code, output, errors) = lab(&words, table);
+    assert!(code == 2 && !errors.is_empty(), "{errors}");
+    assert!(output.contains("Can entry 2, from term 2, still be lost?"), "{output}");
+}
