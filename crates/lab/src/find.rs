@@ -27,6 +27,7 @@ const SEED_STRIDE: u64 = 1_000;
 /// Runs the search that the arguments select. A finding makes the exit code a failure, except with `--all-rules`.
 pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     if !args.merge.is_empty() {
+        warn_of_options_beside_merge(args);
         return merge::merge(&args.merge);
     }
 
@@ -100,6 +101,21 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     }
     interrupt::install()?;
     search(args, campaign, user_server.as_ref())
+}
+
+/// Warns of the options that seem to filter or format the merged runs, but apply only to a search.
+fn warn_of_options_beside_merge(args: &Find) {
+    let options = [
+        ("--property", args.property.is_some()),
+        ("--server", args.server.is_some()),
+        ("--faults", !args.faults.is_empty()),
+        ("--json", args.json),
+    ];
+    for (option, is_given) in options {
+        if is_given {
+            note!("warning: --merge ignores {option}; pass it to the search of each shard");
+        }
+    }
 }
 
 /// Refuses a moment from which the search cannot continue.

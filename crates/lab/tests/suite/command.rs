@@ -367,6 +367,10 @@ fn the_parts_of_a_search_are_merged() {
     let (code, merged, _) = lab(&["find", "--merge", files[0], files[1]], "");
     assert_eq!(code, 1);
     assert_eq!(merged.matches("raft-scenario 1").count(), 1, "{merged}");
+    for option in [&["--property", "election-safety"][..], &["--server", "raft.js"], &["--json"]] {
+        let (code, _, errors) = lab(&[&["find", "--merge", files[0]], option].concat(), "");
+        assert!(code == 1 && errors.contains(&format!("ignores {}", option[0])), "{errors}");
+    }
     let clean = lab(&["find", "--records", "1000", "--json"], "").1;
     for (text, exit, says) in [
         (clean.as_str(), 0, "nothing found in "),
