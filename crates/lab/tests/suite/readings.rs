@@ -5,7 +5,7 @@ use crate::verdicts::on;
 use std::fs;
 
 /// Lines, and a part of the warning that shows their reading.
-const DOUBTFUL: [(&str, &str); 20] = [
+const DOUBTFUL: [(&str, &str); 23] = [
     ("at 400ms put a+=1", "“a+” is read as one key or value"),
     ("at 400ms put x:1 y:2", "“x:1” is read as one key or value"),
     ("at 400ms put x 1(first)", "including its “(”"),
@@ -21,6 +21,9 @@ const DOUBTFUL: [(&str, &str); 20] = [
     ("at 400ms as C2 put x 1;", "“1;” is read as one key or value"),
     ("log S1 1:x=1，2:y=2", "“1，2:y=2” is read as one key or value"),
     ("election timeout 150 300ms", "two numbers are read as one value, 150300ms"),
+    ("election timeout 1..2s500ms", "this is read as: election timeout 1.5s..2.5s"),
+    ("at 1s set disk sync 1-2ms 500us", "this is read as: disk sync 1.5ms..2.5ms"),
+    ("election timeout 0.1...5s", "this is read as: election timeout 100ms..500ms"),
     ("at 1 500ms crash S1", "two numbers are read as one value, 1500ms"),
     ("at 1s partition S1 (leader) S2 | S3 S4 S5", "partition S1 | leader | S2 | S3 S4 S5"),
     ("log S1 112", "with each digit, write 1 1 2"),
@@ -43,6 +46,14 @@ fn a_line_with_one_meaning_gets_no_warning() {
         expect finally leader has x = 1\nexpect finally leader has z = 1";
     let (code, text) = on(&["check", "-"], lines);
     assert!(code == 0 && text.lines().count() == 2, "{text}");
+}
+
+#[test]
+fn a_range_with_one_meaning_gets_no_warning() {
+    for range in ["1s..2s500ms", "1..2.5s", "1s500ms-2s", "160 ms to 300 ms", ".5-1s"] {
+        let (code, text) = on(&["link", "-"], &format!("election timeout {range}"));
+        assert!(code == 0 && !text.contains("warning"), "{range}: {text}");
+    }
 }
 
 #[test]

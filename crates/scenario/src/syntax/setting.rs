@@ -4,6 +4,7 @@ use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
 use crate::syntax::value::{self, Percent};
 use crate::syntax::words::Words;
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
@@ -45,7 +46,8 @@ pub(crate) fn name(words: &mut Words<'_>) -> Result<&'static Setting, ParseError
 pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount, ParseError> {
     words.take("=");
     let word = words.peek();
-    let start = words.clone();
+    let whole_value = joined_rest(words.clone());
+
     let amount = if setting.bounds == Bounds::Rules {
         Amount::Rules(rules(words)?)
     } else {
@@ -53,7 +55,7 @@ pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount,
         let first = words.value(&expected, read)?;
         // `10 ms .. 20 ms` begins with a value of its own.
         let goes_on = matches!(setting.bounds, Bounds::Range(..)) && words.peek().is_some();
-        if goes_on && let Some(amount) = whole_line(start, read) {
+        if goes_on && let Some(amount) = read(&whole_value) {
             words.skip_all();
             amount
         } else {
@@ -64,16 +66,21 @@ pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount,
         return Err(words.error(word, within(setting.bounds)));
     }
     words.end()?;
+
+    if matches!(amount, Amount::Range(_)) && value::is_doubtful_range(&whole_value) {
+        let reading = format!("{} {}", setting.name, say(amount));
+        words.warn(phrase!("warn-read-as", line = reading));
+    }
     Ok(amount)
 }
 
-/// All that is left of the line as one value.
-fn whole_line(mut words: Words<'_>, read: fn(&str) -> Option<Amount>) -> Option<Amount> {
+/// All that is left of the line as one word, with `..` for "to".
+fn joined_rest(mut words: Words<'_>) -> String {
     let mut joined = String::new();
     while let Some(word) = words.next() {
         joined.push_str(if word.text.eq_ignore_ascii_case("to") { ".." } else { word.text });
     }
-    read(&joined)
+    joined
 }
 
 /// The expected form of a value of one word, and its parser.

@@ -43,13 +43,25 @@ const fn is_of_number(sign: char) -> bool {
 
 /// `10ms..20ms`, or `10ms` for always the same. In `10-20ms` the unit belongs to both.
 pub(crate) fn span_range(word: &str) -> Option<SpanRange> {
-    let between = ["..", "-", "–", "~"];
-    let Some((least, max)) = between.iter().find_map(|sign| word.split_once(sign)) else {
+    let Some((least, max)) = range_ends(word) else {
         return span(word).map(SpanRange::always);
     };
     let unit = max.trim_start_matches(is_of_number);
     let least = span(least).or_else(|| span(&format!("{least}{unit}")))?;
     Some(SpanRange { least, most: span(max)? })
+}
+
+fn range_ends(word: &str) -> Option<(&str, &str)> {
+    ["..", "-", "–", "~"].iter().find_map(|separator| word.split_once(separator))
+}
+
+/// True if [`span_range`] may read a range otherwise than it is meant: `1..2s500ms` begins at 1.5 s, and `0.1...5s`
+/// ends at 0.5 s. Released scenarios must keep these readings.
+pub(crate) fn is_doubtful_range(word: &str) -> bool {
+    let Some((least, max)) = range_ends(word) else { return false };
+    let unit = max.trim_start_matches(is_of_number);
+    let borrows_a_number = span(least).is_none() && unit.contains(is_of_number);
+    borrows_a_number || word.contains("...")
 }
 
 /// The parts per million in one per cent.

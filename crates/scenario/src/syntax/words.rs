@@ -21,8 +21,8 @@ pub(crate) struct Words<'a> {
     code: usize,
     /// The number of bytes of `text` that have been read.
     read: usize,
-    /// The place for the last value that was read from two numbers, such as `150300ms` from `150 300ms`.
-    joined: Option<&'a RefCell<Option<String>>>,
+    /// The place for a warning about a doubtful reading, such as `150300ms` from `150 300ms`.
+    warning: Option<&'a RefCell<Option<Phrase>>>,
 }
 
 /// A word and where it begins.
@@ -55,12 +55,19 @@ pub(crate) fn comment(text: &str) -> Option<usize> {
 
 impl<'a> Words<'a> {
     pub(crate) fn new(line: u32, text: &'a str) -> Self {
-        Self { line, text, code: comment(text).unwrap_or(text.len()), read: 0, joined: None }
+        Self { line, text, code: comment(text).unwrap_or(text.len()), read: 0, warning: None }
     }
 
-    /// The same words, which write into `joined` if they read two numbers as one value.
-    pub(crate) const fn recording_joins(self, joined: &'a RefCell<Option<String>>) -> Self {
-        Self { joined: Some(joined), ..self }
+    /// The same words, which write into `warning` if a value may be meant otherwise than it is read.
+    pub(crate) const fn warning_into(self, warning: &'a RefCell<Option<Phrase>>) -> Self {
+        Self { warning: Some(warning), ..self }
+    }
+
+    /// Records a warning about this line, if the caller has asked for one.
+    pub(crate) fn warn(&self, phrase: Phrase) {
+        if let Some(warning) = self.warning {
+            warning.replace(Some(phrase));
+        }
     }
 
     /// The same line from its beginning.
@@ -99,7 +106,7 @@ impl<'a> Words<'a> {
     where
         'a: 'b,
     {
-        Words { read: self.read, joined: self.joined, ..Words::new(self.line, text) }
+        Words { read: self.read, warning: self.warning, ..Words::new(self.line, text) }
     }
 
     /// Skips the rest of the line.
@@ -170,8 +177,8 @@ impl<'a> Words<'a> {
             joins_numbers |= joined.ends_with(is_digit) && next.text.starts_with(is_digit);
             joined.push_str(next.text);
             if let Some(value) = read(&joined) {
-                if joins_numbers && let Some(note) = self.joined {
-                    note.replace(Some(joined));
+                if joins_numbers {
+                    self.warn(phrase!("warn-joined", value = joined));
                 }
                 *self = ahead;
                 return Ok(value);

@@ -54,13 +54,13 @@ impl Reader {
         self.try_rewrites(words, error, before)
     }
 
-    /// Reads a line, and warns if it has taken two numbers for one.
+    /// Reads a line, and warns if a value may be meant otherwise than it is read.
     fn read_with_warnings(&mut self, words: Words<'_>) -> Result<(), ParseError> {
         let line = words.line();
-        let joined = RefCell::new(None);
-        self.parse_line(words.recording_joins(&joined))?;
-        if let Some(value) = joined.into_inner() {
-            self.leniency_warnings.push((line, phrase!("warn-joined", value = value)));
+        let warning = RefCell::new(None);
+        self.parse_line(words.warning_into(&warning))?;
+        if let Some(warning) = warning.into_inner() {
+            self.leniency_warnings.push((line, warning));
         }
         Ok(())
     }
