@@ -90,47 +90,31 @@ test('the run follows the scenario text, a line leads to its moment, and a lesso
   await page.locator('.is-presented').getByText('S2 is down.').waitFor();
 });
 
-test('a slow reload right after a step keeps the scenario text', async (t) => {
-  const page = await openLab(t, here, `${RUN};text`, { width: 1440, height: 900 });
-  const editor = editorOf(page);
-  await editor.fill('raft-scenario 1\nservers 3 # mine');
-  await becomes(() => page.locator('.stage .server').count(), (count) => count === 3);
-  await becomes(() => page.evaluate(() => window.history.state?.draft ?? ''), (draft) => draft.endsWith('# mine'));
+for (const when of ['before', 'during']) {
+  test(`a step ${when} a slow reload keeps the scenario text`, async (t) => {
+    const page = await openLab(t, here, `${RUN};text`, { width: 1440, height: 900 });
+    const editor = editorOf(page);
+    await editor.fill('raft-scenario 1\nservers 3 # mine');
+    await becomes(() => page.locator('.stage .server').count(), (count) => count === 3);
+    await becomes(() => page.evaluate(() => window.history.state?.draft ?? ''), (draft) => draft.endsWith('# mine'));
 
-  // The step's update of the address falls due while the reload waits for the network.
-  await page.route(here.dist.url, async (route) => {
-    await sleep(1000);
-    await route.continue();
+    // The step's update of the address falls due while the reload waits for the network.
+    await page.route(here.dist.url, async (route) => {
+      await sleep(1500);
+      await route.continue();
+    });
+    const loaded = page.waitForEvent('load');
+    await page.getByRole('button', { name: 'One step forward' }).evaluate(async (button, isBefore) => {
+      if (isBefore) button.click();
+      else window.setTimeout(() => button.click(), 300);
+      await Promise.resolve();
+      window.location.reload();
+    }, when === 'before');
+    await loaded;
+    assert.match(await editor.text(), /# mine$/);
+    assert.equal(await page.evaluate(() => window.sessionStorage.length), 0);
   });
-  const loaded = page.waitForEvent('load');
-  await page.getByRole('button', { name: 'One step forward' }).evaluate(async (button) => {
-    button.click();
-    await Promise.resolve();
-    window.location.reload();
-  });
-  await loaded;
-  assert.match(await editor.text(), /# mine$/);
-});
-
-test('a step during a slow reload keeps the scenario text', async (t) => {
-  const page = await openLab(t, here, `${RUN};text`, { width: 1440, height: 900 });
-  const editor = editorOf(page);
-  await editor.fill('raft-scenario 1\nservers 3 # mine');
-  await becomes(() => page.locator('.stage .server').count(), (count) => count === 3);
-
-  await page.route(here.dist.url, async (route) => {
-    await sleep(1500);
-    await route.continue();
-  });
-  const loaded = page.waitForEvent('load');
-  await page.getByRole('button', { name: 'One step forward' }).evaluate((button) => {
-    window.setTimeout(() => button.click(), 300);
-    window.location.reload();
-  });
-  await loaded;
-  assert.match(await editor.text(), /# mine$/);
-  assert.equal(await page.evaluate(() => window.sessionStorage.length), 0);
-});
+}
 
 test('without its download, the scenario editor is a plain field', async (t) => {
   const page = await openLab(t, here, RUN);
