@@ -96,7 +96,7 @@ fn player() -> Outcome {
     setup::node()?;
     for package in [&player, &folder()] {
         setup::licenses::copy_to(package)?;
-        let mut pack = run::program("npm");
+        let mut pack = run::npm();
         run::answer(pack.current_dir(package).args(["pack", "--pack-destination"]).arg(&packages))?;
     }
     let name = format!("raft-playground-{}", env!("CARGO_PKG_VERSION"));

@@ -41,7 +41,7 @@ fn present() -> Outcome<String> {
     if release(version).is_none_or(|release| release < OLDEST) {
         return Err(format!("{wanted}, found {version}"));
     }
-    run::answer(run::program("npm").arg("--version")).map_err(|why| format!("{wanted}: {why}"))?;
+    run::answer(run::npm().arg("--version")).map_err(|why| format!("{wanted}: {why}"))?;
     Ok(version.to_string())
 }
 
@@ -69,7 +69,7 @@ pub(super) fn packages(folder: &Path) -> Outcome<PathBuf> {
 
 /// `npm` in `folder`, without messages about anything else.
 pub(super) fn npm(folder: &Path) -> Command {
-    let mut npm = run::program("npm");
+    let mut npm = run::npm();
     npm.arg("--prefix").arg(folder).args(["--no-audit", "--no-fund", "--no-update-notifier"]);
     npm
 }
