@@ -123,18 +123,37 @@ test('the last five runs are kept, and each opens from the menu', async (t) => {
   await tab.locator('.lesson .note', { hasText: 'Run 6' }).waitFor();
 });
 
-test('the run that release eb15225b stored opens whole, also after a newer one', async (t) => {
-  const { stored, digest } = JSON.parse(readFileSync(new URL('last-run-1.json', import.meta.url), 'utf8'));
-  const open = await browser(t);
-  const tab = await open(ELECTED);
-  await tab.evaluate((run) => window.localStorage.setItem('raft-playground.run', JSON.stringify(run)), stored);
-  const continued = await open('#continue');
+for (const [release, key, file] of [['eb15225b', 'run', 'last-run-1.json'], ['67024a0c', 'runs', 'recent-runs-1.json']]) {
+  test(`the run that release ${release} stored opens whole, also after a newer one`, async (t) => {
+    const { stored, digest } = JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
+    const open = await browser(t);
+    const tab = await open(ELECTED);
+    await tab.evaluate((item) => window.localStorage.setItem(...item), [`raft-playground.${key}`, JSON.stringify(stored)]);
+    const continued = await open('#continue');
 
-  await click(tab, 'Crash the leader');
-  await (await recentRuns(tab)).last().click();
-  for (const page of [continued, tab]) {
-    await page.locator('.lesson .note', { hasText: '재고 15 was never sent.' }).waitFor();
-    await page.getByRole('button', { name: '2 branches' }).waitFor();
-    assert.equal(await page.locator('.bar .badge').getAttribute('data-engine'), digest);
+    await click(tab, 'Crash the leader');
+    await (await recentRuns(tab)).last().click();
+    for (const page of [continued, tab]) {
+      await page.locator('.lesson .note', { hasText: '재고 15 was never sent.' }).waitFor();
+      await page.getByRole('button', { name: '2 branches' }).waitFor();
+      assert.equal(await page.locator('.bar .badge').getAttribute('data-engine'), digest);
+    }
+  });
+}
+
+test('a run with a note outlasts newer runs, and the edits of one text are one run', async (t) => {
+  const tab = await (await browser(t))(ELECTED);
+  await addNote(tab, 'Keep me');
+  await tab.goto(`${here.dist.url}#servers=3&at=1s;text`);
+  for (const time of [12, 13, 14]) {
+    await editorOf(tab).fill(`raft-scenario 1\nsite a S1 S2\nsite b S3\nrtt a b ${time}ms\nat 1s crash b\n`);
+    await click(tab, 'Run');
   }
+  assert.deepEqual(await names(tab), ['Untitled run', 'Keep me']);
+
+  for (const seed of [1, 2, 3, 4, 5]) {
+    await tab.goto(`${here.dist.url}#servers=3&seed=${seed}&at=1s`);
+    await click(tab, 'Crash the leader');
+  }
+  assert.deepEqual(await names(tab), [...Array(4).fill('Untitled run'), 'Keep me']);
 });

@@ -8,7 +8,8 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 pub(super) fn list(language: Language) -> Html {
-    let runs = ports::recent_runs();
+    let mut runs = ports::recent_runs();
+    RecentRun::limit(&mut runs, RecentRun::OFFERED, 0);
     if runs.is_empty() || ports::is_embedded() {
         return Html::default();
     }
@@ -17,7 +18,7 @@ pub(super) fn list(language: Language) -> Html {
         <section class="recent-runs">
             <h3>{ say!(language, "recent-runs") }</h3>
             <ul class="choices">
-                { for runs.iter().take(RecentRun::OFFERED).map(|run| item(run, language)) }
+                { for runs.iter().map(|run| item(run, language)) }
             </ul>
         </section>
     }

@@ -176,6 +176,22 @@ impl Visit {
         Some(Scenario { script, ..texts })
     }
 
+    /// True if it has more than one branch.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_branches(&self) -> bool {
+        self.branches.len() > 1
+    }
+
+    /// True if any branch has notes, or one is being written.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_notes(&self) -> bool {
+        let of_other_branches = self.branches.iter().filter_map(|branch| branch.notes.as_ref());
+        of_other_branches.chain(&self.note).any(|text| !text.is_empty())
+            || self.scenario().is_some_and(|scenario| !scenario.notes.is_empty())
+    }
+
     /// True if it, or a state that Undo returns to, is in a lesson of the course.
     #[doc(hidden)]
     #[must_use]

@@ -21,7 +21,7 @@ pub(crate) struct Past {
     pub(crate) has_work: bool,
     /// Grows whenever the run is changed or replaced.
     pub(crate) revision: u64,
-    /// Grows whenever the run is replaced by another, but not by further typing.
+    /// Grows whenever the run is replaced by another.
     pub(crate) run_number: u64,
     /// The view whose opening added the current entry to the browser's history, if that is all that the entry adds.
     pub(crate) entry_view: Option<View>,

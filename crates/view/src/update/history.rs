@@ -98,7 +98,7 @@ impl Store {
         // All typing between two other changes is one step.
         let continues_typing = cause == Cause::Typing && self.past.is_typing;
         change.label = core::mem::take(&mut self.past.label);
-        if matches!(change.label, Label::Run | Label::Answer) && !continues_typing {
+        if matches!(change.label, Label::Run | Label::Answer) {
             self.past.run_number += 1;
         }
         if is_changed && !matches!(cause, Cause::Undo | Cause::Redo) {

@@ -24,4 +24,5 @@ mod toolbox;
 mod trials;
 mod undo;
 mod user_code;
+mod versions;
 mod walkthrough;

@@ -3,6 +3,8 @@
 //! Invariant: a tab replaces only the version of a run that it has opened or stored itself. If another tab has changed
 //! that run meanwhile, both versions stay (`web/tests/tabs.test.mjs`).
 
+use super::versions::is_next_version;
+use crate::state::choice::Tool;
 use crate::state::store::Store;
 use playback::Visit;
 use scenario::{Language, say};
@@ -24,6 +26,14 @@ impl RecentRun {
     pub const OFFERED: usize = 5;
     /// The maximum number of characters in a name.
     const MAX_NAME: usize = 60;
+
+    /// Shortens a list to `count` runs. The oldest without notes go first, and those up to `current` stay.
+    pub fn limit(runs: &mut Vec<Self>, count: usize, current: usize) {
+        while runs.len() > count {
+            let plain = (current + 1..runs.len()).rfind(|place| !runs[*place].visit.has_notes());
+            runs.remove(plain.unwrap_or(runs.len() - 1));
+        }
+    }
 
     /// Its title or else its first note, and a line with its size.
     #[must_use]
@@ -54,7 +64,6 @@ pub struct RunKeeper {
     /// The shown run as this tab has opened it, or stored it last.
     version: Option<Visit>,
     run_number: u64,
-    title: String,
     /// True if that run was among the recent ones when it was opened.
     is_continued: bool,
     had_work: bool,
@@ -80,15 +89,22 @@ impl RunKeeper {
             runs.retain(|run| !self.is_ours(&run.visit));
         }
 
-        let title = store.play.lesson().map_or("", |it| it.scenario.title.read(Language::ENGLISH));
-        let is_next_version = has_work && !is_undo && self.is_succeeded_by(title);
-        if is_removed || is_opened && !is_next_version {
+        let is_typed = store.scenario.draft.as_ref().is_some_and(|draft| draft.is_applied)
+            && store.past.is_typing;
+        let is_successor =
+            is_opened && (has_work || is_typed) && self.is_succeeded_by(store, &visit, is_undo);
+        if is_removed || is_opened && !is_successor {
+            if has_work {
+                self.hand_over_draft(
+                    visit.draft.as_ref().or(store.scenario.written.as_ref()),
+                    runs,
+                );
+            }
             self.is_continued = runs.iter().any(|run| is_same_work(&run.visit, &visit));
             self.version = Some(visit.clone());
         }
         self.run_number = store.past.run_number;
         self.had_work = has_work;
-        title.clone_into(&mut self.title);
 
         let is_changed = !self.is_ours(&visit);
         let has_text =
@@ -103,10 +119,31 @@ impl RunKeeper {
         true
     }
 
-    /// True if a new run of the user takes the place of the shown one: that was at most its draft, or has its title.
-    fn is_succeeded_by(&self, title: &str) -> bool {
-        let was_stored = self.had_work || self.is_continued;
-        !was_stored || !title.is_empty() && title == self.title
+    /// True if a new run of the user takes the place of the shown one: that was at most its draft, or its
+    /// previous version.
+    fn is_succeeded_by(&self, store: &Store, visit: &Visit, is_undo: bool) -> bool {
+        let Some(version) = &self.version else { return false };
+        if !self.had_work && !self.is_continued {
+            return !is_undo;
+        }
+
+        // A text describes only one branch.
+        if version.has_branches() {
+            return false;
+        }
+        let (Some(old), Some(new)) = (version.scenario(), visit.scenario()) else { return false };
+        let is_edited = store.drawer.tool == Some(Tool::Text) || store.scenario.written.is_some();
+        let has_same_title = !old.title.is_empty() && old.title == new.title;
+        (is_edited || has_same_title) && is_next_version(&old, &new)
+    }
+
+    /// Removes a text from the run beside which it was written, because it has become a run of its own.
+    fn hand_over_draft(&self, text: Option<&String>, runs: &mut [RecentRun]) {
+        for run in runs {
+            if run.visit.draft.as_ref() == text && self.is_ours(&run.visit) {
+                run.visit.draft = None;
+            }
+        }
     }
 
     fn is_ours(&self, visit: &Visit) -> bool {
@@ -129,7 +166,7 @@ impl RunKeeper {
 
         self.version = Some(run.visit.clone());
         runs.insert(place, run);
-        runs.truncate(RecentRun::OFFERED + 1);
+        RecentRun::limit(runs, RecentRun::OFFERED + 1, place);
     }
 }
 

@@ -18,6 +18,7 @@ mod pair;
 mod pins;
 mod questions;
 mod quorum;
+mod recent;
 mod recovery;
 mod shortcuts;
 mod sites;

@@ -1,0 +1,52 @@
+//! The difference between an edit of a scenario and another scenario. An edit replaces its recent run.
+
+use scenario::{Language, Scenario, Text};
+use sim::Script;
+
+/// True if `new` is the next version of `old`: it keeps the notes, and either the title or most of the script.
+pub(super) fn is_next_version(old: &Scenario, new: &Scenario) -> bool {
+    // A text that changes along with the script describes another run, however similar its words are.
+    let may_reword = old.script == new.script;
+    let keeps_notes = old.notes.iter().all(|note| {
+        note.text.is_empty()
+            || new.notes.iter().any(|other| keeps_text(&note.text, &other.text, may_reword))
+    });
+    if !keeps_notes {
+        return false;
+    }
+
+    if old.title.is_empty() {
+        keeps_most(&old.script, &new.script)
+    } else {
+        may_reword || old.title == new.title
+    }
+}
+
+/// True if `new` has the words of `old` in every language.
+fn keeps_text(old: &Text, new: &Text, may_reword: bool) -> bool {
+    Language::ALL.iter().all(|language| {
+        let old = old.get(*language).unwrap_or_default();
+        let new = new.get(*language).unwrap_or_default();
+        new.contains(old) || may_reword && is_reworded(old, new)
+    })
+}
+
+/// True if one edit, which deletes at most half of `old`, gives `new`.
+fn is_reworded(old: &str, new: &str) -> bool {
+    let prefix = old.chars().zip(new.chars()).take_while(|(one, other)| one == other);
+    let suffix = old.chars().rev().zip(new.chars().rev()).take_while(|(one, other)| one == other);
+    prefix.count() + suffix.count() >= old.chars().count() / 2
+}
+
+/// True if at least half of the script's parts remain: its seed, its settings and each moment with actions.
+fn keeps_most(old: &Script, new: &Script) -> bool {
+    let mut parts = 2;
+    let mut kept = usize::from(old.seed == new.seed) + usize::from(old.settings == new.settings);
+    for moment in old.acts.chunk_by(|one, other| one.at == other.at) {
+        parts += 1;
+        if new.acts.iter().any(|timed| timed.act == moment[0].act) {
+            kept += 1;
+        }
+    }
+    2 * kept >= parts
+}
