@@ -72,6 +72,7 @@
     /** The scenario file that `src` names: `{ src, text }`, without the text while it loads. */
     #file;
     #alert = Object.assign(document.createElement('p'), { role: 'alert' });
+    #taskAlert = this.#alert.cloneNode();
     #height = 360;
     #hasTask;
     #button = document.createElement('button');
@@ -138,21 +139,24 @@
 
     /** Says why the player did not start, with ways to go on. The frame stays, in case it is only late. */
     #fail(says) {
-      const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
-      const retry = () => {
+      this.#offerRetry(this.#alert, says, () => {
         this.#frame?.remove();
         this.#frame = undefined;
         this.#begin();
         this.play().catch(() => {});
-      };
-      this.#alert.className = 'failed';
-      this.#alert.replaceChildren(
+      });
+      this.#break(says);
+    }
+
+    #offerRetry(alert, says, retry) {
+      const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
+      alert.className = 'failed';
+      alert.replaceChildren(
         create('span', { textContent: `Raft Playground: ${says}` }),
         create('button', { textContent: 'Retry', onclick: retry }),
         create('a', { textContent: 'Open in the playground', target: '_blank', href: Object.assign(this.#isPlayer ? new URL(this.#frame.src) : this.#address(), { search: '' }) }),
       );
-      this.shadowRoot.append(this.#alert);
-      this.#break(says);
+      this.shadowRoot.append(alert);
     }
 
     /** Shows an error in place of the run. */
@@ -496,8 +500,14 @@
 
     #showTask(task) {
       this.#button.hidden = this.#hasTask = task?.goal !== '';
-      tasks ??= new Promise((onload) => document.head.append(Object.assign(document.createElement('script'), { src: `${HOME}embed-task.js`, onload }))).then((event) => event.target.show);
-      tasks.then((show) => show(this, task));
+      tasks ??= new Promise((onload, onerror) => document.head.append(Object.assign(document.createElement('script'), { src: `${HOME}embed-task.js`, onload, onerror }))).then((event) => event.target.show);
+      tasks.then((show) => {
+        show(this, task);
+        this.#taskAlert.remove();
+      }).catch(() => {
+        tasks = undefined;
+        this.#offerRetry(this.#taskAlert, 'embed-task.js did not load. Check the network.', () => this.#showTask(task));
+      });
     }
 
     #tell(event, detail) {

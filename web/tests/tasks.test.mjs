@@ -84,3 +84,18 @@ test('a crash at the end of a recording plays on to an election, and Start again
   const { playing, time } = await state();
   assert.deepEqual([playing, time], [false, 430]);
 });
+
+test('a task whose script does not arrive says so, and Retry brings its buttons', async (t) => {
+  for (const html of Object.values(SOURCES).slice(0, 2)) {
+    const { page } = await open(t, html(), { reducedMotion: 'reduce' });
+    await page.route('**/embed-task.js', (route) => route.abort());
+    await page.reload();
+    await page.getByRole('alert').getByText('embed-task.js').waitFor();
+
+    await page.unroute('**/embed-task.js');
+    await page.getByRole('button', { name: 'Retry' }).click();
+    await page.getByRole('button', { name: 'Write x = 2' }).click();
+    await page.frameLocator('iframe').getByText('on 2 of 5 servers').waitFor();
+    assert.equal(await page.getByRole('alert').count(), 0);
+  }
+});
