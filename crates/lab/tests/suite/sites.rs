@@ -167,3 +167,12 @@ fn scaled_times_are_called_scaled_where_they_are_compared() {
         "{text}"
     );
 }
+
+#[test]
+fn a_name_is_no_formula_in_csv() {
+    let text = "raft-scenario 1\nsite =1+1 S1\nsite +dr S2\nsite 판교데이터센터 S3\nrtt all 2ms\n";
+    let (_, csv, _) = crate::command::lab(&["compare", "-", "--seeds", "1", "--csv"], text);
+    for start in ["\n'=1+1,", "\n'+dr,", "\n판교데이터센터,"] {
+        assert!(csv.contains(start), "{csv}");
+    }
+}

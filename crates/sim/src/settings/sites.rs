@@ -8,7 +8,7 @@ use core::fmt;
 use raft::{NodeId, NodeSet};
 
 const MAX_SITES: usize = 6;
-const NAME_BYTES: usize = 16;
+const NAME_BYTES: usize = 32;
 
 /// One site.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -93,16 +93,32 @@ impl Font {
 
     /// A text that fits into this width, and its font: smaller if that helps, and else shortened too.
     pub(crate) fn fitted(self, text: &str, width: f64) -> (String, Self) {
-        const MIN_SIZE: f64 = 9.0;
-        let size = (self.size * width / self.width(text).max(1.0)).clamp(MIN_SIZE, self.size);
-        let font = Self { size, ..self };
-
+        let font = self.shrunk(text, width);
         let mut shown = text.to_owned();
         let mut kept = text.chars();
         while font.width(&shown) > width + 0.01 && kept.next_back().is_some() {
             shown = [kept.as_str(), "…"].concat();
         }
         (shown, font)
+    }
+
+    /// The same for a name, which loses its middle: the zones of one region differ only at their ends.
+    pub(crate) fn fitted_name(self, name: &str, width: f64) -> (String, Self) {
+        let font = self.shrunk(name, width);
+        let mut shown = name.to_owned();
+        let mut kept: Vec<char> = name.chars().collect();
+        while font.width(&shown) > width + 0.01 && !kept.is_empty() {
+            let middle = (kept.len() - 1) / 2;
+            kept.remove(middle);
+            shown = kept[..middle].iter().chain(&['…']).chain(&kept[middle..]).collect();
+        }
+        (shown, font)
+    }
+
+    fn shrunk(self, text: &str, width: f64) -> Self {
+        const MIN_SIZE: f64 = 9.0;
+        let size = (self.size * width / self.width(text).max(1.0)).clamp(MIN_SIZE, self.size);
+        Self { size, ..self }
     }
 
     /// The estimated width of a text.
@@ -113,5 +129,21 @@ impl Font {
         }
         let factor = if self.is_bold { 1.08 } else { 1.0 };
         text_width(text, factor * self.size)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_name_keeps_both_of_its_ends() {
+        for name in ["asia-northeast3-a", "판교데이터센터가나다"] {
+            let (shown, font) = Font::new(12.5).fitted_name(name, 50.0);
+            let (start, end) = shown.split_once('…').unwrap();
+            assert!(name.starts_with(start) && name.ends_with(end), "{shown}");
+            assert!(start.len() > 1 && end.len() > 1 && font.width(&shown) < 50.1, "{shown}");
+            assert_eq!(Font::new(12.5).fitted_name(name, 200.0).0, name);
+        }
     }
 }

@@ -67,7 +67,8 @@ fn site(details: &SiteDetails, frame: &SiteBox, language: Language) -> Shape {
     let inset = PADDING + 3.0;
     let room = rect.width - 2.0 * inset;
     let baseline = rect.y + HEADING - 5.0;
-    let (name, font) = Font::new(12.5).bold().anchored(Anchor::Start).fitted(site.name(), room);
+    let (name, font) =
+        Font::new(12.5).bold().anchored(Anchor::Start).fitted_name(site.name(), room);
     let rest = room - font.width(&name);
     shapes.push(Shape::text(name, Point::new(rect.x + inset, baseline), font, Colour::Ink));
 

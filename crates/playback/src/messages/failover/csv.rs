@@ -14,7 +14,7 @@ pub fn csv_header() -> String {
 pub fn csv_row(series: &Series, position: usize, home: &str) -> String {
     let trial = &series.trials[position];
     let mut fields = vec![
-        quoted(&series.name),
+        quoted(&as_text(&series.name)),
         series.plan.seed(position).to_string(),
         trial.outcome.id().to_owned(),
         milliseconds(trial.wait.from),
@@ -31,6 +31,11 @@ pub fn csv_row(series: &Series, position: usize, home: &str) -> String {
     fields.push(trial.leader.map(|number| format!("S{number}")).unwrap_or_default());
     fields.push(trial.fragment().map(|it| quoted(&format!("{home}#{it}"))).unwrap_or_default());
     fields.join(",") + "\n"
+}
+
+/// A name with an apostrophe in front, if a spreadsheet would take it for a formula.
+fn as_text(name: &str) -> String {
+    if name.starts_with(['=', '+', '-', '@']) { format!("'{name}") } else { name.to_owned() }
 }
 
 fn quoted(field: &str) -> String {

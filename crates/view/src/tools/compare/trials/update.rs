@@ -144,7 +144,8 @@ fn return_to_origin(store: &mut Store) {
 }
 
 fn csv(study: &Study, address: &str) -> String {
-    let mut text = csv_header();
+    // Without a byte-order mark, Excel does not read the names as UTF-8.
+    let mut text = format!("\u{feff}{}", csv_header());
     for series in &study.series {
         for position in 0..series.trials.len() {
             text += &csv_row(series, position, address);
