@@ -44,9 +44,9 @@ struct Arguments {
     /// End time of the animation, or end for the outcome.
     #[arg(long, value_name = "1.3s|end", value_parser = moment_or_end)]
     to: Option<Moment>,
-    /// Playback speed of the animation.
-    #[arg(long, default_value = "1/20", value_parser = slower)]
-    speed: f64,
+    /// Playback speed of the animation: 1/20 by default, and faster with long timeouts.
+    #[arg(long, value_parser = slower)]
+    speed: Option<f64>,
     /// Write this time span as a Mermaid sequence diagram instead.
     #[arg(long, value_name = "0s..1s", value_parser = span)]
     mermaid: Option<(Time, Time)>,
@@ -254,7 +254,8 @@ fn moving(
     if until <= from {
         return Err(format!("--to: expected a moment after {from}, found {until}"));
     }
-    let passage = Passage { from, until, slower: args.speed };
+    let slower = args.speed.unwrap_or_else(|| store.usual_slower(from));
+    let passage = Passage { from, until, slower };
     picture
         .play_on(store, passage, args.panels.stage(store))
         .map(String::into_bytes)

@@ -176,3 +176,16 @@ fn a_name_is_no_formula_in_csv() {
         assert!(csv.contains(start), "{csv}");
     }
 }
+
+#[test]
+fn an_animation_of_real_timeouts_has_the_speed_of_the_player() {
+    let animation = |profile: &str, speed: &[&str]| {
+        let text = format!("raft-scenario 1\nservers 1\nprofile {profile}\nend 2s\n");
+        let words = [&["picture", "-", "--from", "0s", "--to", "2s"], speed].concat();
+        let (code, svg, errors) = crate::command::lab(&words, &text);
+        assert_eq!(code, 0, "{errors}");
+        svg
+    };
+    assert!(animation("paper", &[]) == animation("paper", &["--speed", "1/20"]));
+    assert!(animation("etcd-real", &[]) != animation("etcd-real", &["--speed", "1/20"]));
+}

@@ -175,6 +175,13 @@ impl Embed {
         self.end
     }
 
+    /// True if its speed is a number, which does not depend on the run.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_fixed_speed(&self) -> bool {
+        matches!(self.speed, Some(Speed::Fixed(_)))
+    }
+
     /// The factor by which it plays slower than the run.
     #[must_use]
     pub fn slower(&self) -> f64 {

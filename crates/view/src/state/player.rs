@@ -150,6 +150,12 @@ impl Player {
         self.usual = usual;
     }
 
+    /// The factor by which the run's usual speed is slower than real time.
+    pub(crate) fn usual_slower(&self) -> f64 {
+        // The slider's place only approximates 1/20.
+        20.0 * Self::default().rate() / Self { speed: self.usual, ..Self::default() }.rate()
+    }
+
     pub(crate) fn take_speed_of(&mut self, other: &Self) {
         self.speed = if other.speed == other.usual { self.usual } else { other.speed };
         self.is_auto = other.is_auto;

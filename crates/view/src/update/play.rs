@@ -22,6 +22,17 @@ impl Store {
         }
     }
 
+    /// The factor by which an animation from this time plays slower than the run, unless its author chooses one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn usual_slower(&self, from: Time) -> f64 {
+        if self.play.is_manual_at(from) {
+            Player::default().usual_slower()
+        } else {
+            self.player.usual_slower()
+        }
+    }
+
     pub(crate) fn tick(&mut self, ms: f64) {
         if self.play.is_on_its_way() {
             let remark = self.play.go_on();
