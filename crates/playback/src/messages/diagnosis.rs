@@ -119,17 +119,29 @@ fn length(outage: &Outage) -> Option<Span> {
     outage.end.map(|(end, _)| end.time.since(outage.start.time))
 }
 
-/// True if a period shows a short election, but nothing of the longer wait that came before it.
+/// True if a period shows the elections, but nothing of the wait that came before them.
 fn is_only_election(trace: &Trace, outage: &Outage) -> bool {
-    let is_timeout = matches!(outage.opening, Opening::TimedOut | Opening::Election);
+    let is_timeout = matches!(outage.opening, Opening::TimedOut | Opening::Election)
+        || is_confirmed_late(outage);
     is_timeout
-        && outage.previous.is_some()
+        && had_leader(outage)
         && !outage.is_partial
         && !trace.is_unit_guessed()
         && !trace.is_timeless()
-        && length(outage).is_some_and(|length| length < Span::ms(1_000))
+        && (outage.end.is_some() || trace.is_leaderless())
         && findings(outage).all(|it| it.symptom != Symptom::Transfer)
         && lost_contact(trace, outage).is_none()
+}
+
+/// True if there was a leader before a period, even if the log starts after its election.
+fn had_leader(outage: &Outage) -> bool {
+    outage.previous.is_some() || outage.findings.iter().any(|it| it.lost_leader().is_some())
+}
+
+/// True if another server began a period, and the old leader confirmed it only later, as after a restart.
+fn is_confirmed_late(outage: &Outage) -> bool {
+    let has_shut_down = findings(outage).any(|it| it.symptom == Symptom::Stop);
+    outage.shown_by.time > outage.start.time + Span::ms(500) && !has_shut_down
 }
 
 fn are_alike(one: &Outage, other: &Outage) -> bool {
@@ -156,7 +168,13 @@ impl Period {
             findings.insert(place, Quoted::of(trace, text, outage.shown_by, language));
         }
         if is_only_election(trace, outage) {
-            notes.push(say!(language, "outage-only-election").to_owned());
+            let is_failover = outage.end.is_some() && !outage.opening.is_confirmed();
+            let note = if is_failover {
+                say!(language, "outage-only-election")
+            } else {
+                say!(language, "outage-began-earlier")
+            };
+            notes.push(note.to_owned());
         }
 
         let lesson = lesson(trace, outage).and_then(lessons::find);
@@ -213,7 +231,8 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
     if has_times && outage.start.time < end {
         let length = span(end.since(outage.start.time));
         // A follower notices a silent leader only after its election timeout.
-        let began_earlier = outage.previous.is_some() && !outage.opening.is_confirmed();
+        let began_earlier =
+            had_leader(outage) && (!outage.opening.is_confirmed() || is_confirmed_late(outage));
         lines.push(if began_earlier {
             say!(language, "outage-at-least", time = length)
         } else {

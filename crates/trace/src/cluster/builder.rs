@@ -48,12 +48,12 @@ impl Builder {
     pub(crate) fn new(roster: Roster, is_paxos: bool) -> Self {
         let servers = roster.named.last().map_or(0, |(id, _)| usize::from(id.number()) + 1);
         Self {
+            outages: Outages::new(roster.named.len()),
             roster,
             doubts: Doubts::default(),
             servers: alloc::vec![Default::default(); servers],
             checks: Checks::of(is_paxos),
             leaders: Leaders::default(),
-            outages: Outages::default(),
         }
     }
 

@@ -189,6 +189,13 @@ impl Statement<'_> {
                 it.is_over = true;
             }
         }
+        // A leader that replicates to a candidate has won it back.
+        if symptom == Symptom::Reachable && scope == Scope::Log && self.peer.is_some() {
+            for refusal in findings.iter_mut().filter(|it| it.refused() == self.peer) {
+                refusal.is_over = true;
+            }
+        }
+
         let is_same = |it: &&mut Finding| {
             it.symptom == symptom && is_pair(it) && it.leader.as_deref() == self.leader
         };

@@ -15,7 +15,7 @@ use crate::format::symptom::Symptom;
 use crate::line::report::{Basis, Report};
 use alloc::string::String;
 use alloc::vec::Vec;
-use raft::{NodeId, Term};
+use raft::{NodeId, NodeSet, Term};
 use sim::{RoleKind, Span, Time};
 
 /// A period without a leader.
@@ -53,6 +53,10 @@ pub struct Outage {
     pub(super) last_election: Option<Time>,
     /// The last time at which a server campaigned, stopped or started.
     disturbed: Time,
+    /// The servers that are campaigning.
+    candidates: NodeSet,
+    /// True if a majority has campaigned at once. The previous leader then had no quorum, whoever still names it.
+    is_total: bool,
 }
 
 /// One server's failure to reach a peer, as it stood when a period began.
@@ -66,6 +70,20 @@ pub(crate) struct Disconnect {
 }
 
 impl Outage {
+    /// Notes whether a server campaigns, in a cluster of at least `servers`.
+    fn count_candidate(&mut self, now: &Moment, servers: usize) {
+        if is_campaigning(now.state.standing) {
+            self.candidates.insert(now.server);
+        } else {
+            self.candidates.remove(now.server);
+        }
+
+        if self.candidates.len() > (servers / 2).max(1) {
+            self.is_total = true;
+            self.named = None;
+        }
+    }
+
     /// True if no leader is known to have failed, and the servers have been followers for longer than any timeout.
     fn has_settled(&self, now: Time) -> bool {
         self.end.is_none()
@@ -121,6 +139,8 @@ pub(crate) struct Outages {
     /// The greatest term that a server has entered.
     top: Term,
     elections: Elections,
+    /// The number of servers with lines of their own.
+    servers: usize,
 }
 
 /// The time after which a line of the leader shows that it outlived the start of a period.
@@ -155,6 +175,10 @@ fn disconnects(findings: &[Finding], now: Time) -> Vec<Disconnect> {
 }
 
 impl Outages {
+    pub(crate) fn new(servers: usize) -> Self {
+        Self { servers, ..Self::default() }
+    }
+
     /// The findings of the open period, or else those since the last one.
     pub(crate) fn findings<'a>(&'a mut self, all: &'a mut [Outage]) -> &'a mut Vec<Finding> {
         open(all).map_or(&mut self.recent, |open| &mut open.findings)
@@ -234,7 +258,7 @@ impl Outages {
             let has_leader = report.symptom == Some(Symptom::RejectedLeader)
                 && !is_campaigning(now.state.standing)
                 || report.symptom == Some(Symptom::DeniedLeader);
-            if has_leader && is_unconfirmed {
+            if has_leader && is_unconfirmed && !open.is_total {
                 open.named = Some(Time(now.time.0 + 1));
             }
             let has_refused = |it: &Finding| {
@@ -278,7 +302,8 @@ impl Outages {
                     leader.term.zip(report.own_term()).is_some_and(|(led, own)| led < own);
                 let gives_up = now.server == open.server
                     && report.standing == Some(RoleKind::Follower)
-                    && !is_later;
+                    && !is_later
+                    && !open.is_total;
                 open.is_partial |= gives_up && open.named.is_some();
                 open.end = gives_up.then_some((quote, leader.place));
             }
@@ -298,6 +323,9 @@ impl Outages {
     ) {
         let is_election = self.elections.starts(report, (old, now));
         if let Some(open) = open(all) {
+            let has_unlisted_leader = self.leader.is_none_or(|leader| leader.server.is_none());
+            open.count_candidate(now, self.servers + usize::from(has_unlisted_leader));
+
             open.elections += u32::from(is_election);
             open.last_election = is_election.then_some(now.time).or(open.last_election);
             if is_campaigning(now.state.standing)
@@ -345,6 +373,8 @@ impl Outages {
             named: None,
             last_election: None,
             disturbed: now.time,
+            candidates: NodeSet::EMPTY,
+            is_total: false,
         }
     }
 

@@ -1,7 +1,7 @@
 //! The state of a cluster at the end of its log, by all witnesses.
 //!
 //! `Followed`: over two election rounds or more, a server or a majority refuses a candidate because
-//! it has a leader, and no other server times out afterwards.
+//! it has a leader, no other server times out afterwards, and the candidate does not return.
 //!
 //! `NoLeader`: a server is still campaigning, keeps reporting that it has no leader, has no quorum
 //! or is not a voter. In free-form text, an earlier leader must also have been recognized.
@@ -18,6 +18,7 @@ use crate::cluster::state::Moment;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
 use raft::NodeId;
+use sim::{RoleKind, Span};
 
 /// The state of a cluster at the end of its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,7 +61,8 @@ impl Trace {
         let is_repeated = |it: &&Finding| {
             it.window.front().is_some_and(|first| first.time.0 + SHORTEST_TIMEOUT <= it.last.time.0)
         };
-        let refusal = refusals().filter(is_repeated).max_by_key(|it| it.last.time)?;
+        let lasting = refusals().filter(is_repeated).filter(|it| !self.has_returned(it));
+        let refusal = lasting.max_by_key(|it| it.last.time)?;
         let time = refusal.last.time;
         let is_refused = |name: &str| refusals().any(|it| it.refused() == Some(name));
         let contradicts = |it: &Finding| {
@@ -76,6 +78,24 @@ impl Trace {
             || self.symptoms.iter().any(contradicts)
             || others.any(|(id, _)| self.life(*id).last().is_some_and(campaigns));
         (!is_outdated).then_some(refusal)
+    }
+
+    /// True if the candidate of a refusal has become a follower since, or the leader has reached it.
+    pub(crate) fn has_returned(&self, refusal: &Finding) -> bool {
+        /// The time for which a candidate's last requests may still arrive.
+        const IN_FLIGHT: Span = Span::ms(5_000);
+
+        let candidate = self.names.iter().find(|(_, name)| refusal.refused() == Some(name));
+        let Some((id, _)) = candidate else { return refusal.is_over };
+        let life = self.life(*id);
+        let campaign = life.iter().rposition(|moment| is_campaigning(moment.state.standing));
+        let next = campaign.and_then(|position| life.get(position + 1));
+
+        refusal.is_over
+            || next.is_some_and(|next| {
+                let follows = next.state.standing == RoleKind::Follower && !next.starts;
+                follows && refusal.last.time <= next.time + IN_FLIGHT
+            })
     }
 
     fn status_by_roles(&self) -> Status {

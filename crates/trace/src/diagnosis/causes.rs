@@ -11,6 +11,7 @@ use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
 use alloc::vec::Vec;
+use core::cmp::Reverse;
 use sim::{Span, Time};
 
 /// The kinds of causes, in the order in which a headline names them.
@@ -187,8 +188,9 @@ fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<
     };
     let conditions = all.iter().filter(|it| it.symptom.is_condition());
     let candidates = conditions.map(|it| stated(Rank::Symptom, it, all));
-    let best =
-        candidates.min_by_key(|it| (it.rank, is_weak(it.finding), it.finding.symptom.rank()));
+    let best = candidates.min_by_key(|it| {
+        (it.rank, is_weak(it.finding), it.finding.symptom.rank(), Reverse(it.failures.len()))
+    });
     best.or_else(|| Some(stated(Rank::Symptom, all.first()?, all)))
 }
 
@@ -207,7 +209,8 @@ fn of_symptoms(trace: &Trace) -> Vec<OutageCause<'_>> {
         let cause = stated(rank, finding, &all);
         // Only the leader needs a majority.
         let has_other_leader = leader.is_some() && !is_of_leader;
-        if has_other_leader && cause.kind == CauseKind::Unreachable {
+        let has_majority = is_of_leader && trace.names.len() > 2 * cause.peers.len();
+        if (has_other_leader || has_majority) && cause.kind == CauseKind::Unreachable {
             return Some(OutageCause {
                 rank,
                 kind: CauseKind::Stated,

@@ -1,6 +1,7 @@
 //! The logs that would show what this log cannot.
 
 use super::notable::current;
+use super::servers::aliases;
 use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
@@ -25,7 +26,9 @@ pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
     let status = trace.final_status();
     let open = super::open(trace);
     let all = current(trace);
-    let is_absent = |name: &&str| trace.names.iter().all(|(_, known)| known != name);
+    let is_absent = |name: &&str| {
+        trace.names.iter().all(|(_, known)| known != name && !aliases(trace, known).contains(name))
+    };
     let previous = open.and_then(|it| super::silent_leader(trace, it));
     let failures = all.iter().filter(|it| {
         let is_request = matches!(it.symptom, Symptom::Asked | Symptom::ErrorResponse);

@@ -38,6 +38,7 @@ pub fn refusals<'a>(trace: &'a Trace, one: &'a Finding) -> impl Iterator<Item = 
     trace.symptoms.iter().filter(|it| {
         (it.symptom, &it.leader) == (one.symptom, &one.leader)
             && one.last.time <= it.last.time + notable::RECENT
+            && !trace.has_returned(it)
     })
 }
 

@@ -128,7 +128,7 @@ pub(super) fn current(trace: &Trace) -> Vec<&Finding> {
     let since = elected.map_or(Time::ZERO, |it| it.time + aftermath);
     let is_current = |it: &&Finding| {
         let is_recent = elected.is_none() || trace.end() <= it.last.time + RECENT;
-        !it.is_over && since <= it.last.time && is_recent
+        !it.is_over && !trace.has_returned(it) && since <= it.last.time && is_recent
     };
     symptoms(trace).filter(is_current).collect()
 }

@@ -115,7 +115,7 @@ pub fn member_names(trace: &Trace) -> Vec<(&str, &str)> {
     members
 }
 
-fn aliases<'a>(trace: &'a Trace, name: &str) -> Vec<&'a str> {
+pub(super) fn aliases<'a>(trace: &'a Trace, name: &str) -> Vec<&'a str> {
     let mut all = Vec::new();
     for (one, other) in &trace.file.aliases {
         let alias = if one == name { other } else { one };

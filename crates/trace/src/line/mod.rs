@@ -222,7 +222,8 @@ impl Reader {
             has_words = pairs.has_words;
             // In a sentence that has its own timestamp, `time=500ms` is a duration. After a server, `T:2` is a term.
             let is_no_time = |time: Value<'_>| {
-                time.0.len() < 12 && (Date::of_line(text).is_some() || prose::is_term(text, time.0))
+                let may_be_duration = time.0.len() < 12 || time.0.ends_with('s');
+                may_be_duration && (Date::of_line(text).is_some() || prose::is_term(text, time.0))
             };
             if has_words && values.get(Field::Time).is_some_and(is_no_time) {
                 values.set(Field::Time, None);

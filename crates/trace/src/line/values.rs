@@ -2,6 +2,7 @@
 
 use crate::format::symptom::{ConnectionError, Symptom};
 use crate::line::report::Origin;
+use crate::text::date::Date;
 use crate::text::field::{Field, Key};
 use crate::text::scan::Value;
 use crate::text::stamp::Unit;
@@ -138,10 +139,7 @@ impl<'a> Values<'a> {
             self.put(Field::Server, 0, value);
         } else if let Some((key, rank)) = Key::named(name) {
             match key {
-                Key::Field(Field::Time) => {
-                    self.of_time = Unit::of_name(name);
-                    self.put(Field::Time, rank, value);
-                }
+                Key::Field(Field::Time) => self.take_time(name, rank, value),
                 Key::Field(field) => self.put(field, rank, value),
                 Key::Group if self.group.is_none_or(|(other, _)| rank < other) => {
                     self.group = Some((rank, value));
@@ -155,6 +153,17 @@ impl<'a> Values<'a> {
             && crate::text::field::role_word(value.text()).is_some()
         {
             self.put(Field::Role, 0, value);
+        }
+    }
+
+    /// Sets the time, unless a better field has. After the documented `t`, a date is best: beside one, a number
+    /// that is called `time` is a duration.
+    fn take_time(&mut self, name: &str, rank: usize, value: Value<'a>) {
+        let order = |rank: usize, value: Value<'_>| (rank > 0, !Date::is_in(value.text()), rank);
+        let slot = &mut self.of[Field::Time as usize];
+        if slot.is_none_or(|(old_rank, old)| order(rank, value) < order(old_rank, old)) {
+            *slot = Some((rank, value));
+            self.of_time = Unit::of_name(name);
         }
     }
 

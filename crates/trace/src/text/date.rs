@@ -35,6 +35,11 @@ impl Date {
         })
     }
 
+    /// True if a text has a time of day, and not only a number that could be a time.
+    pub(crate) fn is_in(text: &str) -> bool {
+        text.contains(':') && Self::of_line(text).is_some()
+    }
+
     /// The part of a line that says its time.
     pub(crate) fn range(line: &str) -> Range<usize> {
         let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS + 3).collect();
