@@ -2,6 +2,7 @@
 
 use crate::format::pattern::Pattern;
 use crate::line::Unread;
+use crate::text::grep::Prefix;
 use crate::text::plain::Decoder;
 use crate::text::stamp::Unit;
 use alloc::string::String;
@@ -57,6 +58,8 @@ pub(crate) struct Input {
     pub(crate) lines: u32,
     /// The source to which its next line belongs.
     pub(crate) source: usize,
+    /// The prefix that `grep` has put before its lines; none before the first of them.
+    pub(crate) prefix: Option<Prefix>,
 }
 
 /// Text that is parsed on its own: an input, or a part of one below a heading such as `==> n1.log <==`.

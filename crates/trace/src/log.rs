@@ -8,6 +8,7 @@ use crate::format::pattern::{MAX_MATCHED, Pattern};
 use crate::format::suggest;
 use crate::line::prose::may_have_event;
 use crate::line::{Reader, Unread};
+use crate::text::grep::{Excerpt, Prefix};
 use crate::text::heading::{self, Heading, heading};
 use crate::text::path::labels;
 use crate::text::stamp::Unit;
@@ -62,7 +63,7 @@ impl Log {
         let mut log = Self::empty(options);
         for (input, (path, label)) in paths.iter().zip(labels(paths)).enumerate() {
             let source = log.add_source(path, label, input);
-            log.file().inputs.push(Input { path: (*path).into(), lines: 0, source });
+            log.file().inputs.push(Input { path: (*path).into(), lines: 0, source, prefix: None });
         }
         log
     }
@@ -131,6 +132,50 @@ impl Log {
         {
             self.file().limit = Some(Limit::Bytes);
         }
+
+        let has_patterns = !self.options.patterns.is_empty();
+        let known = &mut self.file().inputs[input].prefix;
+        if known.is_none() && !text.trim().is_empty() {
+            *known = Some(Prefix::of(text, has_patterns));
+        }
+        let prefix = known.unwrap_or_default();
+        if prefix.is_empty() {
+            self.push_with_headings(input, text);
+        } else {
+            self.push_excerpts(input, &prefix.excerpts(text));
+        }
+    }
+
+    /// Reads the output of `grep` as the files that it came from.
+    fn push_excerpts(&mut self, input: usize, excerpts: &[Excerpt]) {
+        if self.file.sources.len() + excerpts.len() > Limit::Clusters.most() {
+            self.file().limit = Some(Limit::Clusters);
+            return;
+        }
+
+        // A new file's label must also differ from those in earlier text.
+        let new = excerpts.iter().map(|excerpt| &*excerpt.path).filter(|path| !path.is_empty());
+        let paths: Vec<&str> = new.chain(self.parts.iter().map(|((_, path), _)| &**path)).collect();
+        let mut labels = labels(&paths).into_iter();
+
+        for Excerpt { path, text } in excerpts {
+            if !path.is_empty() {
+                self.select_part(input, path, labels.next().unwrap_or_default());
+            }
+            self.push_with_headings(input, text);
+        }
+    }
+
+    /// Makes the next lines of an input belong to the file `path`.
+    fn select_part(&mut self, input: usize, path: &str, label: String) {
+        let known = self.parts.get(&(input, path.into())).copied();
+        let source = known.unwrap_or_else(|| self.add_source(path, label, input));
+        self.parts.insert((input, path.into()), source);
+        self.file().inputs[input].source = source;
+    }
+
+    /// Reads text in which a heading of `tail` may start another file.
+    fn push_with_headings(&mut self, input: usize, text: &str) {
         // `contains` is several times as fast as a search for all positions.
         let marked = if text.contains("==> ") { text } else { "" };
         let headings: Vec<(usize, &str)> = marked
@@ -148,12 +193,8 @@ impl Log {
         let mut from = 0;
         for (((at, line), path), label) in headings.iter().zip(&paths).zip(labels(&paths)) {
             self.push_part(input, &text[from..*at]);
-            let known = self.parts.get(&(input, (*path).into())).copied();
-            let source = known.unwrap_or_else(|| self.add_source(path, label, input));
-            self.parts.insert((input, (*path).into()), source);
-            let input = &mut self.file().inputs[input];
-            input.source = source;
-            input.lines += 1;
+            self.select_part(input, path, label);
+            self.file().inputs[input].lines += 1;
             from = at + line.len();
         }
         self.push_part(input, &text[from..]);

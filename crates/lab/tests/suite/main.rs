@@ -11,6 +11,7 @@ mod etcd_outages;
 mod failover;
 mod faults;
 mod free_form;
+mod grep;
 mod hashicorp;
 mod outages;
 mod own;

@@ -3,6 +3,7 @@
 pub(crate) mod date;
 pub(crate) mod duration;
 pub(crate) mod field;
+pub(crate) mod grep;
 pub(crate) mod heading;
 pub(crate) mod path;
 pub(crate) mod plain;

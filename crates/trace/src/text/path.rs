@@ -70,6 +70,15 @@ pub fn is_log(path: &str) -> bool {
             || plain.ends_with(".tgz"))
 }
 
+/// True if a text is the path of a log by its form, and so no name of a server or a logger.
+pub(crate) fn is_log_path(text: &str) -> bool {
+    const NAMES: [&str; 5] = ["messages", "syslog", "stdout", "stderr", "(standard input)"];
+    let name = text.rsplit('/').next().unwrap_or(text);
+    Parts::of(text).has_extension
+        || ["/", "./", "../"].iter().any(|root| text.starts_with(root))
+        || NAMES.iter().any(|known| name.starts_with(known))
+}
+
 /// Returns the positions of these paths, with the rotations of each log in order from the oldest.
 #[must_use]
 pub fn oldest_first(paths: &[&str]) -> Vec<usize> {

@@ -114,7 +114,7 @@ fn each_line(text: &str, mut change: impl FnMut(&str) -> String) -> String {
 }
 
 /// Removes the sequences by which programs colour a terminal: `ESC [ 32 m`.
-fn without_colours(text: &str) -> String {
+pub(crate) fn without_colours(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut parts = text.split('\u{1b}');
     plain += parts.next().unwrap_or_default();
