@@ -41,10 +41,10 @@ export function render(site, playground, isStrict) {
   for (const path of paths) {
     const html = readFileSync(join(root, path));
     try {
-      const [rendered, count, warnings] = renderPage(html, root, path, playground);
+      const [rendered, count, warnings, advisories] = renderPage(html, root, path, playground);
       for (const warning of warnings.filter((it) => !reported.has(it))) {
         reported.add(warning);
-        if (isStrict) errors.push(warning);
+        if (isStrict && !advisories.includes(warning)) errors.push(warning);
         else console.error(warning);
       }
       figures += count;

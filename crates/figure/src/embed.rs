@@ -5,6 +5,7 @@ use crate::options::{MOVING, Options, embed_line, escape, percent_encode};
 use crate::task::with_task;
 use picture::Passage;
 use picture::internal::{Responsive, responsive};
+use scenario::internal::{Severity, graded_warnings};
 use view::embed::Embed;
 use view::frame::Frame;
 use view::internal::TaskView;
@@ -65,27 +66,26 @@ pub(crate) fn is_file(src: &str) -> bool {
 
 /// The doubts about the scenario in a block, or in the file `src`.
 fn warnings(text: &str, src: &str) -> Vec<Error> {
-    let mut doubts = scenario::internal::all_warnings(text, Language::ENGLISH);
+    let mut doubts = graded_warnings(text, Language::ENGLISH);
 
     // A reader would meet an unwinnable task, or a false closing sentence.
     if let Ok(scenario) = scenario::parse(text)
         && scenario.is_operated()
     {
         for failure in scenario::check(&scenario) {
-            doubts.push((
-                failure.line,
-                format!("expected {}, found {}", failure.expected, failure.found),
-            ));
+            let why = format!("expected {}, found {}", failure.expected, failure.found);
+            doubts.push(((failure.line, why), Severity::Strict));
         }
     }
 
     let mut all = Vec::new();
-    for (line, why) in doubts {
-        let warning = Error { line: line as usize, column: 1, message: format!("warning: {why}") };
+    for ((line, why), severity) in doubts {
+        let message = format!("warning: {why}");
+        let warning = Error { line: line as usize, column: 1, message, severity };
         if src.is_empty() {
             all.push(warning);
         } else {
-            all.extend(Error::of_block(warning.located(src, 0)));
+            all.push(Error { line: 0, message: warning.located(src, 0), ..warning });
         }
     }
     all
@@ -223,5 +223,6 @@ fn passage(run: &str, store: &Store, embed: &Embed) -> Result<(Store, Passage), 
     let until =
         until.ok_or(format!("{MOVING}: expected an end after {from}, such as end={example}"))?;
     let store = picture::open(run, Some(from), store.language())?;
-    Ok((store, Passage { from, until, slower: embed.slower() }))
+    let slower = if embed.has_fixed_speed() { embed.slower() } else { store.usual_slower(from) };
+    Ok((store, Passage { from, until, slower }))
 }

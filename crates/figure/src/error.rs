@@ -1,6 +1,7 @@
 //! An error in a code block or an element.
 
 use scenario::ParseError;
+use scenario::internal::Severity;
 
 /// An error in a code block or an element.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,12 +12,14 @@ pub struct Error {
     pub column: usize,
     /// The expectation, and the fix if one is known.
     pub message: String,
+    /// The effect on `render --strict`, if it is a warning.
+    pub severity: Severity,
 }
 
 impl Error {
     /// An error about the whole block.
     pub(crate) fn of_block(message: String) -> Vec<Self> {
-        vec![Self { line: 0, column: 1, message }]
+        vec![Self { line: 0, column: 1, message, severity: Severity::Strict }]
     }
 
     /// The error as `file:line:column: message`, for a block whose text follows the line `start`.
@@ -30,6 +33,11 @@ impl From<&ParseError> for Error {
     fn from(error: &ParseError) -> Self {
         let hint = error.hint.as_ref().map(|hint| format!(" ({hint})")).unwrap_or_default();
         let message = format!("expected {}, found {}{hint}", error.expected, error.found);
-        Self { line: error.line as usize, column: error.column as usize, message }
+        Self {
+            line: error.line as usize,
+            column: error.column as usize,
+            message,
+            severity: Severity::Strict,
+        }
     }
 }

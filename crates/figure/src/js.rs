@@ -42,7 +42,8 @@ pub fn render_block(
     Ok(Array::of3(&figure.picture.as_str().into(), &attributes, &warnings))
 }
 
-/// Renders a page of a built site, and returns it with the number of its embeds and their warnings.
+/// Renders a page of a built site, and returns it with the number of its embeds, their warnings, and the advisory
+/// ones among those.
 #[wasm_bindgen(js_name = renderPage)]
 pub fn render_page(
     html: &[u8],
@@ -55,5 +56,6 @@ pub fn render_page(
     let page = crate::page::render_page(html, (site, path), playground.as_deref(), &read)
         .map_err(|errors| JsError::new(&errors.join("\n")))?;
     let warnings: Array = page.warnings.iter().map(JsValue::from).collect();
-    Ok(Array::of3(&Uint8Array::from(&page.html[..]), &page.figures.into(), &warnings))
+    let advisories: Array = page.advisories.iter().map(JsValue::from).collect();
+    Ok(Array::of4(&Uint8Array::from(&page.html[..]), &page.figures.into(), &warnings, &advisories))
 }

@@ -4,10 +4,11 @@ use crate::embed::{Context, Figure, Source, is_file};
 use crate::error::Error;
 use crate::options::escape;
 use crate::scan::{Found, Script, scan};
+use scenario::internal::Severity;
 use std::ops::Range;
 
 /// The result for one page.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rendered {
     /// The page. All bytes outside its embeds are as they were.
     pub html: Vec<u8>,
@@ -15,6 +16,8 @@ pub struct Rendered {
     pub figures: usize,
     /// The doubts about its scenarios, each as `file:line:column: warning: message`.
     pub warnings: Vec<String>,
+    /// Those among them that do not fail `--strict`.
+    pub advisories: Vec<String>,
 }
 
 const UNMARKED: &str = "this block holds a scenario, but the site generator has not marked it as raft, so it is no \
@@ -44,7 +47,7 @@ pub fn render_page(
     // The gallery belongs to a copy of the player, and shows its elements as they are.
     let folder = path.strip_suffix("gallery.html");
     if folder.is_some_and(|it| read(&format!("{it}embed.d.ts")).is_some()) {
-        return Ok(Rendered { html: html.to_vec(), figures: 0, warnings: Vec::new() });
+        return Ok(Rendered { html: html.to_vec(), figures: 0, ..Rendered::default() });
     }
     let page = scan(html);
     let missing_script = playground.and_then(script_in_site).filter(|it| read(it).is_none());
@@ -62,6 +65,7 @@ pub fn render_page(
     let mut edits = Vec::new();
     let mut errors = Vec::new();
     let mut warnings = Vec::new();
+    let mut advisories = Vec::new();
     let line = |offset: usize| html[..offset].iter().filter(|it| **it == b'\n').count();
     for found in &page.embeds {
         let locate = |error: &Error| {
@@ -74,6 +78,8 @@ pub fn render_page(
             Ok((edit, doubts)) => {
                 edits.extend(edit);
                 warnings.extend(doubts.iter().map(locate));
+                let advisory = doubts.iter().filter(|doubt| doubt.severity == Severity::Advisory);
+                advisories.extend(advisory.map(locate));
             }
             Err(all) => errors.extend(all.iter().map(locate)),
         }
@@ -97,7 +103,7 @@ pub fn render_page(
             edits.insert(0, (at..at, format!("<script defer src=\"{src}\"></script>")));
         }
     }
-    Ok(Rendered { html: apply(html, &edits), figures: page.embeds.len(), warnings })
+    Ok(Rendered { html: apply(html, &edits), figures: page.embeds.len(), warnings, advisories })
 }
 
 /// True if a script of the page at `path` is the player's. Its file decides, if the site has it.

@@ -42,14 +42,6 @@ impl Source {
         Ok(source)
     }
 
-    /// The warnings about the lines of a scenario's text; none if the source is no such text.
-    pub(crate) fn line_warnings(&self, language: Language) -> Option<Vec<String>> {
-        let text = scenario::decode(&self.bytes).ok()?;
-        scenario::parse(&text).ok()?;
-        let all = scenario::internal::line_warnings(&text, language);
-        Some(all.into_iter().map(|(line, why)| format!("line {line}: {why}")).collect())
-    }
-
     /// Prints the warnings about its lines to the standard error.
     pub(crate) fn print_warnings(&self) {
         let Ok(text) = scenario::decode(&self.bytes) else { return };

@@ -5,7 +5,9 @@ use crate::own::{self, Server};
 use crate::{Result, blame};
 use ::own::internal::{Judgement, Outcome, unsupported};
 use explore::internal::is_limit;
-use scenario::internal::{Solutions, Warning};
+use scenario::internal::{
+    LineWarning, Solutions, Warning, blind_spots, has_expectation_for, line_warnings,
+};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Claim, Language, Played, Scenario};
 use sim::{Property, World};
@@ -49,13 +51,18 @@ impl Failed {
     }
 }
 
-/// The warnings about the lines of a text. A link has those of its own text, without their numbers.
-fn line_warnings(source: &Source, scenario: &Scenario, language: Language) -> Vec<String> {
-    if let Some(all) = source.line_warnings(language) {
-        return all;
+/// The warnings that `find` has about the lines of a text. A link has those of its own text, without their numbers.
+fn text_warnings(
+    source: &Source,
+    scenario: &Scenario,
+    find: impl Fn(&str) -> Vec<LineWarning>,
+) -> Vec<String> {
+    if let Ok(text) = scenario::decode(&source.bytes)
+        && scenario::parse(&text).is_ok()
+    {
+        return find(&text).into_iter().map(|(line, why)| format!("line {line}: {why}")).collect();
     }
-    let all = scenario::internal::line_warnings(&scenario::print(scenario), language);
-    all.into_iter().map(|(_, why)| why).collect()
+    find(&scenario::print(scenario)).into_iter().map(|(_, why)| why).collect()
 }
 
 /// The warnings about the actions, a line each. They are no failure.
@@ -159,7 +166,10 @@ pub(crate) fn examine(
         })?,
         Some(_) => Vec::new(),
     };
-    remarks.extend(line_warnings(source, &scenario, language));
+    remarks.extend(text_warnings(source, &scenario, |text| line_warnings(text, language)));
+    if server.is_none() {
+        remarks.extend(text_warnings(source, &scenario, |text| blind_spots(text, language)));
+    }
 
     let solutions = own::with_server(server.as_ref(), &scenario, Solutions::of)?;
     remarks.extend(solutions.iter().flat_map(Solutions::remarks));
@@ -366,13 +376,4 @@ fn unexpected_in_wins(
         }
     }
     unexpected
-}
-
-/// True if an expectation is about this property.
-fn has_expectation_for(scenario: &Scenario, property: Property) -> bool {
-    scenario.expects.iter().any(|expect| match expect.claim {
-        Claim::Breaks(_, named) => named == property,
-        Claim::Always(named) => named.is_none_or(|named| named == property),
-        Claim::At(..) | Claim::Finally(_) | Claim::Costs(_) => false,
-    })
 }

@@ -37,7 +37,7 @@ pub(crate) fn render(args: &Render) -> Result<ExitCode> {
                 figures += rendered.figures;
                 for warning in rendered.warnings {
                     let is_new = reported.insert(warning.clone());
-                    if is_new && args.strict {
+                    if is_new && args.strict && !rendered.advisories.contains(&warning) {
                         errors.push(warning);
                     } else if is_new {
                         note!("{warning}");

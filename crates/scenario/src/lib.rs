@@ -94,9 +94,10 @@ pub mod internal {
     pub use crate::format::outline::Outline;
     pub use crate::format::parse::{outline, parse_built_in, requirements};
     pub use crate::judge::attempt::{Attempt, Obstacle};
+    pub use crate::judge::blind_spots::{blind_spots, has_expectation_for};
     pub use crate::judge::solutions::Solutions;
     pub use crate::judge::text_warnings::{
-        LineWarning, all_warnings, line_warnings, static_warnings,
+        LineWarning, all_warnings, graded_warnings, line_warnings, static_warnings,
     };
     pub use crate::judge::trace::response_text;
     pub use crate::judge::warnings::{Warning, warnings};
@@ -108,6 +109,7 @@ pub mod internal {
     pub use crate::model::require::{HANDLERS, Requirement};
     pub use crate::open::{is_study_option, open_built_in};
     pub use crate::paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
+    pub use crate::syntax::error::Severity;
     pub use crate::syntax::group::acts;
     pub use crate::syntax::profile::etcd_differences;
 

@@ -7,5 +7,5 @@ export function renderBlock(
 ): [picture: string, attributes: [string, string][], warnings: string[]];
 export function renderPage(
   html: Uint8Array, site: string, path: string, playground: string | undefined, read: Read,
-): [html: Uint8Array, figures: number, warnings: string[]];
+): [html: Uint8Array, figures: number, warnings: string[], advisories: string[]];
 export function initSync(options: { module: Uint8Array }): unknown;

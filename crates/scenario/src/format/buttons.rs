@@ -1,7 +1,8 @@
 //! The `button` and `do` lines of a goal.
 
 use crate::format::reading::{add_text, read_language, too_many_error};
-use crate::language::phrase::phrase;
+use crate::language::Language;
+use crate::language::phrase::{Phrase, phrase};
 use crate::language::text::Text;
 use crate::model::button::Button;
 use crate::model::expect::SourceLine;
@@ -10,6 +11,7 @@ use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::{MAX_BUTTON_ACTS, MAX_BUTTONS};
 use crate::syntax::words::Words;
+use alloc::format;
 use alloc::vec::Vec;
 use sim::Act;
 use sim::internal::switches_manual;
@@ -18,6 +20,8 @@ use sim::internal::switches_manual;
 #[derive(Default)]
 pub(crate) struct ButtonReader {
     drafts: Vec<Draft>,
+    /// The warning about a translation that came after its button's actions, with its line.
+    merge_warning: Option<(u32, Phrase)>,
 }
 
 struct Draft {
@@ -41,8 +45,13 @@ impl ButtonReader {
         if let Some(last) = self.drafts.last_mut()
             && last.button.label.get(language).is_none()
         {
+            if last.has_action && self.merge_warning.is_none() {
+                let warning = merge_warning(&last.button.label, words.clone().rest());
+                self.merge_warning = Some((words.line(), warning));
+            }
             return add_text(&mut last.button.label, language, &words);
         }
+        self.merge_warning = None;
 
         if self.drafts.len() == MAX_BUTTONS {
             return Err(too_many_error(&words, phrase!("wants-buttons", most = MAX_BUTTONS)));
@@ -54,6 +63,11 @@ impl ButtonReader {
         let button = Button { label, acts: Vec::new(), line: SourceLine(words.line()) };
         self.drafts.push(Draft { button, has_action: false, error });
         result
+    }
+
+    /// The warning that applies if a `do` line comes next: its label looks like a new button, but is none.
+    pub(crate) fn take_merge_warning(&mut self) -> Option<(u32, Phrase)> {
+        self.merge_warning.take()
     }
 
     /// Adds the actions of a `do` line to the last button.
@@ -105,4 +119,12 @@ impl ButtonReader {
         }
         errors
     }
+}
+
+/// The warning that `text` translates the previous label. A new button starts in a language which that has.
+fn merge_warning(previous: &Text, text: &str) -> Phrase {
+    let language = Language::ALL.iter().copied().find(|language| previous.get(*language).is_some());
+    let language = language.unwrap_or(Language::ENGLISH);
+    let line = format!("button {}{text}", language.prefix(text));
+    phrase!("warn-merged-buttons", label = previous.read(language), line = line)
 }

@@ -14,7 +14,7 @@ use crate::language::phrase::{Phrase, phrase};
 use crate::model::moment::Moment;
 use crate::model::require::{self, Requirement};
 use crate::model::scenario::Scenario;
-use crate::syntax::error::{Correction, ParseError};
+use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::limits::{MAX_BYTES, MAX_LINES};
 use crate::syntax::setting;
 use crate::syntax::value;
@@ -94,8 +94,10 @@ pub fn parse_built_in(text: &str) -> Result<Scenario, Mistakes> {
 pub(crate) struct Parsed {
     pub(crate) scenario: Scenario,
     /// The warnings about lines that were read leniently, by line number.
-    pub(crate) leniency_warnings: Vec<(u32, Phrase)>,
+    pub(crate) leniency_warnings: Vec<(u32, Phrase, Severity)>,
     pub(crate) initial: InitialReader,
+    /// True if a line gives the end.
+    pub(crate) has_end: bool,
 }
 
 /// Reads a scenario for its warnings; none if it has a mistake.
@@ -103,7 +105,8 @@ pub(crate) fn parse_for_warnings(text: &str) -> Option<Parsed> {
     let mut reader = read_lines(text).ok()?;
     let leniency_warnings = core::mem::take(&mut reader.leniency_warnings);
     let initial = reader.initial.clone();
-    Some(Parsed { scenario: reader.finish().ok()?, leniency_warnings, initial })
+    let has_end = reader.end.is_some();
+    Some(Parsed { scenario: reader.finish().ok()?, leniency_warnings, initial, has_end })
 }
 
 /// The requirements that the text of a scenario makes of the server under test.
@@ -271,7 +274,7 @@ struct Reader {
     /// The mistakes so far.
     mistakes: Vec<ParseError>,
     /// The warnings about lines that were read leniently, by line number.
-    leniency_warnings: Vec<(u32, Phrase)>,
+    leniency_warnings: Vec<(u32, Phrase, Severity)>,
     progress: Progress,
     outline: Outline,
     /// The number of rewritten lines that may still be tried, which bounds the time for a hostile text.

@@ -4,13 +4,13 @@ use crate::format::reading::{duplicate_error, too_many_error};
 use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
 use crate::syntax::words::Words;
-use crate::syntax::{value, verb};
+use crate::syntax::{rewrite, value, verb};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::NodeSet;
-use sim::{Setting, Site, Sites, Span};
+use sim::{Setting, Site, Sites, Span, SpanRange};
 
 /// The `site` and `rtt` lines that were read so far. They may come in any order.
 #[derive(Clone, Default)]
@@ -31,7 +31,7 @@ struct SiteLine {
 
 #[derive(Clone)]
 struct RoundTripLine {
-    /// The names, each with an error at its place; empty for `all`.
+    /// The names, each with an error at its place; `all` has none.
     ends: Vec<(String, ParseError)>,
     span: Span,
     line_error: ParseError,
@@ -75,47 +75,39 @@ impl SiteReader {
 
     /// Reads the servers of the site `name`, of which there is at least one.
     fn read_servers(&self, words: &mut Words<'_>, name: &str) -> Result<NodeSet, ParseError> {
+        let start = words.clone();
         let possible = NodeSet::first(Setting::MAX_SERVERS);
         let mut servers = NodeSet::EMPTY;
         while servers.is_empty() || words.clone().item().is_some() {
             let word = words.item();
-            let id =
-                word.and_then(|word| value::server(word.text)).filter(|id| possible.contains(*id));
-            let Some(id) = id else {
-                // The word may continue a name with a space, so the hint joins the two.
-                let name = match word {
-                    Some(word) if servers.is_empty() && Site::is_name(word.text) => {
-                        format!("{name}-{}", word.text)
-                    }
-                    Some(_) | None => name.to_string(),
-                };
+            let listed = word.and_then(|word| listed_servers(word.text));
+            let Some(listed) = listed.filter(|ids| ids.without(possible).is_empty()) else {
                 let error = words.error(word, verb::a_server(possible));
-                return Err(error.with_hint(example_hint(&format!("site {name} S1 S2"))));
+                return Err(error.with_hint(example_hint(&corrected_site(name, start))));
             };
 
-            if let Some(other) = self.sites.iter().find(|site| site.servers.contains(id)) {
-                let error = words.error(word, phrase!("wants-one-site"));
-                return Err(error.with_hint(phrase!(
-                    "hint-other-site",
-                    server = id,
-                    site = other.name
-                )));
+            for other in &self.sites {
+                if let Some(id) = other.servers.and(listed).iter().next() {
+                    let hint = phrase!("hint-other-site", server = id, site = other.name);
+                    return Err(words.error(word, phrase!("wants-one-site")).with_hint(hint));
+                }
             }
-            servers.insert(id);
+            servers = servers.or(listed);
         }
         Ok(servers)
     }
 
-    fn read_round_trip(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
-        const EXAMPLES: &str = "rtt east west 20ms; rtt all 2ms";
+    fn read_round_trip(&mut self, words: Words<'_>) -> Result<(), ParseError> {
+        // No name has these signs. Spaces in their place keep the columns.
+        let plain = words.text().replace("<->", "   ").replace(['↔', ':'], " ");
+        let mut words = words.respelled(&plain);
         let line_error = words.error(words.beginning().peek(), phrase!("wants-second-site"));
 
         let mut ends: Vec<(String, ParseError)> = Vec::new();
-        let count = if words.take("all") { 0 } else { 2 };
-        while ends.len() < count {
+        while ends.len() < 2 && !words.take("all") {
             let word = words.item();
             let error =
-                words.error(word, phrase!("wants-two-sites")).with_hint(example_hint(EXAMPLES));
+                words.error(word, phrase!("wants-two-sites")).with_hint(self.round_trip_hint());
             let name = word.map_or("", |word| word.text);
             if !Site::is_name(name) || ends.iter().any(|(end, _)| end.eq_ignore_ascii_case(name)) {
                 return Err(error);
@@ -123,22 +115,17 @@ impl SiteReader {
             ends.push((name.to_string(), error));
         }
 
-        let expected =
-            phrase!("wants-time-within", least = Span::ZERO, most = Sites::MAX_ROUND_TRIP);
-        let span = words.value(&expected, |word| {
-            value::span(word).filter(|span| *span <= Sites::MAX_ROUND_TRIP)
-        });
-        let span = match span {
-            Ok(span) => span,
-            Err(error) if error.hint.is_some() => return Err(error),
-            Err(error) => return Err(error.with_hint(example_hint(EXAMPLES))),
+        let span = match read_span(words.clone(), &ends) {
+            Err(error) if error.hint.is_none() => {
+                return Err(error.with_hint(self.round_trip_hint()));
+            }
+            result => result?,
         };
-        words.end()?;
-
         let earlier = match &ends[..] {
             [(one, _), (other, _)] => {
                 self.round_trips.iter().find(|line| line.is_between(one, other))
             }
+            [(site, _)] => self.line_to_all(site),
             _ => self.default_line(),
         };
         if earlier.is_some() {
@@ -147,6 +134,32 @@ impl SiteReader {
 
         self.round_trips.push(RoundTripLine { ends, span, line_error });
         Ok(())
+    }
+
+    /// Examples of `rtt` lines, with the sites so far.
+    fn round_trip_hint(&self) -> Phrase {
+        let (one, other) = match &self.sites[..] {
+            [one, other, ..] => (&*one.name, &*other.name),
+            [] | [_] => ("east", "west"),
+        };
+        example_hint(&format!("rtt {one} {other} 20ms; rtt all 2ms"))
+    }
+
+    /// The most specific line about two sites; none if those for each of them disagree.
+    fn line_between(&self, one: &str, other: &str) -> Option<&RoundTripLine> {
+        if let Some(line) = self.round_trips.iter().find(|line| line.is_between(one, other)) {
+            return Some(line);
+        }
+        match (self.line_to_all(one), self.line_to_all(other)) {
+            (Some(first), Some(second)) if first.span != second.span => None,
+            (first, second) => first.or(second).or(self.default_line()),
+        }
+    }
+
+    /// The line `rtt SITE all`.
+    fn line_to_all(&self, site: &str) -> Option<&RoundTripLine> {
+        let mut lines = self.round_trips.iter();
+        lines.find(|line| matches!(&line.ends[..], [(end, _)] if end.eq_ignore_ascii_case(site)))
     }
 
     /// The line `rtt all`.
@@ -196,8 +209,7 @@ impl SiteReader {
         for (one, other) in Sites::pairs(self.sites.len()) {
             let first = &self.sites[one].name;
             let second = &self.sites[other].name;
-            let explicit = self.round_trips.iter().find(|line| line.is_between(first, second));
-            let Some(line) = explicit.or(self.default_line()) else {
+            let Some(line) = self.line_between(first, second) else {
                 let expected = phrase!("wants-round-trip", one = first, other = second);
                 return Err(missing_line_error(
                     &self.sites[other].line_error,
@@ -249,6 +261,57 @@ impl SiteReader {
             }
         }
         Ok(())
+    }
+}
+
+/// The servers in one item of a site's list: `S1`, `n1`, `S1-S3` or `[S1`. Empty for punctuation alone.
+fn listed_servers(item: &str) -> Option<NodeSet> {
+    let item = item.trim_matches(['=', '[', ']', '{', '}', '(', ')']);
+    if item.is_empty() {
+        return Some(NodeSet::EMPTY);
+    }
+
+    let name = rewrite::server(&[item]).map_or(item.into(), |(_, name)| name);
+    value::server_range(item).or_else(|| Some(NodeSet::from_iter([value::server(&name)?])))
+}
+
+/// A valid `site` line like a refused one. Words before the first server continue the name.
+fn corrected_site(name: &str, mut rest: Words<'_>) -> String {
+    let mut joined = name.to_string();
+    let mut servers = NodeSet::EMPTY;
+    while let Some(word) = rest.item() {
+        match listed_servers(word.text) {
+            Some(listed) => servers = servers.or(listed.and(NodeSet::first(Setting::MAX_SERVERS))),
+            None if servers.is_empty() => joined = format!("{joined}-{}", word.text),
+            None => {}
+        }
+    }
+
+    let joined = joined.trim_matches(['"', '\'', ':']);
+    if servers.is_empty() || !Site::is_name(joined) {
+        return format!("site {name} S1 S2");
+    }
+    format!("site {joined} {servers}")
+}
+
+/// Reads the time at the end of the `rtt` line about these sites.
+fn read_span(mut words: Words<'_>, ends: &[(String, ParseError)]) -> Result<Span, ParseError> {
+    words.take("=");
+    let range = words.peek().and_then(|word| value::span_range(word.text));
+
+    let expected = phrase!("wants-time-within", least = Span::ZERO, most = Sites::MAX_ROUND_TRIP);
+    let span = words
+        .value(&expected, |word| value::span(word).filter(|span| *span <= Sites::MAX_ROUND_TRIP));
+    match (span, range) {
+        (Ok(span), _) => words.end().map(|()| span),
+        (Err(error), Some(SpanRange { least, most })) if least < most => {
+            let names: Vec<&str> =
+                ends.iter().map(|(name, _)| &**name).chain(["all"]).take(2).collect();
+            let latency = SpanRange { least: Span::ZERO, most: Span((most.0 - least.0) / 2) };
+            let lines = format!("rtt {} {least}; network latency {latency}", names.join(" "));
+            Err(error.with_hint(phrase!("hint-jitter", lines = lines)))
+        }
+        (Err(error), _) => Err(error),
     }
 }
 

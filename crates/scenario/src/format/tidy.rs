@@ -1,8 +1,11 @@
 //! A formatter for scenarios: each line in its canonical spelling, in the order and with the comments
 //! of its author.
 
-use crate::format::parse::{Mistakes, TEXT_VERSION, parse, parse_all, with_line_feeds};
+use crate::format::parse::{
+    Mistakes, TEXT_VERSION, parse, parse_all, parse_for_warnings, with_line_feeds,
+};
 use crate::format::print::print;
+use crate::syntax::error::Severity;
 use crate::syntax::rewrite::rewrites;
 use crate::syntax::words::comment;
 use alloc::borrow::ToOwned;
@@ -84,7 +87,15 @@ fn canonical(head: &str, text: &str) -> String {
     let servers = Setting::MAX_SERVERS;
     let mode = if keyword == "step" { "manual on\n" } else { "" };
     let alone = format!("raft-scenario {TEXT_VERSION}\nservers {servers}\n{mode}{text}\n");
-    let printed = parse(&alone).map(|scenario| print(&scenario)).unwrap_or_default();
+    let parsed = parse_for_warnings(&alone);
+
+    // The printed line would hide that its author may have meant something else.
+    let mut warnings = parsed.iter().flat_map(|parsed| &parsed.leniency_warnings);
+    if warnings.any(|(.., severity)| *severity == Severity::Advisory) {
+        return single_spaced(text);
+    }
+
+    let printed = parsed.map(|parsed| print(&parsed.scenario)).unwrap_or_default();
     let mut lines = printed.lines().filter(|line| {
         let first = line.split(' ').next().unwrap_or_default();
         let is_added =

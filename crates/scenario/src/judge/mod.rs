@@ -1,6 +1,7 @@
 //! Running a scenario, and judging or tracing the result.
 
 pub(crate) mod attempt;
+pub(crate) mod blind_spots;
 pub(crate) mod check;
 mod detail;
 mod facts;

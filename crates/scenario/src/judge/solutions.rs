@@ -35,6 +35,12 @@ impl Solutions {
         wins.map(|attempt| (labels(attempt), attempt))
     }
 
+    /// The same for each sequence that has not won, starting with that of no clicks.
+    pub(crate) fn others(&self) -> impl Iterator<Item = (String, &Attempt)> {
+        let others = self.attempts.iter().filter(|attempt| attempt.won_after.is_none());
+        others.map(|attempt| (labels(attempt), attempt))
+    }
+
     /// The expectation that the task itself fails, and what was found.
     pub(crate) fn flaw(&self) -> Option<(String, String)> {
         if self.attempts.iter().any(|attempt| attempt.is_cut_short) {

@@ -1,11 +1,13 @@
 //! Valid lines of a text that probably mean something other than their author thinks.
 
-use super::warnings::{punctuation, punctuation_in, warnings};
+use super::blind_spots::blind_spots;
+use super::warnings::{Warning, punctuation, punctuation_in, warnings};
 use crate::format::initial::{InitialLine, InitialReader};
 use crate::format::parse::{Parsed, outline, parse_for_warnings};
 use crate::language::Language;
 use crate::model::expect::{Claim, Fact};
 use crate::model::scenario::Scenario;
+use crate::syntax::error::Severity;
 use crate::syntax::profile::Profile;
 use crate::{Marked, say};
 use alloc::collections::BTreeSet;
@@ -20,18 +22,24 @@ pub type LineWarning = (u32, String);
 /// All warnings about a text, in the order of its lines. It plays the run, to find the actions without effect.
 #[must_use]
 pub fn all_warnings(text: &str, language: Language) -> Vec<LineWarning> {
+    graded_warnings(text, language).into_iter().map(|(warning, _)| warning).collect()
+}
+
+/// The same, each with its severity.
+#[must_use]
+pub fn graded_warnings(text: &str, language: Language) -> Vec<(LineWarning, Severity)> {
     let Ok(scenario) = crate::parse(text) else { return Vec::new() };
-    let mut all = line_warnings(text, language);
+    let mut all = graded_line_warnings(text, language);
+
     let lines = outline(text).acts;
-    for warning in warnings(&scenario, language) {
-        let Some(&line) = lines.get(warning.position) else { continue };
-        if warning.is_idle {
-            all.push((line, say!(language, "editor-no-effect", why = warning.why)));
-        } else {
-            all.push((line, warning.why));
-        }
+    for Warning { position, is_idle, why, .. } in warnings(&scenario, language) {
+        let Some(&line) = lines.get(position) else { continue };
+        let why = if is_idle { say!(language, "editor-no-effect", why = why) } else { why };
+        all.push(((line, why), Severity::Strict));
     }
-    sim::ascend(&mut all, |it| it.0);
+
+    all.extend(blind_spots(text, language).into_iter().map(|spot| (spot, Severity::Advisory)));
+    sim::ascend(&mut all, |((line, _), _)| *line);
     all
 }
 
@@ -52,16 +60,25 @@ pub fn static_warnings(text: &str, language: Language) -> Vec<LineWarning> {
 /// The warnings about the reading of a line, the initial state and the expectations. Those about actions are separate.
 #[must_use]
 pub fn line_warnings(text: &str, language: Language) -> Vec<LineWarning> {
-    let Some(Parsed { scenario, leniency_warnings, initial }) = parse_for_warnings(text) else {
+    graded_line_warnings(text, language).into_iter().map(|(warning, _)| warning).collect()
+}
+
+fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Severity)> {
+    let Some(Parsed { scenario, leniency_warnings, initial, .. }) = parse_for_warnings(text) else {
         return Vec::new();
     };
-    let mut all: Vec<LineWarning> =
-        leniency_warnings.iter().map(|(line, reading)| (*line, reading.say(language))).collect();
-    all.extend(about_initial_state(&initial, &scenario, language));
-    all.extend(about_expectations(&scenario, language));
-    all.extend(about_second_run(text, &scenario, language));
-    all.extend(about_timeouts(text, &scenario, language));
-    sim::ascend(&mut all, |it| it.0);
+    let mut all = Vec::new();
+    for (line, reading, severity) in leniency_warnings {
+        all.push(((line, reading.say(language)), severity));
+    }
+
+    let mut others = about_initial_state(&initial, &scenario, language);
+    others.extend(about_expectations(&scenario, language));
+    others.extend(about_second_run(text, &scenario, language));
+    others.extend(about_timeouts(text, &scenario, language));
+    all.extend(others.into_iter().map(|warning| (warning, Severity::Strict)));
+
+    sim::ascend(&mut all, |((line, _), _)| *line);
     all
 }
 

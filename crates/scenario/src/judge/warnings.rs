@@ -10,8 +10,9 @@ use crate::syntax::words::{half_width, is_invisible};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::Range;
 use raft::Rule;
-use sim::internal::{ActKind, site_folds};
+use sim::internal::{ActKind, ServerVerb, site_folds};
 use sim::{Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, ServerAct, Value, World};
 
 /// A doubt about an action.
@@ -59,7 +60,31 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
         let is_idle = all.iter().filter(|it| is_part(it)).count() == fold.count;
         all.retain(|it| !fold.is_whole || !is_part(it) || is_idle && it.position == first);
     }
+
+    // `restart all` means the servers that are down.
+    for positions in actions_on_all(scenario) {
+        let is_part = |it: &Warning| it.is_idle && positions.contains(&it.position);
+        if all.iter().filter(|it| is_part(it)).count() < positions.len() {
+            all.retain(|it| !is_part(it));
+        }
+    }
     all
+}
+
+/// The positions of the actions that apply one verb to every server at one moment.
+fn actions_on_all(scenario: &Scenario) -> Vec<Range<usize>> {
+    let acts = &scenario.script.acts;
+    let mut servers = scenario.script.settings.all();
+    let mut found = Vec::new();
+    for (first, timed) in acts.iter().enumerate() {
+        servers = servers.or(timed.act.joins().into_iter().collect());
+        let same_moment = acts[first..].iter().take_while(|other| other.at == timed.at);
+        let group = same_moment.take(servers.len()).map(|other| &other.act);
+        if ServerVerb::ALL.iter().any(|verb| group.clone().eq(&verb.acts(servers))) {
+            found.push(first..first + servers.len());
+        }
+    }
+    found
 }
 
 /// The reason why an action will come to nothing, though it was done: a server with a new disk has lost its

@@ -55,7 +55,7 @@ const FORMS: &[(&str, &[&str])] = &[
         &["network loss 10%", "at 1s set network loss 10%", "at 1s cut S1->S2"],
     ),
     (
-        "latency delay jitter slow lag",
+        "latency delay jitter slow lag rtt",
         &["network latency 10ms..20ms", "at 1s link S2<->all network latency 200ms"],
     ),
     ("duplicate duplicates", &["network twice 5%"]),
@@ -67,6 +67,7 @@ const FORMS: &[(&str, &[&str])] = &[
     ("put write", &["at 1s put x 1", "at 1s put x 1 to S2"]),
     ("add remove join leave member members", &["at 1s add S6", "at 2s remove S1"]),
     ("snapshot snapshots compact", &["raft snapshot-every 10", "at 1s snapshot S1"]),
+    ("transfer", &["at 1s transfer S2"]),
     ("restart recover", &["at 2s restart S2"]),
     ("crash kill stop", &["at 1s crash S2", "at 1s crash leader"]),
     ("end run until", &["end 5s"]),
@@ -118,8 +119,6 @@ fn limit(line: &str, found: &str) -> Option<Phrase> {
     let words: Vec<&str> = code.split_whitespace().collect();
     let first = *words.first()?;
     let has = |word| words.contains(&word);
-    let takes_servers =
-        ["crash", "restart", "pause", "resume", "kill", "start", "stop"].into_iter().any(has);
     let servers = code.split([' ', ',']).filter(|it| value::server(it).is_some()).count();
     Some(match first {
         "every" | "repeat" | "loop" => phrase!("hint-repeat"),
@@ -134,8 +133,8 @@ fn limit(line: &str, found: &str) -> Option<Phrase> {
         _ if has("for") && first == "at" => phrase!("hint-duration"),
         _ if has("every") => phrase!("hint-repeat"),
         _ if has("wipe") && (has("all") || servers > 1) => phrase!("hint-one-server"),
-        _ if takes_servers && has("all") => {
-            phrase!("hint-examples", examples = "at 1s crash S1 S2 S3")
+        _ if has("crash") && has("followers") => {
+            phrase!("hint-examples", examples = "at 1s crash follower; at 1s crash follower")
         }
         "region" | "zone" | "datacenter" | "dc" | "sites" => {
             phrase!("hint-examples", examples = "site east S1 S2; site west S3; rtt east west 20ms")

@@ -23,6 +23,15 @@ pub struct ParseError {
     more: Box<More>,
 }
 
+/// The effect of a warning on `render --strict`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Severity {
+    /// The command fails.
+    Strict,
+    /// The command prints it and succeeds, because a release accepted such texts.
+    Advisory,
+}
+
 /// The parts of an error that programs do not read from its fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct More {

@@ -2,15 +2,16 @@
 //!
 //! A line is first read as one action, so that none that was ever valid changes its meaning.
 
-use crate::language::phrase::phrase;
+use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
 use crate::syntax::words::{Word, Words};
 use crate::syntax::{setting, value, verb};
-use alloc::string::String;
+use alloc::format;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use raft::NodeSet;
+use raft::{NodeId, NodeSet};
 use sim::internal::{ServerVerb, crossing_links};
-use sim::{Act, LinkAct, Section, World, roles};
+use sim::{Act, FOLLOWER, LinkAct, Section, World, roles};
 
 /// The names that a line can use for servers.
 #[derive(Clone, Copy)]
@@ -43,7 +44,9 @@ impl Names<'_> {
 
         match self.several(words.clone()) {
             Some(Ok(acts)) => Ok(acts),
-            Some(Err(error)) if !self.sites.is_empty() => Err(error),
+            Some(Err(error)) if !self.sites.is_empty() || words.clone().take("isolate") => {
+                Err(error)
+            }
             Some(Err(_)) | None => Err(error),
         }
     }
@@ -58,23 +61,44 @@ impl Names<'_> {
         Some(match &*verb {
             "partition" => self.partition(words),
             // One server alone is isolated by the rewrite to `cut`, as it is without sites.
-            "isolate" if words.peek().is_some_and(|word| value::server(word.text).is_none()) => {
-                self.list(&mut words).map(|servers| {
-                    let links = crossing_links(servers, self.servers, true).into_iter();
-                    links.map(|links| LinkAct::Cut(links).into()).collect()
-                })
-            }
+            "isolate" if !is_one_server(words.clone(), self.servers) => self.isolate(words),
             "cut" | "mend" | "link" => self.links(&verb, words),
             _ => return None,
         })
     }
 
-    /// The servers of a site, or one server. Added servers are in the first site.
+    /// `home` or `S1 S2`, which stay connected to each other.
+    fn isolate(self, mut words: Words<'_>) -> Result<Vec<Act>, ParseError> {
+        let first = words.clone().item();
+        let servers = self.list(&mut words)?;
+
+        // Released scenarios may have any list that starts with a site, or with a server and a comma.
+        let is_released =
+            first.is_some_and(|word| self.site(word.text).is_some()) || words.text().contains(',');
+        if !is_released && !servers.and(roles()).is_empty() {
+            // The links that leave the group depend on which server has the role.
+            return Err(words.error(first, verb::a_server(self.servers)));
+        }
+        if !is_released && servers == self.servers {
+            return Err(self.unknown(&words, first).with_hint(phrase!("hint-everybody")));
+        }
+
+        let links = crossing_links(servers, self.servers, true).into_iter();
+        Ok(links.map(|links| LinkAct::Cut(links).into()).collect())
+    }
+
+    /// The servers of a site, a range of servers, or one.
     fn named(self, name: &str) -> Option<NodeSet> {
         if let Some(id) = value::server(name).filter(|id| self.servers.or(roles()).contains(*id)) {
             return Some(NodeSet::from_iter([id]));
         }
 
+        let range = value::server_range(name).filter(|ids| ids.without(self.servers).is_empty());
+        self.site(name).or(range)
+    }
+
+    /// The servers of a site. Added servers are in the first site.
+    pub(crate) fn site(self, name: &str) -> Option<NodeSet> {
         let position = self.sites.iter().position(|(site, _)| site.eq_ignore_ascii_case(name))?;
         if position > 0 {
             return Some(self.sites[position].1);
@@ -83,15 +107,19 @@ impl Names<'_> {
     }
 
     fn unknown(self, words: &Words<'_>, word: Option<Word<'_>>) -> ParseError {
+        if self.sites.is_empty() {
+            return words.error(word, verb::a_server(self.servers));
+        }
+
         let sites: Vec<&str> = self.sites.iter().map(|(name, _)| *name).collect();
         words
             .error(word, phrase!("wants-server-or-site"))
             .with_hint(phrase!("hint-sites", sites = sites.join(", ")))
     }
 
-    /// `home S5`, up to the end of the line.
+    /// `home S5` or `all`, up to the end of the line.
     fn list(self, words: &mut Words<'_>) -> Result<NodeSet, ParseError> {
-        let servers = self.group(words)?;
+        let servers = if words.take("all") { self.servers } else { self.group(words)? };
         words.end().map(|()| servers)
     }
 
@@ -101,9 +129,43 @@ impl Names<'_> {
         while servers.is_empty() || words.clone().item().is_some_and(|word| word.text != "|") {
             let word = words.item();
             let named = word.and_then(|word| self.named(word.text));
-            servers = servers.or(named.ok_or_else(|| self.unknown(words, word))?);
+            let named = named.ok_or_else(|| self.unknown(words, word))?;
+            if let Some(role) = named.and(servers).and(roles()).iter().next() {
+                words.advise(self.repetition_warning(words, role));
+            }
+            servers = servers.or(named);
         }
         Ok(servers)
+    }
+
+    /// The warning about a repeated role, with lines that act on another server for each mention.
+    fn repetition_warning(self, words: &Words<'_>, role: NodeId) -> Phrase {
+        let name = value::with_roles(role.to_string());
+        let mut line = words.beginning();
+        let items: Vec<&str> = core::iter::from_fn(|| Some(line.item()?.text)).collect();
+
+        // Only a crash passes the role on to the next server.
+        let crash = items.iter().position(|item| item.eq_ignore_ascii_case("crash"));
+        if let Some(verb) = crash
+            && role == FOLLOWER
+        {
+            let start = items[..=verb].join(" ");
+            let lines: Vec<_> =
+                items[verb + 1..].iter().map(|it| format!("{start} {it}")).collect();
+            return phrase!("warn-repeated-role", role = name, lines = lines.join("; "));
+        }
+
+        let named = items.iter().filter_map(|item| self.named(item));
+        let mut unnamed = named.fold(self.servers, NodeSet::without).iter();
+        let mut replaced = Vec::new();
+        for item in items {
+            if value::server(item) == Some(role) {
+                replaced.extend(unnamed.next().map(|id| id.to_string()));
+            } else {
+                replaced.push(item.into());
+            }
+        }
+        phrase!("warn-name-servers", role = name, line = replaced.join(" "))
     }
 
     /// `home S5 | remote`.
@@ -163,4 +225,9 @@ impl Names<'_> {
             (true, _) => Some((self.servers.without(self.named(to)?), self.named(to)?, both)),
         }
     }
+}
+
+/// True if the rest of a line is one of these servers, or a role.
+fn is_one_server(mut words: Words<'_>, servers: NodeSet) -> bool {
+    verb::server(&mut words, servers).is_ok() && words.peek().is_none()
 }

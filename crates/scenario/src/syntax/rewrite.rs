@@ -8,7 +8,7 @@ use crate::syntax::words::{comment, half_width};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::{ClientAct, Setting};
+use sim::{ClientAct, Setting, Span, SpanRange};
 
 /// Another spelling of a line.
 #[derive(Clone, Debug)]
@@ -32,6 +32,12 @@ const CERTAIN: &[(&str, &str)] = &[
     ("^ assert", "expect"),
     ("isolate $", "cut $<->all"),
     ("the", ""),
+    ("all servers|nodes", "all"),
+    ("crash site", "crash"),
+    ("restart site", "restart"),
+    ("isolate site", "isolate"),
+    ("heartbeat-interval|heartbeat_interval", "heartbeat"),
+    ("heartbeat interval", "heartbeat"),
     ("true|yes|enabled", "on"),
     ("false|no|disabled", "off"),
 ];
@@ -48,16 +54,25 @@ const GUESSES: &[(&str, &str)] = &[
     ("cut link", "cut"),
     ("mend link", "mend"),
     ("split", "partition"),
+    ("isolate leader", "partition leader"),
+    ("isolate follower", "partition follower"),
+    ("isolate $ leader", "partition $ leader"),
+    ("isolate $ follower", "partition $ follower"),
+    ("partition $ from", "partition $ |"),
+    ("and", ""),
     ("unpartition", "heal"),
     ("heal all|network|partition|partitions", "heal"),
+    ("heal $", "mend $<->all"),
     ("write", "put"),
     ("read $ from", "get $ to"),
     ("get $ from", "get $ to"),
-    ("join", "add"),
+    ("join|promote", "add"),
     ("wipe disk", "wipe"),
     ("stall disk $", "disk $ stalled"),
     ("slow disk $", "disk $ slow"),
     ("transfer leadership|to", "transfer"),
+    ("^ profile vault|vault-real|nomad|hashicorp", "profile consul-real"),
+    ("^ profile $ real", "profile $-real"),
     ("^ name", "title"),
     ("^ description", "about"),
     ("^ at $ end", "end $"),
@@ -144,7 +159,7 @@ fn changes(line: &str) -> Vec<(String, bool)> {
     if MAX_WORDS < words.len() {
         return Vec::new();
     }
-    let mut found = Vec::new();
+    let mut found = Vec::from_iter(configured_timer(line).map(|line| (line, IS_GUESS)));
     for at in 0..words.len() {
         let mut add = |change: Option<Replacement>, is_certain| {
             let Some((count, with)) = change else { return };
@@ -226,7 +241,7 @@ fn punctuation(words: &[&str], at: usize) -> Option<Replacement> {
 }
 
 /// `server 2`, `node S2`, `node2` and `n2`.
-fn server(words: &[&str]) -> Option<Replacement> {
+pub(crate) fn server(words: &[&str]) -> Option<Replacement> {
     let word = words.first()?.to_ascii_lowercase();
     let rest = ["server", "node", "n"].iter().find_map(|it| word.strip_prefix(it))?;
     let (count, name) = if rest.is_empty() {
@@ -234,6 +249,7 @@ fn server(words: &[&str]) -> Option<Replacement> {
     } else {
         (1, rest.trim_start_matches(['-', '_']))
     };
+    let name = name.trim_end_matches(',');
     let id = value::server(name).or_else(|| value::server(&format!("S{name}")))?;
     Some((count, value::with_roles(id.to_string())))
 }
@@ -243,7 +259,9 @@ fn setting(words: &[&str], at: usize) -> Option<Replacement> {
     let letters = |text: &str| text.replace(['-', '_', '.', ' '], "").to_ascii_lowercase();
     let starts_name =
         at == 0 || ["set", "compare"].iter().any(|it| it.eq_ignore_ascii_case(words[at - 1]));
-    if !starts_name {
+    let is_of_link = words[..at].iter().any(|word| word.eq_ignore_ascii_case("link"))
+        && !words[at - 1].eq_ignore_ascii_case("network");
+    if !starts_name && !is_of_link {
         return None;
     }
     (1..=2).rev().find_map(|count| {
@@ -261,6 +279,25 @@ fn setting(words: &[&str], at: usize) -> Option<Replacement> {
         let other = named.next();
         other.is_none().then(|| (count, only.name.into()))
     })
+}
+
+/// The setting for a timer as etcd, Consul or Vault configure it: `--heartbeat-interval=100`, `raft_multiplier 5`.
+fn configured_timer(line: &str) -> Option<String> {
+    let (name, rest) = line.split_once([' ', '\t', ':', '='])?;
+    let number: u32 = value::number(rest.trim_matches([' ', '\t', ':', '=', '"', ',']))?;
+    let name = name.replace(['-', '_', '"'], "").to_ascii_lowercase();
+
+    let least = match name.strip_prefix("etcd").unwrap_or(&name) {
+        "heartbeatinterval" | "heartbeatintervalms" | "heartbeatintervalmillis" => {
+            return Some(format!("heartbeat {number}ms"));
+        }
+        "electiontimeout" | "electiontimeoutms" | "electiontimeoutmillis" => {
+            Span::ms(number.into())
+        }
+        "raftmultiplier" | "performancemultiplier" => Span::ms(1_000 * u64::from(number)),
+        _ => return None,
+    };
+    Some(format!("election timeout {}", SpanRange { least, most: Span(2 * least.0) }))
 }
 
 /// `partition {S1, S2} {S3}`, with any brackets.

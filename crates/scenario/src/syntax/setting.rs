@@ -9,7 +9,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Rule, RuleSet};
-use sim::{Amount, Bounds, Setting};
+use sim::{Amount, Bounds, Setting, Span, SpanRange};
 
 /// The first word of each setting's line, once.
 pub(crate) fn heads() -> impl Iterator<Item = &'static str> {
@@ -56,6 +56,10 @@ pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount,
         // `10 ms .. 20 ms` begins with a value of its own.
         let goes_on = matches!(setting.bounds, Bounds::Range(..)) && words.peek().is_some();
         if goes_on && let Some(amount) = read(&whole_value) {
+            if let Some(range) = range_read_as_sum(first, amount) {
+                let line = format!("{} {range}", setting.name);
+                words.advise(phrase!("warn-sum", sum = say(amount), line = line));
+            }
             words.skip_all();
             amount
         } else {
@@ -72,6 +76,16 @@ pub(crate) fn amount(words: &mut Words<'_>, setting: &Setting) -> Result<Amount,
         words.warn(phrase!("warn-read-as", line = reading));
     }
     Ok(amount)
+}
+
+/// The range that `1s 1500ms` may mean. `first` is its first time, and `whole` the value of both.
+fn range_read_as_sum(first: Amount, whole: Amount) -> Option<SpanRange> {
+    let (Amount::Range(first), Amount::Range(sum)) = (first, whole) else { return None };
+    let second = Span(sum.least.0.saturating_sub(first.least.0));
+    if sum.least != sum.most || second <= first.least {
+        return None;
+    }
+    Some(SpanRange { least: first.least, most: second })
 }
 
 /// All that is left of the line as one word, with `..` for "to".

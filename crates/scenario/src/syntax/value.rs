@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use core::fmt;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 use sim::{ClientId, FOLLOWER, LEADER, LinkSelector, MessageId, Span, SpanRange};
 
 /// The units of time and how many microseconds each has, the longest first.
@@ -114,6 +114,13 @@ pub(crate) fn server(word: &str) -> Option<NodeId> {
         return Some(*id);
     }
     NodeId::new(number(word.strip_prefix(['S', 's'])?)?)
+}
+
+/// `S1-S3` or `S1..S3`.
+pub(crate) fn server_range(word: &str) -> Option<NodeSet> {
+    let (first, last) = range_ends(word)?;
+    let numbers = server(first)?.number()..=server(last)?.number();
+    if numbers.is_empty() { None } else { Some(numbers.filter_map(NodeId::new).collect()) }
 }
 
 /// The names that stand for the server with a role.

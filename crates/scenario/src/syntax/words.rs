@@ -5,7 +5,7 @@
 //! first read as it stands.
 
 use crate::language::phrase::{Phrase, phrase};
-use crate::syntax::error::{Correction, ParseError};
+use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::value;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -22,7 +22,7 @@ pub(crate) struct Words<'a> {
     /// The number of bytes of `text` that have been read.
     read: usize,
     /// The place for a warning about a doubtful reading, such as `150300ms` from `150 300ms`.
-    warning: Option<&'a RefCell<Option<Phrase>>>,
+    warning: Option<&'a RefCell<Option<(Phrase, Severity)>>>,
 }
 
 /// A word and where it begins.
@@ -59,14 +59,24 @@ impl<'a> Words<'a> {
     }
 
     /// The same words, which write into `warning` if a value may be meant otherwise than it is read.
-    pub(crate) const fn warning_into(self, warning: &'a RefCell<Option<Phrase>>) -> Self {
+    pub(crate) const fn warning_into(
+        self,
+        warning: &'a RefCell<Option<(Phrase, Severity)>>,
+    ) -> Self {
         Self { warning: Some(warning), ..self }
     }
 
     /// Records a warning about this line, if the caller has asked for one.
     pub(crate) fn warn(&self, phrase: Phrase) {
         if let Some(warning) = self.warning {
-            warning.replace(Some(phrase));
+            warning.replace(Some((phrase, Severity::Strict)));
+        }
+    }
+
+    /// Records an advisory warning, unless the line has another.
+    pub(crate) fn advise(&self, phrase: Phrase) {
+        if let Some(warning) = self.warning {
+            warning.borrow_mut().get_or_insert((phrase, Severity::Advisory));
         }
     }
 
@@ -197,6 +207,12 @@ impl<'a> Words<'a> {
                 other = format!("{}%", word.text)
             )));
         }
+        // `5m` may lack the end of either unit.
+        let minutes = format!("{}in", word.text);
+        if word.text.ends_with('m') && read(&minutes).is_some() {
+            let other = format!("{}s", word.text);
+            return Err(error.with_hint(phrase!("hint-either", one = minutes, other = other)));
+        }
         Err(match respell(word.text, &|text| read(text).is_some()) {
             Some(with) if error.correction().is_none() => self.corrected(error, word, with),
             Some(_) | None => error,
@@ -289,7 +305,8 @@ impl<'a> Words<'a> {
         };
         let with = new[head..new.len() - tail].join(" ");
         let is_one_word = head + tail + 1 == old.len() && new.len() == old.len();
-        let hint = if is_one_word { with.clone() } else { line.to_string() };
+        let is_found_word = is_one_word && self.column(first.start) == error.column;
+        let hint = if is_found_word { with.clone() } else { line.to_string() };
         self.corrected(error, changed, with).with_hint(phrase!("hint-write", word = hint))
     }
 
@@ -335,12 +352,17 @@ fn respell(word: &str, reads: &dyn Fn(&str) -> bool) -> Option<String> {
     let spellings = [
         point.clone(),
         format!("{point}ms"),
+        format!("{point}s"),
+        point.replacen('m', "min", 1),
         format!("{point}%"),
         format!("S{word}"),
         format!("#{word}"),
         word.replace(',', ""),
     ];
-    spellings.into_iter().find(|spelling| spelling != word && reads(spelling))
+    spellings.into_iter().find(|spelling| {
+        let is_reversed = value::span_range(spelling).is_some_and(|range| range.least > range.most);
+        spelling != word && !is_reversed && reads(spelling)
+    })
 }
 
 /// `one of crash, restart, heal`, without those that a line has no room for.

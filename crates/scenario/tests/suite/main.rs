@@ -19,6 +19,7 @@ mod marks;
 mod open;
 mod revision;
 mod sentences;
+mod spellings;
 mod sums;
 mod text;
 mod timing;

@@ -1,9 +1,10 @@
 //! Second attempts at a line that fails as written: without full-width characters, and in everyday spellings.
 
 use super::{LineKind, Progress, Reader};
+use crate::format::lesson_lines::LessonLine;
 use crate::language::phrase::phrase;
 use crate::syntax::advice::advise;
-use crate::syntax::error::ParseError;
+use crate::syntax::error::{ParseError, Severity};
 use crate::syntax::rewrite::{Rewrite, has_ambiguous_groups, narrowings, rewrites};
 use crate::syntax::words::{Words, half_width};
 use alloc::format;
@@ -59,8 +60,8 @@ impl Reader {
         let line = words.line();
         let warning = RefCell::new(None);
         self.parse_line(words.warning_into(&warning))?;
-        if let Some(warning) = warning.into_inner() {
-            self.leniency_warnings.push((line, warning));
+        if let Some((warning, severity)) = warning.into_inner() {
+            self.leniency_warnings.push((line, warning, severity));
         }
         Ok(())
     }
@@ -74,6 +75,13 @@ impl Reader {
         before: Progress,
     ) -> Result<(), ParseError> {
         let head = words.clone().choice(&self.line_keywords, None).ok();
+        if head == Some(LineKind::Lesson(LessonLine::When))
+            && error.hint.is_none()
+            && error.column > 1
+        {
+            let examples = "when S1 is down; when S2 is leader; when no leader";
+            return Err(error.with_hint(phrase!("hint-examples", examples = examples)));
+        }
         if self.is_prose(words)
             || matches!(head, Some(LineKind::Initial(_) | LineKind::Site | LineKind::RoundTrip))
         {
@@ -89,8 +97,11 @@ impl Reader {
                 .try_for_each(|text| self.read_with_warnings(Words::new(words.line(), text)));
             if result.is_ok() {
                 if has_ambiguous_groups(words.text()) {
-                    self.leniency_warnings
-                        .push((words.line(), phrase!("warn-read-as", line = line)));
+                    self.leniency_warnings.push((
+                        words.line(),
+                        phrase!("warn-read-as", line = line),
+                        Severity::Strict,
+                    ));
                 }
                 return if is_certain { Ok(()) } else { Err(words.corrected_line(error, &line)) };
             }

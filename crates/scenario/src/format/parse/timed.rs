@@ -9,13 +9,14 @@ use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::model::expect::{self, Expect, SourceLine};
 use crate::model::moment::Moment;
-use crate::syntax::error::{Correction, ParseError};
+use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::group::Names;
 use crate::syntax::limits::{MAX_ACTS, MAX_EXPECTS, MAX_NOTES};
 use crate::syntax::time::read_time;
 use crate::syntax::value;
 use crate::syntax::words::Words;
 use alloc::format;
+use raft::NodeSet;
 use sim::internal::{ActKind, STEP, switches_manual};
 use sim::{Act, Time, TimedAction, Value};
 
@@ -127,7 +128,25 @@ impl Reader {
         }
 
         let servers = self.servers();
+        if kind == LessonLine::When
+            && let Some(site) = self.site_that_is_down(words.clone())
+        {
+            for id in site.iter() {
+                let fact = format!("{id} is down");
+                self.lesson.read(kind, Words::new(words.line(), &fact), moment, servers)?;
+            }
+            return Ok(());
+        }
         self.lesson.read(kind, words, moment, servers)
+    }
+
+    /// The servers in the fact `east is down`.
+    fn site_that_is_down(&self, mut words: Words<'_>) -> Option<NodeSet> {
+        let name = words.next()?.text;
+        if !words.take("is") || !words.take("down") || words.peek().is_some() {
+            return None;
+        }
+        Names { servers: self.servers(), sites: &self.sites.groups() }.site(name)
     }
 
     pub(super) fn read_button(&mut self, words: Words<'_>) -> Result<(), ParseError> {
@@ -141,6 +160,10 @@ impl Reader {
     pub(super) fn read_button_action(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
         let acts = Names { servers: self.servers(), sites: &self.sites.groups() }.parse(words);
         self.joined = self.joined.or(acts.iter().flatten().filter_map(Act::joins).collect());
+
+        if let Some((line, warning)) = self.buttons.take_merge_warning() {
+            self.leniency_warnings.push((line, warning, Severity::Advisory));
+        }
         self.buttons.add_actions(words, acts)
     }
 
