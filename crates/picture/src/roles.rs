@@ -19,7 +19,7 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, details: &PanelDetails, width: 
     pen.down(HEAD_HEIGHT);
 
     let size = Size { width: width - 2.0 * Picture::MARGIN, height: HEIGHT };
-    let RolesDrawing { view_box, transitions, boxes } =
+    let RolesDrawing { view_box, arrows, boxes, latest } =
         RolesDrawing::of(&frame.roles, details, size, frame.language);
 
     pen.part("roles");
@@ -29,11 +29,14 @@ pub(crate) fn draw(pen: &mut Pen, frame: &Frame, details: &PanelDetails, width: 
         size.width.px(),
         size.height.px(),
     ));
-    for transition in &transitions {
-        pen.shape(&transition.shape);
+    for arrow in &arrows {
+        pen.shape(&arrow.shape);
     }
     for role in &boxes {
         pen.shape(&role.shape);
+    }
+    if let Some(latest) = &latest {
+        pen.shape(latest);
     }
     pen.raw("</svg>");
     pen.close_panel(size.height + 8.0);

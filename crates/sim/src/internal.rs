@@ -19,6 +19,9 @@ pub use crate::play::recovery_cost::{AffectedWrite, CostError, RecoveryCost};
 pub use crate::play::site_folds::site_folds;
 pub use crate::play::working_leader::WorkingLeader;
 pub use crate::records::mark::is_routine;
+pub use crate::records::transition::{
+    Transition, TransitionCount, Transitions, Trigger, diagram_role,
+};
 pub use crate::server::fault::ServerFault;
 pub use crate::server::state::Summary;
 pub use crate::settings::initial::InitialRow;
@@ -194,6 +197,17 @@ pub fn links_clear_at(world: &World) -> Time {
 /// Appends a role change to the history of an imported log.
 pub fn add_change(history: &mut History, change: RoleChange) {
     history.add(change);
+}
+
+/// Appends a transition to the history of an imported log.
+pub fn add_transition(history: &mut History, transition: Transition) {
+    history.transitions.push(transition);
+}
+
+/// The transitions between roles.
+#[must_use]
+pub const fn transitions(history: &History) -> &Transitions {
+    &history.transitions
 }
 
 /// Appends an event to the history of an imported log. The size of its file limits its markers.

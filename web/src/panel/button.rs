@@ -2,7 +2,6 @@
 
 use crate::dispatch::Dispatch;
 use view::intent::Intent;
-use view::msg::Msg;
 use yew::prelude::*;
 
 /// A handler that sends `msg` at a click.
@@ -63,7 +62,8 @@ pub(crate) fn choice(
 }
 
 /// The key handler of a drawn element that acts as a button.
-pub(crate) fn on_key_press(dispatch: &Dispatch, msg: Msg) -> Callback<KeyboardEvent> {
+pub(crate) fn on_key_press(dispatch: &Dispatch, msg: impl Into<Intent>) -> Callback<KeyboardEvent> {
+    let msg: Intent = msg.into();
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         if super::presses(&event) {

@@ -12,8 +12,9 @@ use scenario::say;
 use std::rc::Rc;
 use view::frame;
 use view::geometry::{Round, Size};
+use view::intent::Intent;
 use view::internal::PanelDetails;
-use view::internal::drawing::{RoleBox, RolesDrawing, Transition};
+use view::internal::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -36,7 +37,7 @@ pub(crate) struct Roles {
 impl Drawing for Roles {
     fn draw(&self) -> Html {
         let Self { roles, details, selected, room, language, dispatch } = self;
-        let RolesDrawing { view_box, transitions, boxes } =
+        let RolesDrawing { view_box, arrows, boxes, latest } =
             RolesDrawing::of(roles, details, *room, *language);
         let majority = &details.majority;
         html! {
@@ -56,8 +57,9 @@ impl Drawing for Roles {
                         role="group"
                         aria-label={say!(language, "panel.roles")}
                     >
-                        { for transitions.into_iter().enumerate().map(|(place, it)| transition(it, place == 0, dispatch)) }
+                        { for arrows.into_iter().enumerate().map(|(place, it)| arrow(it, place == 0, dispatch)) }
                         { for boxes.into_iter().map(|it| role_box(it, details, *selected, dispatch)) }
+                        { for latest.iter().map(shape::draw) }
                     </svg>
                 </div>
             </section>
@@ -65,20 +67,20 @@ impl Drawing for Roles {
     }
 }
 
-/// A transition is a button that leads to when it was last taken.
-fn transition(transition: Transition, is_tab_stop: bool, dispatch: &Dispatch) -> Html {
-    let Transition { edge, is_taken, description, hint, line, shape } = transition;
+/// An arrow is a button that leads to when it was last taken.
+fn arrow(arrow: ArrowDrawing, is_tab_stop: bool, dispatch: &Dispatch) -> Html {
+    let ArrowDrawing { pair, is_taken, description, line, shape } = arrow;
     html! {
         <g
             class="edge"
             role="button"
             tabindex={if is_tab_stop { "0" } else { "-1" }}
-            aria-label={description}
+            aria-label={description.clone()}
             aria-disabled={(!is_taken).to_string()}
-            onclick={on_click(dispatch, Msg::SeekEdge(edge))}
-            onkeydown={on_key_press(dispatch, Msg::SeekEdge(edge))}
+            onclick={on_click(dispatch, Intent::SeekArrow(pair))}
+            onkeydown={on_key_press(dispatch, Intent::SeekArrow(pair))}
         >
-            <title>{ hint }</title>
+            <title>{ description }</title>
             <path class="hit" d={line} />
             { shape::draw(&shape) }
         </g>

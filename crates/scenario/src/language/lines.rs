@@ -183,6 +183,7 @@ static KINDS: &[(&str, Line)] = &[
     ("link", line("link.too-long")),
     ("standing", line("standing.down")),
     ("edge", line("edge.starts-up")),
+    ("trigger", line("trigger.restart")),
     ("fact", line("fact.stands")),
     ("setting", line("setting.servers")),
     ("bounds", line("bounds.number")),

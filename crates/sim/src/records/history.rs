@@ -13,6 +13,7 @@ use crate::records::record::Record;
 use crate::records::story;
 use crate::records::story::index::Events;
 use crate::records::story::rows::Story;
+use crate::records::transition::Transitions;
 use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::server::state::Server;
 use crate::time::{Span, Time};
@@ -52,6 +53,7 @@ pub struct History {
     of_server: Vec<Vec<u32>>,
     /// Places in `changes`, by edge.
     of_edge: [Vec<u32>; Edge::COUNT],
+    pub(crate) transitions: Transitions,
     leads: Vec<Lead>,
     /// The changes of the working leader, each with its record.
     pub(crate) working_leads: Vec<(u64, Lead)>,
@@ -308,6 +310,9 @@ impl History {
         let changes = self.changes.iter().take_while(|change| change.record <= record);
         for change in changes {
             past.add(*change);
+        }
+        for transition in self.transitions.up_to(record) {
+            past.transitions.push(*transition);
         }
         let markers = self.markers.iter().take_while(|marker| marker.record <= record);
         for marker in markers {

@@ -6,3 +6,4 @@ pub(crate) mod history;
 pub(crate) mod mark;
 pub(crate) mod record;
 pub(crate) mod story;
+pub(crate) mod transition;

@@ -25,4 +25,5 @@ mod storms;
 mod story;
 mod timeline;
 mod transfers;
+mod transitions;
 mod watches;

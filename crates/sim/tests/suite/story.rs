@@ -119,6 +119,10 @@ fn derived(script: &Script, end: Time) -> Facts {
 
 /// A run in which half of the actions have any verb. Some seeds run Paxos, or disable a rule.
 pub(crate) fn random_run(seed: u64) -> Timeline {
+    random_run_with(seed, |_| {})
+}
+
+pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Timeline {
     let dice = &mut Dice(seed);
     let mut settings = Settings { servers: dice.one_of(&[1, 3, 3, 5, 5]), ..Settings::default() };
     settings.raft.paxos = seed % 8 == 1;
@@ -130,6 +134,7 @@ pub(crate) fn random_run(seed: u64) -> Timeline {
     if seed % 5 == 3 {
         settings.sites = crate::common::any_sites(settings.servers, dice);
     }
+    adjust(&mut settings);
 
     let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
     let verbs: Vec<_> = Act::verbs().collect();

@@ -3,10 +3,12 @@
 use crate::cluster::entries::Place;
 use crate::cluster::state::{Moment, State};
 use crate::cluster::trace::Trace;
+use crate::text::field::Field;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Index, NodeSet, Term};
 use sim::internal::story::{Content, Entry, Event, EventKind, Overwrite, Performed, Step, Votes};
+use sim::internal::{Transition, Trigger, add_transition, diagram_role};
 use sim::internal::{add_change, add_event, story};
 use sim::{Edge, RoleChange, RoleKind, ServerAct, Violation};
 
@@ -40,6 +42,7 @@ pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&Moment>, n
     }
 
     let Some(old) = old else { return };
+    add_stated_transition(line.trace, &old, now);
     if let Some(candidate) = state.vote
         && candidate != server
         && (old.term, old.vote) != (term, state.vote)
@@ -152,5 +155,22 @@ impl Line<'_> {
                 Some(command) => Content::Text(command.into()),
             };
         Some(Entry { index, term: written.term, content })
+    }
+}
+
+/// Adds the transition between two stated roles. A log may omit the roles between them, and names no rule.
+fn add_stated_transition(trace: &mut Trace, old: &State, now: &Moment) {
+    let Moment { record, time, server, state, .. } = *now;
+    let stated = trace.stated.get(usize::from(server.number()));
+    let had_role = stated.is_some_and(|stated| stated.has(Field::Role, record));
+
+    let from = diagram_role(old.standing);
+    let to = diagram_role(state.standing);
+    let term = state.term;
+    let campaigns_again = to == RoleKind::Candidate && old.term > Term(0) && term > old.term;
+    if had_role && (from != to || campaigns_again) {
+        let trigger = Trigger::Unknown;
+        let transition = Transition { record, time, server, from, to, term, trigger, sender: None };
+        add_transition(&mut trace.history, transition);
     }
 }

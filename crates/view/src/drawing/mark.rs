@@ -32,6 +32,8 @@ marks! {
     LabelBackground = "label-background",
     /// The arrow of the last transition.
     LastTransition = "last-transition",
+    /// The server that took it, and the sentence with its cause.
+    TransitionCause = "transition-cause",
 
     /// The links that work.
     Links = "links",

@@ -23,6 +23,7 @@ mod sites;
 mod timeline;
 
 pub use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, TRACE_SIZE};
+pub use crate::geometry::diagram::RolePair;
 pub use curves::{PlotDrawing, PlotPoint};
 pub use logs::{CellDrawing, CellMark, LogsDrawing, Pointer, RowDrawing, SideValue};
 pub use mark::Mark;
@@ -30,7 +31,7 @@ pub use message::{CROSSED_FROM, MessageDrawing};
 pub use paint::{Colour, Font, Paint};
 pub use receivers::receivers;
 pub use ring::RingDrawing;
-pub use roles::{RoleBox, RolesDrawing, Transition};
+pub use roles::{ArrowDrawing, RoleBox, RolesDrawing};
 pub use server::ServerDrawing;
 pub use shape::{Form, Shape, Transform, timer_offset};
 pub use timeline::TimelineDrawing;

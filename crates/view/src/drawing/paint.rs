@@ -94,12 +94,7 @@ impl Font {
     /// A text that fits into this width, and its font: smaller if that helps, and else shortened too.
     pub(crate) fn fitted(self, text: &str, width: f64) -> (String, Self) {
         let font = self.shrunk(text, width);
-        let mut shown = text.to_owned();
-        let mut kept = text.chars();
-        while font.width(&shown) > width + 0.01 && kept.next_back().is_some() {
-            shown = [kept.as_str(), "…"].concat();
-        }
-        (shown, font)
+        (font.shortened(text, width), font)
     }
 
     /// The same for a name, which loses its middle: the zones of one region differ only at their ends.
@@ -113,6 +108,16 @@ impl Font {
             shown = kept[..middle].iter().chain(&['…']).chain(&kept[middle..]).collect();
         }
         (shown, font)
+    }
+
+    /// A text that ends with an ellipsis if it does not fit into this width.
+    pub(crate) fn shortened(self, text: &str, width: f64) -> String {
+        let mut shown = text.to_owned();
+        let mut kept = text.chars();
+        while self.width(&shown) > width + 0.01 && kept.next_back().is_some() {
+            shown = [kept.as_str(), "…"].concat();
+        }
+        shown
     }
 
     fn shrunk(self, text: &str, width: f64) -> Self {

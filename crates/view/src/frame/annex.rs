@@ -79,7 +79,7 @@ fn words(lesson: &Lesson, language: Language) -> Vec<Word> {
     texts.split_last().map_or(Vec::new(), |(text, before)| Word::first_said(text, before, language))
 }
 
-pub(super) fn has_left(world: &World) -> bool {
+fn has_left(world: &World) -> bool {
     let mut outside =
         world.servers().iter().filter(|it| it.standing() == RoleKind::Learner).peekable();
     outside.peek().is_some()

@@ -1,6 +1,5 @@
 //! The values that the ring, the role diagram, the logs and the timeline draw beside the released `Frame`.
 
-use super::annex::has_left;
 use super::marks::{Mark, isolated, network_faults};
 use super::motion::{Motion, Moving};
 use super::sites::SiteDetails;
@@ -11,7 +10,7 @@ use playback::messages::is_usual;
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 use scenario::internal::counts::majority;
-use sim::internal::{self, Stamped};
+use sim::internal::{self, Stamped, TransitionCount};
 use sim::{Note, Server, World};
 
 /// The most lines of console output on the timeline.
@@ -34,8 +33,8 @@ pub struct PanelDetails {
     pub network: Option<(Mark, Vec<String>)>,
     /// `majority: 3 of 5`; empty for an imported log, which may lack some of its cluster's servers.
     pub majority: String,
-    /// True if all servers that stand where learners do were removed.
-    pub has_left: bool,
+    /// The transitions between roles so far, by their kind.
+    pub transitions: Vec<TransitionCount>,
     /// The messages in flight, unless they are moving.
     pub paused_messages: Vec<Moving>,
     /// The recent console output of user servers, within the timeline's window.
@@ -50,10 +49,12 @@ impl PanelDetails {
     pub fn of(store: &Store) -> Self {
         let paused_messages =
             if store.is_moving() { Vec::new() } else { Motion::of(store).messages };
+        let transitions = internal::transitions(store.play.history()).counts(store.play.record());
         if let Some(trace) = store.open_trace() {
             let names = trace.servers().iter().filter(|(id, name)| !is_usual(*id, name));
             return Self {
                 gaps: Gaps::of(&store.play),
+                transitions,
                 names: names.cloned().collect(),
                 paused_messages,
                 ..Self::default()
@@ -74,7 +75,7 @@ impl PanelDetails {
             sites: SiteDetails::of(store),
             isolated: isolated(world),
             network: network_faults(world, store.language),
-            has_left: has_left(world),
+            transitions,
             paused_messages,
             console: console(store),
             ..Self::default()

@@ -90,16 +90,15 @@ pub(crate) fn chips(stand: Stand, name_width: f64, servers: &[NodeId]) -> Vec<Ch
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::diagram::layout;
-    use crate::geometry::{Occurs, Size};
+    use crate::geometry::Size;
+    use crate::geometry::diagram::RoleLayout;
     use sim::RoleKind;
 
     #[test]
     fn up_to_nine_servers_are_labelled_and_inside_their_box() {
         for (width, height) in [(346.0, 300.0), (546.0, 137.0), (568.0, 300.0)] {
-            for (pre_vote, learners) in [(false, false), (true, false), (false, true), (true, true)]
-            {
-                for stand in layout(Size { width, height }, Occurs { pre_vote, learners }).boxes {
+            for pre_vote in [false, true] {
+                for stand in RoleLayout::new(Size { width, height }, pre_vote).boxes {
                     for count in 1..=9 {
                         let servers: Vec<NodeId> = raft::NodeSet::first(count).iter().collect();
                         for Chip { rect, label } in chips(stand, 48.0, &servers) {

@@ -21,7 +21,7 @@ impl Curve {
         let points: Vec<Point> = points.iter().map(|&(x, y)| Point::new(x, y)).collect();
         let mut data = path(&points[..1]);
         for &[before, corner, after] in points.array_windows() {
-            let start = corner.toward(before, CORNER / corner.distance(before));
+            let start = corner.toward(before, (CORNER / corner.distance(before)).min(1.0));
             let end = corner.toward(after, CORNER / corner.distance(after));
             data += &format!("L{}Q{} {}", pair(start), pair(corner), pair(end));
         }

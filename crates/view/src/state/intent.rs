@@ -3,6 +3,7 @@
 
 use super::figure::FigureMsg;
 use super::selection::CardEdit;
+use crate::geometry::diagram::RolePair;
 use crate::state::msg::Msg;
 use crate::state::selection::CardSection;
 use crate::state::staging::Screen;
@@ -50,6 +51,9 @@ pub enum Intent {
     Figure(FigureMsg),
     /// Go on, as a presenter's remote asks: past an open question only at the second time.
     Advance,
+    /// Goes to the last time that a server took this arrow of the role diagram.
+    #[doc(hidden)]
+    SeekArrow(RolePair),
     /// Pin this value, or unpin it.
     #[doc(hidden)]
     TogglePin(Pin),

@@ -107,6 +107,7 @@ impl Intent {
             Self::CanFollow(_)
             | Self::Follow(_)
             | Self::ShrinkLogs(_)
+            | Self::SeekArrow(_)
             | Self::SelectSite(_)
             | Self::ShowCluster(_) => VIEW,
             Self::Explain(_)

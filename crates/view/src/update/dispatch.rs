@@ -49,6 +49,7 @@ const fn is_step(intent: &Intent) -> bool {
     matches!(
         intent,
         Intent::Msg(Msg::StepForward | Msg::StepBack | Msg::SeekRecord(_) | Msg::SeekEdge(_))
+            | Intent::SeekArrow(_)
     )
 }
 
@@ -220,6 +221,7 @@ impl Store {
             Intent::Explain(word) => self.explain(word),
             Intent::Screen(screen) => requests.extend(self.show_screen(screen)),
             Intent::Figure(msg) => self.operate(msg),
+            Intent::SeekArrow(pair) => self.seek_arrow(pair),
             Intent::Replay => self.replay(),
             Intent::TogglePin(pin) => self.toggle_pin(pin),
             Intent::TogglePinOfSelected => {

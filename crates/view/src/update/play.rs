@@ -1,13 +1,14 @@
 //! Playing, and moving in time.
 
 use super::pace::{MANUAL_SLOWER, QUIET_FASTER};
+use crate::geometry::diagram::RolePair;
 use crate::state::choice::Jump;
 use crate::state::notice::Notice;
 use crate::state::player::Player;
 use crate::state::store::Store;
 use crate::state::window::Window;
 use playback::{Destination, Passage, Remark};
-use sim::internal::manual_since;
+use sim::internal::{manual_since, transitions};
 use sim::{Edge, Span, Time};
 
 impl Store {
@@ -113,6 +114,16 @@ impl Store {
     pub(crate) fn seek_edge(&mut self, edge: Edge) {
         if self.play.go(Destination::Change(edge)).is_none() {
             self.player.pause();
+        }
+    }
+
+    /// The same for an arrow of the role diagram.
+    pub(crate) fn seek_arrow(&mut self, pair: RolePair) {
+        let all = transitions(self.play.history()).up_to(u64::MAX);
+        let mut taken = all.iter().filter(|transition| RolePair::of(transition) == pair);
+        let earlier = taken.clone().rfind(|transition| transition.record < self.play.record());
+        if let Some(transition) = earlier.or_else(|| taken.next()) {
+            self.go(Destination::Record(transition.record));
         }
     }
 

@@ -20,6 +20,7 @@ mod questions;
 mod quorum;
 mod recent;
 mod recovery;
+mod roles;
 mod shortcuts;
 mod sites;
 mod stage;

@@ -9,6 +9,7 @@ mod previous;
 mod recovery;
 mod report;
 pub(crate) mod sequel;
+mod transitions;
 mod violation;
 
 use crate::act::action::Action;
@@ -59,6 +60,7 @@ impl Observer {
             }
             match self.servers.get_mut(slot) {
                 Some(previous) if previous.id == id => {
+                    transitions::report_all(previous, server, &mut report);
                     previous.report_election(server, &mut report);
                     recovery::report_writes(previous, server, &mut report);
                     log::report_changes(previous, server, &mut report);

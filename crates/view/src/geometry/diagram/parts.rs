@@ -1,23 +1,12 @@
 //! The parts of the role diagram.
 
 use crate::geometry::curve::Curve;
-use crate::geometry::{Anchor, Point, Rect, Size};
+use crate::geometry::{Anchor, Point, Rect};
+use sim::internal::Transition;
 use sim::{Edge, RoleKind};
 
 /// From one line of a label to the next.
 pub const LINE: f64 = 14.0;
-
-/// The diagram, in units of its own.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct RoleLayout {
-    pub(crate) size: Size,
-    pub(crate) boxes: Vec<Stand>,
-    pub(crate) arrows: Vec<Arrow>,
-    /// The font size of the arrows' labels.
-    pub(crate) label_size: f64,
-    /// The font size of the roles' names.
-    pub(crate) name_size: f64,
-}
 
 /// The roles that can occur besides those of the paper.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,7 +27,7 @@ pub struct Stand {
 }
 
 impl Stand {
-    pub(super) const fn new(standing: RoleKind, x: f64, y: f64, width: f64, height: f64) -> Self {
+    pub(crate) const fn new(standing: RoleKind, x: f64, y: f64, width: f64, height: f64) -> Self {
         Self { standing, rect: Rect { x, y, width, height } }
     }
 
@@ -53,37 +42,55 @@ impl Stand {
     }
 }
 
-/// The line of a transition, and the place of its label.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Arrow {
-    pub(crate) edge: Edge,
-    pub(crate) curve: Curve,
-    /// The baseline of the label's first line.
-    pub(crate) label: Point,
-    pub(crate) anchor: Anchor,
-    /// True if the label may take two lines.
-    pub(crate) may_break: bool,
-    /// True if there is only room for a word or two.
-    pub(crate) is_short: bool,
-    /// True if it is drawn only after it was taken.
-    pub(crate) once_taken: bool,
+/// The roles that an arrow connects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RolePair {
+    /// The role that it leaves; none for the arrow into Down, which all roles share.
+    pub from: Option<RoleKind>,
+    /// The role that it enters.
+    pub to: RoleKind,
 }
 
-impl Arrow {
-    pub(super) const fn new(edge: Edge, curve: Curve, (x, y): (f64, f64), anchor: Anchor) -> Self {
-        let label = Point::new(x, y);
-        Self { edge, curve, label, anchor, may_break: true, is_short: false, once_taken: false }
+impl RolePair {
+    pub(crate) fn new(from: RoleKind, to: RoleKind) -> Self {
+        Self { from: if to == RoleKind::Down { None } else { Some(from) }, to }
     }
 
-    pub(super) fn unbroken(self) -> Self {
-        Self { may_break: false, ..self }
+    pub(crate) fn of(transition: &Transition) -> Self {
+        Self::new(transition.from, transition.to)
     }
 
-    pub(super) fn short(self) -> Self {
-        Self { is_short: true, ..self }
+    /// The nearest transition of Figure 4 and the thesis; none if Raft has no such arrow.
+    pub(crate) fn edge(self) -> Option<Edge> {
+        match self.from {
+            None => Some(Edge::Crashes),
+            Some(from) if from == self.to => Some(Edge::NewElection),
+            Some(from) => Edge::between(from, self.to),
+        }
     }
+}
 
-    pub(super) fn once_taken(self) -> Self {
-        Self { once_taken: true, ..self }
+/// The line of a transition, and the places of its texts.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Arrow {
+    pub(crate) curve: Curve,
+    pub(crate) label: LabelArea,
+    /// The centre of the name of the server that has just taken it.
+    pub(crate) badge: Point,
+}
+
+/// The room for a label.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct LabelArea {
+    /// The baseline of its last line.
+    pub(crate) at: Point,
+    pub(crate) anchor: Anchor,
+    pub(crate) width: f64,
+    pub(crate) lines: usize,
+}
+
+impl LabelArea {
+    pub(super) const fn line(x: f64, y: f64, anchor: Anchor, width: f64) -> Self {
+        Self { at: Point::new(x, y), anchor, width, lines: 1 }
     }
 }

@@ -1,0 +1,90 @@
+//! A server's transitions in one record, from the performed action and the fired rules.
+
+use super::previous::Previous;
+use super::report::Report;
+use crate::act::{Act, ActKind};
+use crate::cluster::edit::Field;
+use crate::records::transition::{Transition, Trigger, diagram_role};
+use crate::server::role_kind::RoleKind::{self, Candidate, Down, Follower, Leader, PreCandidate};
+use crate::server::state::Server;
+use raft::{Fired, Rule};
+
+/// The rules that can change a role, each with the new role.
+const RULES: [(Rule, RoleKind, Trigger); 12] = [
+    (Rule::ElectionTimeout, Candidate, Trigger::Timeout),
+    (Rule::SplitVote, Candidate, Trigger::Timeout),
+    (Rule::AsksForPreVotes, PreCandidate, Trigger::Timeout),
+    (Rule::WinsPreVote, Candidate, Trigger::PreVotes),
+    (Rule::TimesOutNow, Candidate, Trigger::Transfer),
+    (Rule::WinsElection, Leader, Trigger::Votes),
+    (Rule::RevertsToFollower, Follower, Trigger::HigherTerm),
+    (Rule::RecognizesLeader, Follower, Trigger::CurrentLeader),
+    (Rule::GrantsVote, Follower, Trigger::GrantedVote),
+    (Rule::PromisesEntries, Follower, Trigger::GrantedVote),
+    (Rule::LosesQuorum, Follower, Trigger::LostQuorum),
+    (Rule::RemovedLeaderStepsDown, Follower, Trigger::Removal),
+];
+
+/// Adds them to the history in order. A single server with pre-vote takes two arrows at once.
+pub(super) fn report_all(previous: &Previous, server: &Server, report: &mut Report<'_>) {
+    let record = report.record;
+    let old_role = diagram_role(previous.summary.standing);
+    let new_role = diagram_role(server.standing());
+    let term = server.node().current_term();
+
+    let act = record.act().or(record.did.as_ref());
+    let by_action = act.and_then(|act| of_action(act, old_role, new_role));
+    let is_own_step = record.followed.server == Some(previous.id);
+    let rules = if is_own_step { &record.followed.rules[..] } else { &[] };
+
+    let mut transition = Transition {
+        record: record.number,
+        time: record.time,
+        server: previous.id,
+        from: old_role,
+        to: old_role,
+        term,
+        trigger: Trigger::Unknown,
+        sender: record.followed.message.as_ref().map(|message| message.from),
+    };
+    for (to, trigger) in by_action.into_iter().chain(rules.iter().filter_map(of_rule)) {
+        // Only a timeout has a loop. A follower that votes takes no arrow.
+        if to != transition.to || trigger == Trigger::Timeout {
+            transition = Transition { from: transition.to, to, trigger, ..transition };
+            report.history.transitions.push(transition);
+        }
+    }
+
+    // A user server fires no rules, so only its states are known.
+    let campaigns_again = rules.is_empty() && new_role == Candidate && term > previous.summary.term;
+    if transition.to != new_role || campaigns_again {
+        let from = transition.to;
+        let unknown = Transition { from, to: new_role, trigger: Trigger::Unknown, ..transition };
+        report.history.transitions.push(unknown);
+    }
+}
+
+/// The transition by an action, unless that failed or was about another server.
+fn of_action(act: &Act, old_role: RoleKind, new_role: RoleKind) -> Option<(RoleKind, Trigger)> {
+    if old_role == new_role {
+        return None;
+    }
+
+    match (ActKind::of(act), old_role, new_role) {
+        (ActKind::Recovery(_), Down, _) => Some((Follower, Trigger::Recovery)),
+        (ActKind::Server(_), Down, Follower) => Some((Follower, Trigger::Restart)),
+        (ActKind::Server(_), _, Down) => Some((Down, Trigger::Crash)),
+        (ActKind::Edit(edit), ..) if edit.field == Field::Role => Some((Leader, Trigger::Edit)),
+        _ => None,
+    }
+}
+
+fn of_rule(fired: &Fired) -> Option<(RoleKind, Trigger)> {
+    // Without this rule, a removed leader steps down too, only sooner.
+    if matches!(fired, Fired::Disregards { rule: Rule::RemovedLeaderStepsDown }) {
+        return Some((Follower, Trigger::Removal));
+    }
+
+    let (_, role, trigger) = RULES.iter().find(|(rule, ..)| *rule == fired.rule())?;
+    Some((*role, *trigger))
+}

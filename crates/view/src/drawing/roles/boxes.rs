@@ -1,0 +1,126 @@
+//! A box of the role diagram, with its servers.
+
+use crate::drawing::mark::Mark;
+use crate::drawing::paint::{Colour, Font};
+use crate::drawing::shape::Shape;
+use crate::frame::Roles;
+use crate::frame::details::PanelDetails;
+use crate::geometry::chips::{Chip, chips};
+use crate::geometry::{Anchor, Point, Rect, Stand, text_width};
+use raft::{NodeId, Term};
+use scenario::{Language, say};
+use sim::RoleKind;
+use sim::internal::diagram_role;
+
+/// The width that a low box keeps for its servers, however long its name is.
+const MIN_CHIPS_WIDTH: f64 = 38.0;
+const CAPTION_HEIGHT: f64 = 13.0;
+
+/// A role with its servers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RoleBox {
+    /// The place of each server.
+    pub servers: Vec<(NodeId, Rect)>,
+    /// The role and its servers, for screen readers.
+    pub description: String,
+    /// The drawing.
+    pub shape: Shape,
+}
+
+pub(super) fn role_box(
+    stand: Stand,
+    font_size: f64,
+    roles: &Roles,
+    details: &PanelDetails,
+    language: Language,
+) -> RoleBox {
+    let Stand { standing: role, rect } = stand;
+    let is_down = role == RoleKind::Down;
+    let outline = Shape::rect(rect, 8.0).stroke(Colour::Strong, 1.0);
+    let mut shapes =
+        vec![if is_down { outline.dashed(4.0, 4.0) } else { outline.fill(Colour::Empty) }];
+
+    let name = language.part("standing", role.id(), 0);
+    let mut font = Font::new(font_size).bold();
+    let mut at = Point::new(rect.x + rect.width / 2.0, rect.y + stand.name_height() - 4.0);
+    if stand.is_low() {
+        // A long name is also lighter, because a wide bold typeface would reach under the servers.
+        let fitting_size = (rect.width - MIN_CHIPS_WIDTH) / Font::new(1.0).bold().width(name);
+        font = if fitting_size < 11.0 {
+            Font::new(fitting_size)
+        } else {
+            Font::new(fitting_size.min(12.5)).bold()
+        };
+        font = font.anchored(Anchor::Start);
+        at = Point::new(rect.x + 7.0, rect.y + rect.height / 2.0 + 4.5);
+    }
+    shapes.push(Shape::text(name, at, font, if is_down { Colour::Muted } else { Colour::Ink }));
+
+    let mut servers = roles.servers.clone();
+    servers.retain(|(_, standing, _)| diagram_role(*standing) == role);
+    let ids: Vec<NodeId> = servers.iter().map(|(id, ..)| *id).collect();
+    let name_width = text_width(name, font.size).max(41.0);
+    let mut placed = chips(stand, name_width, &ids);
+
+    // A caption must not cost the servers their labels.
+    if let Some(caption) = caption(&servers, language) {
+        let font = Font::new(11.0);
+        let above = Stand { rect: Rect { height: rect.height - CAPTION_HEIGHT, ..rect }, ..stand };
+        let smaller = chips(above, name_width, &ids);
+        let has_labels = smaller.iter().all(|chip| !chip.label.is_empty());
+        if has_labels && font.width(&caption) <= rect.width {
+            let at = Point::new(at.x, rect.y + rect.height - 4.0);
+            shapes.push(Shape::text(caption, at, font, Colour::Muted));
+            placed = smaller;
+        }
+    }
+
+    let mut names = Vec::new();
+    let mut places = Vec::new();
+    for (&(id, standing, term), place) in servers.iter().zip(placed) {
+        let mut name = details.name(id).map_or_else(|| id.to_string(), str::to_owned);
+        if standing == RoleKind::Learner {
+            name = format!("{name} ({})", say!(language, "roles-no-vote"));
+        }
+        places.push((id, place.rect));
+        shapes.push(chip(place, standing, term, &name));
+        names.push(name);
+    }
+
+    let members = if names.is_empty() { "–".to_owned() } else { names.join(", ") };
+    RoleBox {
+        servers: places,
+        description: format!("{name}: {members}"),
+        shape: Shape::group(shapes).marked(Mark::RoleBox),
+    }
+}
+
+/// The line that tells the servers of a box apart: followers without a vote, or the terms of several leaders.
+fn caption(servers: &[(NodeId, RoleKind, Term)], language: Language) -> Option<String> {
+    if servers.iter().any(|(_, standing, _)| *standing == RoleKind::Learner) {
+        return Some(format!("□ {}", say!(language, "roles-no-vote")));
+    }
+
+    let [(_, RoleKind::Leader, _), _, ..] = servers else { return None };
+    let terms: Vec<String> = servers.iter().map(|(.., term)| term.to_string()).collect();
+    Some(say!(language, "term", term = terms.join(", ")))
+}
+
+fn chip(Chip { rect, label }: Chip, standing: RoleKind, term: Term, name: &str) -> Shape {
+    let title = if label == name { "" } else { name };
+    let corner = if rect.width == rect.height { rect.width / 2.0 } else { 4.0 };
+    let colour = Colour::Solid(if standing == RoleKind::Down { Term(0) } else { term });
+    let (body, ink) = if standing == RoleKind::Learner {
+        (Shape::rect(rect, 2.0).fill(Colour::Panel).stroke(colour, 1.2), colour)
+    } else {
+        (Shape::rect(rect, corner).fill(colour), Colour::OnSolid)
+    };
+
+    let mut shapes = vec![body];
+    if !label.is_empty() {
+        let size = if rect.height > 25.0 { 12.0 } else { 11.0 };
+        let at = Point::new(rect.x + rect.width / 2.0, rect.y + rect.height / 2.0 + 0.36 * size);
+        shapes.push(Shape::text(label, at, Font::new(size).bold(), ink));
+    }
+    Shape::group(shapes).marked(Mark::Chip).titled(title)
+}

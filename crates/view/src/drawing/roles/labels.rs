@@ -1,0 +1,155 @@
+//! The words of the role diagram: the label of an arrow, and the sentence about a transition.
+
+use crate::drawing::paint::Font;
+use crate::frame::details::PanelDetails;
+use crate::geometry::diagram::{LabelArea, RolePair};
+use scenario::internal::typography::{comma, join};
+use scenario::{Language, say};
+use sim::RoleKind;
+use sim::internal::{Transition, TransitionCount, Trigger};
+
+/// The sign at which a language allows a line break.
+const BREAK: char = '¶';
+/// The parts of a label's text in a language file.
+const LONG: usize = 0;
+const SHORT: usize = 1;
+
+/// The wordings of an arrow's label, from the whole one to the shortest.
+pub(super) struct Label(Vec<String>);
+
+impl Label {
+    /// The triggers that have occurred on an arrow, or else its usual one.
+    pub(super) fn new(
+        pair: RolePair,
+        taken: &[TransitionCount],
+        has_counts: bool,
+        language: Language,
+    ) -> Self {
+        let Some(last) = taken.iter().max_by_key(|kind| kind.position) else {
+            let Some(edge) = pair.edge() else { return Self(vec![String::new()]) };
+            return Self(
+                [LONG, SHORT].map(|part| language.part("edge", edge.id(), part).into()).into(),
+            );
+        };
+
+        let mut wordings = Vec::new();
+        for kinds in [taken, &[*last]] {
+            for part in [LONG, SHORT] {
+                wordings.push(list(kinds, part, has_counts, language));
+            }
+        }
+        wordings.push(list(&[*last], SHORT, false, language));
+        Self(wordings)
+    }
+
+    /// The whole label on one line.
+    pub(super) fn whole(&self) -> String {
+        unbroken(&self.0[0])
+    }
+
+    /// The lines of the longest wording that fits, or else of the shortest.
+    pub(super) fn lines(&self, area: LabelArea, font: Font) -> Vec<String> {
+        for wording in &self.0 {
+            let one_line = unbroken(wording);
+            if font.width(&one_line) <= area.width {
+                return vec![one_line];
+            }
+
+            for (position, sign) in wording.rmatch_indices(BREAK) {
+                let lines = [&wording[..position], &wording[position + sign.len()..]].map(unbroken);
+                if area.lines > 1 && lines.iter().all(|line| font.width(line) <= area.width) {
+                    return lines.into();
+                }
+            }
+        }
+        vec![unbroken(&self.0[self.0.len() - 1])]
+    }
+}
+
+fn unbroken(text: &str) -> String {
+    join(text.split(BREAK).filter(|piece| !piece.is_empty()))
+}
+
+/// `finds higher term ×1, is removed ×2`. The arrow into Down lists the roles that took it.
+fn list(kinds: &[TransitionCount], part: usize, has_counts: bool, language: Language) -> String {
+    let mut items = Vec::new();
+    for TransitionCount { count, latest, .. } in kinds {
+        let name = if latest.to == RoleKind::Down {
+            role_name(latest.from, language)
+        } else {
+            trigger_id(latest).map_or("", |id| language.part("trigger", id, part)).to_owned()
+        };
+        items.push(if has_counts { format!("{name}{BREAK}×{count}") } else { name });
+    }
+
+    let items = items.join(&format!("{}{BREAK}", comma(language).trim_end()));
+    if kinds.iter().all(|kind| kind.latest.trigger == Trigger::Crash) {
+        say!(language, "roles-crashes", roles = items)
+    } else {
+        items
+    }
+}
+
+fn role_name(role: RoleKind, language: Language) -> String {
+    language.part("standing", role.id(), 0).to_ascii_lowercase()
+}
+
+/// The row of a transition's label in the language files.
+fn trigger_id(transition: &Transition) -> Option<&'static str> {
+    Some(match transition.trigger {
+        Trigger::Restart => "restart",
+        Trigger::Recovery => "recovery",
+        Trigger::Timeout if transition.from == transition.to => "timeout-again",
+        Trigger::Timeout => "timeout",
+        Trigger::PreVotes => "pre-votes",
+        Trigger::Transfer => "transfer",
+        Trigger::Votes => "votes",
+        Trigger::Edit => "edit",
+        Trigger::HigherTerm => "higher-term",
+        Trigger::CurrentLeader => "current-leader",
+        Trigger::GrantedVote => "granted-vote",
+        Trigger::LostQuorum => "lost-quorum",
+        Trigger::Removal => "removal",
+        Trigger::Crash | Trigger::Unknown => return None,
+    })
+}
+
+/// The sentence that says why a server took a transition.
+pub(super) fn sentence(
+    transition: &Transition,
+    details: &PanelDetails,
+    language: Language,
+) -> String {
+    let Transition { server, from, to, term, trigger, sender, .. } = *transition;
+    let server = details.short_name(server).unwrap_or_else(|| server.to_string());
+    let sender = sender.map(|id| id.to_string()).unwrap_or_default();
+    match trigger {
+        Trigger::Restart => say!(language, "roles-restart", server = server, term = term),
+        Trigger::Recovery => say!(language, "roles-recovery", server = server),
+        Trigger::Crash => say!(language, "roles-crash", server = server, term = term),
+        Trigger::Timeout if to == RoleKind::PreCandidate => {
+            say!(language, "roles-asks", server = server)
+        }
+        Trigger::Timeout => say!(language, "roles-timeout", server = server, term = term),
+        Trigger::PreVotes => say!(language, "roles-pre-votes", server = server, term = term),
+        Trigger::Transfer => say!(language, "roles-transfer", server = server, sender = sender),
+        Trigger::Votes => say!(language, "roles-votes", server = server, term = term),
+        Trigger::Edit => say!(language, "roles-edit", server = server),
+        Trigger::HigherTerm => {
+            say!(language, "roles-higher-term", server = server, sender = sender, term = term)
+        }
+        Trigger::CurrentLeader => {
+            say!(language, "roles-current-leader", server = server, sender = sender, term = term)
+        }
+        Trigger::GrantedVote => {
+            say!(language, "roles-granted-vote", server = server, sender = sender)
+        }
+        Trigger::LostQuorum => say!(language, "roles-lost-quorum", server = server),
+        Trigger::Removal => say!(language, "roles-removal", server = server),
+        Trigger::Unknown => {
+            let from = role_name(from, language);
+            let to = role_name(to, language);
+            say!(language, "roles-unknown", server = server, from = from, to = to)
+        }
+    }
+}
