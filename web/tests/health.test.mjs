@@ -72,7 +72,7 @@ test('a button under the pointer is disabled, not replaced', async (t) => {
   await becomes(() => restart.getAttribute('aria-disabled'), (it) => it === 'true');
   assert.equal(await restart.textContent(), 'Restart S1');
   await page.mouse.move(0, 0);
-  await becomes(() => restart.textContent(), (it) => it === 'Restart S2');
+  await becomes(() => restart.textContent(), (it) => it === 'Play the election');
 });
 
 test('a pending write explains itself, and Share copies that moment as a code block', async (t) => {

@@ -201,9 +201,9 @@ test('members are changed by keyboard alone; both quorums are shown until the ne
   await page.locator('.joint').waitFor({ state: 'detached' });
   await becomes(() => page.locator(`[data-name=server-${one}]`).getAttribute('class'), (it) => /is-learner/.test(it));
   await becomes(() => label(one), (it) => /Learner/.test(it));
-  // The learner has its place in the diagram, which the paper's has not.
-  await page.locator('.roles .stand', { hasText: 'Learner' }).waitFor();
-  assert.match(await page.locator('.roles .stand', { hasText: 'Learner' }).getAttribute('aria-label'), new RegExp(one));
+  // The learner stands among the followers.
+  await page.locator('.roles .stand', { hasText: 'no vote' }).waitFor();
+  assert.match(await page.locator('.roles .stand', { hasText: 'Follower' }).getAttribute('aria-label'), new RegExp(`${one} \\(no vote`));
   await watched.assertClean();
 });
 
@@ -232,8 +232,8 @@ test('with pre-vote the diagram has a place for who asks first', async (t) => {
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
   await page.locator('.roles .stand', { hasText: 'Pre-candidate' }).waitFor();
-  const asks = page.locator('.roles .edge[aria-label^="times out, pre-vote"]');
-  await becomes(() => asks.getAttribute('aria-label'), (it) => !/×0/.test(it));
+  const asks = page.locator('.roles .edge[aria-label*="Follower → Pre-candidate"]');
+  await becomes(() => asks.getAttribute('aria-label'), (it) => /^times out ×/.test(it));
   await watched.assertClean();
 });
 

@@ -410,7 +410,7 @@ test('on a phone the whole timeline opens, with its jumps and its overview', asy
 
 test('a word tells its meaning when it is pressed, and the search among the rules knows it', async (t) => {
   const { page, button, clean } = await open(t, '#lesson/raft-and-paxos;lab');
-  await page.locator('.logs .word', { hasText: 'applied' }).first().click();
+  await page.locator('.logs .word', { hasText: 'store' }).first().click();
   await page.locator('.notices').getByText('applied: Executed by a server\'s state machine, which happens only after the entry is committed.').waitFor();
   const inNote = page.locator('.lesson .note .word').first();
   assert.ok((await inNote.getAttribute('title')).endsWith('.'));

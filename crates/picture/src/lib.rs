@@ -209,11 +209,10 @@ impl Picture {
                 Panel::Cluster => cluster::draw(&mut pen, frame, details, motion, width),
                 Panel::Tab(Tab::Logs) => {
                     // The table shows the pinned variables for which it has columns.
-                    let (table, logs) = &table.filled(store);
+                    let table = &table.filled(store);
                     let count = table.pinned_count().min(pinned.variables.len());
                     let variables: Vec<_> = pinned.variables.drain(..count).collect();
                     let drawing = LogsDrawing {
-                        logs,
                         table,
                         details,
                         pinned: &variables,

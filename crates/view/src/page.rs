@@ -74,7 +74,9 @@ pub struct Page {
     /// The pinned values.
     pub pinned: Option<Rc<Pinned>>,
     /// The layout of the log table.
-    pub table: Table,
+    pub table: Rc<Table>,
+    /// The command that Write sends, such as `x=3`; none in an embed and for an imported log.
+    pub next_write: Option<String>,
     /// The log editor, while it is open.
     pub editor: Option<Rc<EditorView>>,
     /// The entry that was asked about.
@@ -171,7 +173,8 @@ impl Page {
             card: tools.card,
             pending,
             pinned: Pinned::of(store).map(Rc::new),
-            table: Table::of(store, &frame.logs),
+            table: Rc::new(Table::of(store, &frame.logs)),
+            next_write: store.next_write(),
             entry: store.entry,
             asks_figure_8: store.embedded.is_none()
                 && store.play.lesson().is_some_and(|lesson| lesson.name == Some(FIGURE_8)),
@@ -219,7 +222,7 @@ pub struct ComparedRun {
     /// The story, if it is shown and its code has arrived.
     pub story: Option<Rc<StoryView>>,
     /// The layout of the log table.
-    pub table: Table,
+    pub table: Option<Rc<Table>>,
     /// The pinned values.
     pub pinned: Option<Rc<Pinned>>,
 }
@@ -228,7 +231,7 @@ impl ComparedRun {
     fn of(store: &Store, viewers: &Viewers) -> Self {
         let mut tools = viewers.only(&[ToolId::Card, ToolId::Story]).views(store);
         let frame = Frame::with_tools(store, &mut tools);
-        let table = Table::of(store, &frame.logs);
+        let table = Some(Rc::new(Table::of(store, &frame.logs)));
         Self {
             frame: Some(Rc::new(frame)),
             card: tools.card,

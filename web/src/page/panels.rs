@@ -137,7 +137,6 @@ impl App {
     fn logs(&self, frame: &Rc<Frame>) -> Html {
         let language = frame.language;
         let dispatch = self.dispatch.clone();
-        let logs = Part::of(frame, |frame| &frame.logs);
         let lamps = Part::of(frame, |frame| &frame.lamps);
         let pair = Part::of(frame, |frame| &frame.pair);
         let page = &self.page;
@@ -157,9 +156,12 @@ impl App {
                     || frame.cluster.servers.iter().any(is_selected_leader),
                 selected: selected_server(frame),
                 asked: if is_other { None } else { page.entry },
-                table: if is_other { &page.compared.table } else { &page.table }.clone(),
+                table: match &page.compared.table {
+                    Some(table) if is_other => Rc::clone(table),
+                    Some(_) | None => Rc::clone(&page.table),
+                },
+                next_write: if is_other { None } else { page.next_write.clone() },
                 pinned: if is_other { &page.compared.pinned } else { &page.pinned }.clone(),
-                logs,
                 pair,
                 lamps,
                 exception: self.page.annex.exception.clone(),

@@ -2,14 +2,15 @@
 
 mod table;
 
-use super::button::{button, choice, on_click};
+use super::button::{button, on_click};
 use super::drawing::Drawing;
 use super::pair::{label, run_label};
 use super::part::Part;
 use super::{legend, pins, term_class};
 use crate::dispatch::Dispatch;
-use raft::{Index, NodeId};
+use raft::NodeId;
 use scenario::{Pin, Variable, say};
+use sim::RoleKind;
 use std::rc::Rc;
 use view::frame;
 use view::intent::Intent;
@@ -28,10 +29,11 @@ pub(crate) const EDIT_LOGS: &str = "edit-logs";
 /// The panel with the table.
 #[derive(PartialEq)]
 pub(crate) struct Logs {
-    pub(crate) logs: Part<frame::Logs>,
     pub(crate) pair: Part<Option<frame::Names>>,
     pub(crate) lamps: Part<frame::PropertyBadges>,
-    pub(crate) table: Table,
+    pub(crate) table: Rc<Table>,
+    /// The command that Write sends, if this panel has the button.
+    pub(crate) next_write: Option<String>,
     /// True if entries can be selected and the logs edited.
     pub(crate) can_ask: bool,
     /// True in an embed, which has no Legend menu.
@@ -54,7 +56,7 @@ pub(crate) struct Logs {
 
 impl Drawing for Logs {
     fn draw(&self) -> Html {
-        let Self { logs, pair, lamps, table, can_ask, asked, pinned, .. } = self;
+        let Self { pair, lamps, table, can_ask, asked, pinned, .. } = self;
         let Self { exception, is_log, language, back_to_code, dispatch, .. } = self;
         let variables = pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
         let pins_progress = pinned
@@ -62,7 +64,6 @@ impl Drawing for Logs {
             .flat_map(|pinned| &pinned.pins)
             .any(|pin| matches!(pin, Pin::Variable(Variable::NextIndex | Variable::MatchIndex)));
         let drawing = LogsDrawing {
-            logs,
             table,
             details: &self.details,
             pinned: variables,
@@ -72,8 +73,8 @@ impl Drawing for Logs {
 
         let term = drawing.leader_term();
         let has_conflict =
-            logs.rows.iter().flat_map(|it| &it.cells).flatten().any(|it| it.conflicts);
-        let toggle_terms = Intent::ShrinkLogs(!table.is_compact);
+            table.logs.rows.iter().flat_map(|it| &it.cells).flatten().any(|it| it.conflicts);
+        let is_crowded = table.widths.is_narrow || table.is_opened || has_conflict;
 
         html! {
             <section
@@ -84,7 +85,7 @@ impl Drawing for Logs {
                     <h2>{ say!(language, "panel.logs") }</h2>
                     { run_label(pair.as_ref()) }
                     if exception.is_none() {
-                        { super::badges::badges(lamps, table.is_crowded, *language, dispatch) }
+                        { super::badges::badges(lamps, is_crowded, *language, dispatch) }
                     }
                     <p
                         class={classes!("legend", term_class(term))}
@@ -92,9 +93,11 @@ impl Drawing for Logs {
                         if has_conflict { { legend::conflict(*language) } }
                         if self.has_legend { { legend::entries(*language, *is_log) } }
                     </p>
-                    { scrolling(logs, *language, dispatch) }
-                    if table.is_crowded {
-                        { choice("small", say!(language, "logs-terms"), table.is_compact, toggle_terms, dispatch) }
+                    if table.is_opened {
+                        { button("small", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) }
+                    }
+                    if let Some(command) = &self.next_write {
+                        { write_button(command, table, *language, dispatch) }
                     }
                     if *can_ask {
                         <button
@@ -116,7 +119,7 @@ impl Drawing for Logs {
                     role="group"
                     aria-label={say!(language, "panel.logs")}
                 >
-                    { table::draw(&drawing, self.selected, *asked, !self.has_legend, on_table_click(*can_ask, dispatch)) }
+                    { table::draw(&drawing, self.selected, *asked, !self.has_legend, on_table_click(table, *can_ask, dispatch), dispatch) }
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(says) = exception {
@@ -132,11 +135,15 @@ impl Drawing for Logs {
     }
 }
 
-/// A handler that explains an overwrite, asks about an entry, or else selects the row's server. One
+/// A handler that opens a stack, explains an overwrite, asks about an entry, or else selects the row's server. One
 /// for the whole table keeps its cells cheap to draw.
-fn on_table_click(can_ask: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
+fn on_table_click(table: &Table, can_ask: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
+    let columns = table.columns.clone();
     Callback::from(move |event: MouseEvent| {
+        if let Some(stack) = data_number(&event, "data-stack").and_then(|slot| columns.get(slot)) {
+            return dispatch.emit(Intent::OpenStack(*stack));
+        }
         if let Some(position) = data_number(&event, "data-overwrite") {
             return dispatch.emit(Intent::Story(StoryMsg::Reveal(position)));
         }
@@ -158,39 +165,23 @@ fn data_number(event: &MouseEvent, attribute: &str) -> Option<usize> {
     holder.get_attribute(attribute)?.parse().ok()
 }
 
-/// The buttons that scroll through a log that is longer than the table.
-fn scrolling(logs: &frame::Logs, language: Language, dispatch: &Dispatch) -> Html {
-    let columns = logs.columns as u64;
-    if logs.first <= Index(1) && logs.last.0 <= columns {
-        return Html::default();
-    }
-
-    let step = columns.saturating_sub(2).max(1);
-    let earlier = Index(logs.first.0.saturating_sub(step).max(1));
-    let later = Index(logs.first.0 + step);
-    let at_end = logs.last.0 < logs.first.0 + columns;
-
+/// The button that sends a fresh value. Without a leader, it says why it is disabled.
+pub(crate) fn write_button(
+    command: &str,
+    table: &Table,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let has_leader = table.logs.rows.iter().any(|row| row.standing == RoleKind::Leader);
+    let reason = if has_leader { None } else { Some(say!(language, "stage-no-leader")) };
     html! {
-        <div class="scrolling" role="group" aria-label={say!(language, "panel.logs")}>
-            <button
-                class="small"
-                aria-label={say!(language, "earlier")}
-                title={say!(language, "earlier")}
-                disabled={logs.first <= Index(1)}
-                onclick={on_click(dispatch, Msg::ScrollLogs(Some(earlier)))}
-            >
-                { "◀" }
-            </button>
-            <button
-                class="small"
-                aria-label={say!(language, "later")}
-                title={say!(language, "later")}
-                disabled={at_end}
-                onclick={on_click(dispatch, Msg::ScrollLogs(Some(later)))}
-            >
-                { "▶" }
-            </button>
-            { button("small", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) }
-        </div>
+        <button
+            class="small write"
+            disabled={!has_leader}
+            title={reason}
+            onclick={on_click(dispatch, Intent::Write)}
+        >
+            <span key={command}>{ say!(language, "logs-write", command = command) }</span>
+        </button>
     }
 }

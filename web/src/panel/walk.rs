@@ -22,9 +22,12 @@ pub(crate) fn walk(event: KeyboardEvent) {
         buttons.reverse();
     }
 
-    // From the card itself, the way down begins after its Close button.
+    // From the card itself, the way down begins after the buttons of its header.
+    let in_header =
+        panel.query_selector_all("header button").map_or(0, |all| all.length() as usize);
+    let first = if is_backward { 0 } else { in_header.max(1) };
     let place = buttons.iter().position(|button| *button == focused);
-    let next = place.map_or(usize::from(!is_backward), |place| place + 1);
+    let next = place.map_or(first, |place| place + 1);
     if buttons.iter().cycle().skip(next).take(buttons.len()).any(ports::focus) {
         event.prevent_default();
         event.stop_propagation();

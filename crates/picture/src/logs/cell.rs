@@ -8,13 +8,16 @@ use view::internal::drawing::{
 };
 
 const FONT: Font = Font::new(COMMAND_SIZE).code();
+/// The pixels that a command has on the page beyond the estimate, which rounds borders and letters up.
+const SPARE: f64 = 2.0;
 
 /// Draws a cell: its box, then a shape for each mark. `is_pale` is true for a server that is down.
 pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
     let Rect { x, y, width, height } = rect;
     let line = Colour::Term(cell.term);
-    let mut ink = if is_pale { Colour::Muted } else { Colour::Ink };
+    let ink = if is_pale { Colour::Muted } else { Colour::Ink };
     let middle = Point::new(x + width / 2.0, y + 17.0);
+    let start = Point::new(x + 5.5, y + 19.5);
     let term = cell.term.0.to_string();
     let plain = Shape::rect(rect, 4.0);
     let solid = plain.clone().fill(Colour::Tint(cell.term)).stroke(line, 1.2);
@@ -44,10 +47,11 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
                         .marked(Mark::Configuration),
                 );
             }
-            CellMark::Conflicting => {
-                body = body.fill(Colour::Panel).stroke(Colour::Danger, 1.2);
-                shapes.push(inset(rect, 1.6).stroke(Colour::Danger, 1.0).marked(Mark::Conflicting));
-                ink = Colour::Danger;
+            CellMark::Conflicting => shapes.push(wave(rect).marked(Mark::Conflicting)),
+            CellMark::Stack(text) => {
+                shapes.push(sheets(rect).stroke(line, 1.0).marked(Mark::Stack));
+                shapes.push(Shape::text(text, start, FONT.anchored(Anchor::Start), ink));
+                is_whole = false;
             }
             CellMark::Corrupt => {
                 body = body.fill(Colour::Panel).stroke(Colour::Danger, 2.0);
@@ -59,14 +63,9 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
                 shapes.push(trace(old, rect).marked(Mark::Overwritten));
             }
             CellMark::Command(command) => {
-                let shown = shortened(command, width + GAP - COMMAND_PADDING, FONT);
+                let shown = shortened(command, width + GAP - COMMAND_PADDING + SPARE, FONT);
                 is_whole = shown == *command;
-                shapes.push(Shape::text(
-                    shown,
-                    Point::new(x + 5.5, y + 19.5),
-                    FONT.anchored(Anchor::Start),
-                    ink,
-                ));
+                shapes.push(Shape::text(shown, start, FONT.anchored(Anchor::Start), ink));
             }
             CellMark::Term => {
                 let font = Font::new(10.0).code().anchored(Anchor::End);
@@ -111,6 +110,18 @@ fn trace(command: &str, Rect { x, y, .. }: Rect) -> Shape {
         Shape::text(command, Point::new(left, y + 9.5), font, Colour::Danger),
         Shape::path(line).stroke(Colour::Danger, 0.8),
     ])
+}
+
+/// A red wavy line along the lower edge of a cell.
+fn wave(Rect { x, y, width, height }: Rect) -> Shape {
+    let data = path(&[Point::new(x, y + height)]) + &"l3-2 3 2".repeat((width / 6.0) as usize);
+    Shape::path(data).stroke(Colour::Danger, 1.4)
+}
+
+/// The edge of a further entry behind a cell.
+fn sheets(Rect { x, y, width, height }: Rect) -> Shape {
+    let right = x + width - 2.5;
+    Shape::path(path(&[Point::new(right, y + 1.0), Point::new(right, y + height - 1.0)]))
 }
 
 fn inset(Rect { x, y, width, height }: Rect, by: f64) -> Shape {

@@ -8,7 +8,7 @@ use scenario::say;
 use sim::RoleKind;
 use view::geometry::{Anchor, Point, Rect, Size};
 use view::internal::drawing::{
-    COMMAND_PADDING, CellMark, Colour, Font, GAP, LogsDrawing, Mark, RowDrawing, Shape, SideColumn,
+    COMMAND_PADDING, CellMark, Colour, Font, GAP, LogsDrawing, RowDrawing, Shape, SideColumn,
     SideValue,
 };
 
@@ -23,36 +23,32 @@ pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
     let width = width - 2.0 * Picture::MARGIN;
 
     // The left edge of each column after the names, and the right edge of the last.
-    let mut edges = vec![table.name_width];
-    for width in table.widths.iter().chain(table.side.iter().map(|(_, width)| width)) {
+    let mut edges = vec![table.widths.name];
+    let slots = core::iter::repeat_n(&table.widths.slot, table.widths.slots);
+    for width in slots.chain(table.widths.side.iter().map(|(_, width)| width)) {
         edges.push(edges[edges.len() - 1] + width);
     }
-    let side_edges = &edges[table.widths.len()..];
+    let side_edges = &edges[table.widths.slots..];
 
     // An animation needs the same opening tag throughout, so it has no height: servers can join.
     pen.part("logs");
     pen.open_panel("logs", Picture::MARGIN, Size { width, height: 0.0 });
     pen.part("headings");
-    for (index, column) in (table.first.0..).zip(0..table.widths.len()) {
+    for (column, indexes) in table.columns.iter().enumerate() {
         let at = Point::new(f64::midpoint(edges[column], edges[column + 1] - GAP), 15.0);
-        pen.shape(&Shape::text(index.to_string(), at, SMALL, Colour::Muted));
+        pen.shape(&Shape::text(drawing.index_heading(*indexes), at, SMALL, Colour::Muted));
     }
-    for (&(column, _), &edges) in table.side.iter().zip(side_edges.array_windows()) {
+    for (&(column, _), &edges) in table.widths.side.iter().zip(side_edges.array_windows()) {
         pen.shape(&side_text(drawing.heading(column), column, edges, 15.0, SMALL, Colour::Muted));
     }
 
     for (position, row) in rows.iter().enumerate() {
-        let RowDrawing { id, role, sign, outside, cells, values } = row;
+        let RowDrawing { id, role, sign, cells, values } = row;
         let y = HEAD + ROW * position as f64;
         pen.part(format!("log of {id}"));
         pen.shape(&sign.clone().at(Point::new(8.0, y + 13.0)));
         let font = LARGE.bold().anchored(Anchor::Start);
         pen.shape(&Shape::text(id.to_string(), Point::new(19.0, y + 17.0), font, Colour::Ink));
-        if let Some((count, title)) = outside {
-            let at = Point::new(table.name_width - GAP, y + 17.0);
-            let count = Shape::text(count, at, SMALL.anchored(Anchor::End), Colour::Muted);
-            pen.shape(&count.marked(Mark::Outside).titled(title));
-        }
 
         for cell in cells {
             let x = edges[cell.columns.start];
@@ -116,16 +112,17 @@ fn side_text(
 
 /// The meaning of the marks that occur, and each shortened command in full, because paper has no tooltips.
 fn legend(drawing: &LogsDrawing, rows: &[RowDrawing]) -> Vec<String> {
-    let LogsDrawing { logs, language, .. } = *drawing;
+    let LogsDrawing { table, language, .. } = *drawing;
+    let logs = &table.logs;
     let mut entries = logs.rows.iter().flat_map(|row| row.cells.iter().flatten());
     let mut parts = Vec::new();
     if entries.clone().any(|entry| !entry.is_committed) {
         parts.push(say!(language, "scene.logs-dashed").to_owned());
     }
     if entries.any(|entry| entry.conflicts) {
-        parts.push(say!(language, "legend-red", meaning = say!(language, "legend-conflict")));
+        parts.push(say!(language, "legend-wave", meaning = say!(language, "legend-conflict")));
     }
-    if logs.rows.iter().any(|row| row.snapshot.is_some_and(|last| last.index >= logs.first)) {
+    if logs.rows.iter().any(|row| row.snapshot.is_some()) {
         parts.push(say!(language, "legend-snapshot").to_owned());
     }
     if logs.rows.iter().any(|row| row.next_index.is_some()) {
@@ -135,7 +132,7 @@ fn legend(drawing: &LogsDrawing, rows: &[RowDrawing]) -> Vec<String> {
     for cell in rows.iter().flat_map(|row| &row.cells) {
         for mark in &cell.marks {
             let CellMark::Command(command) = mark else { continue };
-            let note = format!("{}:\u{a0}{command}", logs.first.0 + cell.columns.start as u64);
+            let note = format!("{}:\u{a0}{command}", table.columns[cell.columns.start].first);
             if !drawing.fits(command, cell.columns.clone()) && !parts.contains(&note) {
                 parts.push(note);
             }

@@ -7,8 +7,11 @@ use super::shape::Shape;
 use crate::frame::details::PanelDetails;
 use crate::frame::overwritten::OverwrittenCell;
 use crate::frame::pins::PinnedVariable;
-use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, SideColumn, TRACE_SIZE, Table};
-use crate::frame::{Cell, Concern, LogRow, Logs};
+use crate::frame::table::{
+    COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, Stack, TRACE_SIZE, Table,
+};
+use crate::frame::{Cell, Concern, LogRow};
+use crate::geometry::folds::LogColumn;
 use crate::geometry::{Point, code_width};
 use core::ops::Range;
 use raft::{Index, LogPosition, NodeId, Term};
@@ -18,6 +21,8 @@ use sim::RoleKind;
 
 /// The text in place of a missing value.
 const NONE: &str = "–";
+/// The text in place of folded entries.
+const MORE: &str = "···";
 
 /// A server's row.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,8 +33,6 @@ pub struct RowDrawing {
     pub role: RoleKind,
     /// The sign of that role, with its name as the title.
     pub sign: Shape,
-    /// The number of entries outside the table, as `‹17`, and the same in words.
-    pub outside: Option<(String, String)>,
     /// The cells, which cover all indexes.
     pub cells: Vec<CellDrawing>,
     /// A value for each side column.
@@ -56,13 +59,15 @@ pub enum CellMark {
     Empty,
     /// Stripes, and the indexes that a snapshot replaced.
     Snapshot(String),
+    /// A double right edge: the cell stands for several entries. The text says where they end, if that is early.
+    Stack(String),
     /// A solid border and a fill: the server knows that the entry is committed.
     Committed,
     /// Hatching: the entry is not on disk yet.
     Unsynced,
     /// A thick left edge: the entry holds a configuration.
     Configuration,
-    /// Red: the leader has another entry at this index.
+    /// A wavy edge: the log differs from the leader's at or before this index.
     Conflicting,
     /// A crack: the entry on disk is corrupt.
     Corrupt,
@@ -106,9 +111,7 @@ pub struct SideValue {
 /// The log table, from which the renderers take its headings and rows.
 #[derive(Clone, Copy, Debug)]
 pub struct LogsDrawing<'a> {
-    /// The entries.
-    pub logs: &'a Logs,
-    /// The columns.
+    /// The columns and their entries.
     pub table: &'a Table,
     /// The values that the frame lacks.
     pub details: &'a PanelDetails,
@@ -121,12 +124,23 @@ pub struct LogsDrawing<'a> {
 }
 
 impl LogsDrawing<'_> {
+    /// The heading of a column of entries: `7`, `6–14`, or as much of a range as fits.
+    #[must_use]
+    pub fn index_heading(&self, LogColumn { first, last }: LogColumn) -> String {
+        if first == last {
+            return first.to_string();
+        }
+        let mut headings = [format!("{first}–{last}"), format!("{first}–")].into_iter();
+        headings
+            .find(|text| code_width(text, 11.0) + GAP <= self.table.widths.slot)
+            .unwrap_or(MORE.into())
+    }
+
     /// The heading of a side column.
     #[must_use]
     pub fn heading(&self, column: SideColumn) -> &str {
         match column {
             SideColumn::Commit => say!(self.language, "commit"),
-            SideColumn::Applied => say!(self.language, "applied"),
             SideColumn::Store => say!(self.language, "store"),
             SideColumn::Pinned(position, _) => self.pinned.get(position).map_or("", |it| &it.name),
         }
@@ -135,7 +149,7 @@ impl LogsDrawing<'_> {
     /// The term of the newest leader, whose colour `nextIndex` and `matchIndex` have.
     #[must_use]
     pub fn leader_term(&self) -> Term {
-        let leaders = self.logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
+        let leaders = self.table.logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
         leaders.map(|row| row.term).max().unwrap_or_default()
     }
 
@@ -147,23 +161,22 @@ impl LogsDrawing<'_> {
             return 0;
         }
 
-        let states = self.logs.rows.iter().filter_map(|row| row.volatile.as_ref());
+        let states = self.table.logs.rows.iter().filter_map(|row| row.volatile.as_ref());
         let commit_index = states.map(|state| state.commit.0).max().unwrap_or_default();
-        let columns = commit_index.saturating_add(1).saturating_sub(self.logs.first.0);
-        columns.min(self.table.widths.len() as u64) as usize
+        self.table.columns.partition_point(|column| column.last <= commit_index)
     }
 
     /// The rows.
     #[must_use]
     pub fn rows(&self) -> Vec<RowDrawing> {
-        let rows = self.logs.rows.iter().enumerate().map(|(position, row)| RowDrawing {
+        let rows = self.table.logs.rows.iter().enumerate().map(|(position, row)| RowDrawing {
             id: row.id,
             role: row.standing,
             sign: self.sign(row),
-            outside: self.outside(self.table.hidden[position]),
             cells: self.cells(row),
             values: self
                 .table
+                .widths
                 .side
                 .iter()
                 .map(|(column, _)| self.value(position, *column))
@@ -185,30 +198,26 @@ impl LogsDrawing<'_> {
         ))
     }
 
-    fn outside(&self, [before, after]: [u64; 2]) -> Option<(String, String)> {
-        let text = match (before, after) {
-            (0, 0) => return None,
-            (_, 0) => format!("‹{before}"),
-            (0, _) => format!("{after}›"),
-            _ => format!("‹{}›", before + after),
-        };
-        Some((text, say!(self.language, "logs-hidden", count = before + after)))
-    }
-
     fn cells(&self, row: &LogRow) -> Vec<CellDrawing> {
         let mut cells = Vec::new();
         let mut compacted = 0;
-        if let Some(last) = row.snapshot
-            && last.index >= self.logs.first
-        {
-            compacted = self.column_of(last.index).map_or(row.cells.len(), |column| column + 1);
-            cells.push(self.snapshot(last, 0..compacted));
+        if let Some(last) = row.snapshot {
+            // A stack that has entries after the snapshot stays a stack.
+            let columns = self.table.columns.iter().zip(&row.cells);
+            compacted =
+                columns.take_while(|(it, cell)| it.first <= last.index.0 && cell.is_none()).count();
+            if compacted > 0 {
+                cells.push(self.snapshot(last, 0..compacted));
+            }
         }
 
         for (column, entry) in row.cells.iter().enumerate().skip(compacted) {
             let columns = column..column + 1;
             cells.push(match entry {
-                Some(entry) => self.entry(entry, columns),
+                Some(entry) => match self.stack_at(row.id, column) {
+                    Some(stack) => self.stack(stack, entry, column),
+                    None => self.entry(entry, columns),
+                },
                 None => CellDrawing {
                     columns,
                     term: Term(0),
@@ -219,7 +228,7 @@ impl LogsDrawing<'_> {
         }
 
         for old in self.table.overwritten.iter().filter(|old| old.server == row.id) {
-            let column = self.column_of(old.index);
+            let column = self.table.column_of(old.index);
             if let Some(cell) = cells.iter_mut().find(|cell| Some(cell.columns.start) == column) {
                 self.add_trace(cell, old);
             }
@@ -240,7 +249,7 @@ impl LogsDrawing<'_> {
             );
         }
         if let Some((index, concern)) = row.concern
-            && let Some(column) = self.column_of(index)
+            && let Some(column) = self.table.column_of(index)
             && let Some(cell) = cells.iter_mut().find(|cell| cell.columns.contains(&column))
         {
             cell.marks.push(CellMark::Step(concern));
@@ -252,7 +261,7 @@ impl LogsDrawing<'_> {
     fn add_trace(&self, cell: &mut CellDrawing, old: &OverwrittenCell) {
         let needed =
             code_width(&format!("{}{}", old.label, cell.term), TRACE_SIZE) + COMMAND_PADDING;
-        let has_room = !self.table.is_compact
+        let has_room = !self.table.widths.is_compact
             && !cell.marks.contains(&CellMark::OnlyTerm)
             && needed <= self.width(cell.columns.clone());
         let label = if has_room { old.label.clone() } else { String::new() };
@@ -264,14 +273,8 @@ impl LogsDrawing<'_> {
         cell.title.push_str(&join([&old.label, say!(self.language, "story-trace")]));
     }
 
-    /// The position of an index's column, if the table has it.
-    fn column_of(&self, index: Index) -> Option<usize> {
-        let column = index.0.checked_sub(self.logs.first.0)?;
-        if column < self.logs.columns as u64 { Some(column as usize) } else { None }
-    }
-
     fn width(&self, columns: Range<usize>) -> f64 {
-        self.table.widths[columns].iter().sum()
+        self.table.widths.slot * columns.len() as f64
     }
 
     /// True if a cell over these columns shows this text whole.
@@ -282,12 +285,12 @@ impl LogsDrawing<'_> {
 
     /// Puts a sign in the column of its index, also within a snapshot. On the lower edge it hides no text.
     fn point_at(&self, cells: &mut [CellDrawing], index: Option<Index>, sign: Shape) {
-        let Some(column) = index.and_then(|index| self.column_of(index)) else { return };
+        let Some(column) = index.and_then(|index| self.table.column_of(index)) else { return };
         let Some(cell) = cells.iter_mut().find(|cell| cell.columns.contains(&column)) else {
             return;
         };
 
-        let middle = self.width(cell.columns.start..column) + self.table.widths[column] / 2.0;
+        let middle = self.width(cell.columns.start..column) + self.table.widths.slot / 2.0;
         let y = if cell.marks.contains(&CellMark::Empty) { 0.5 } else { 1.0 };
         cell.marks.push(CellMark::Pointer(Pointer {
             shape: sign.fill(Colour::Solid(self.leader_term())),
@@ -303,11 +306,41 @@ impl LogsDrawing<'_> {
         }
 
         let mut marks = vec![CellMark::Snapshot(range)];
-        if !self.table.is_compact {
+        if !self.table.widths.is_compact {
             marks.push(CellMark::Term);
         }
         let title = say!(self.language, "compacted", index = last.index, term = last.term);
         CellDrawing { columns, term: last.term, title, marks }
+    }
+
+    fn stack_at(&self, server: NodeId, position: usize) -> Option<&Stack> {
+        let column = self.table.columns[position];
+        self.table.stacks.iter().find(|it| it.server == server && column.contains(it.held.last))
+    }
+
+    /// Several entries, with the state of the last. They have a term only if they share it.
+    fn stack(&self, stack: &Stack, last_entry: &Cell, position: usize) -> CellDrawing {
+        let LogColumn { first, last } = stack.held;
+        let mut cell = self.entry(last_entry, position..position + 1);
+        cell.title =
+            say!(self.language, "logs-stack", first = first, last = last, entry = cell.title);
+        cell.marks.retain(|mark| {
+            matches!(mark, CellMark::Committed | CellMark::Unsynced | CellMark::Conflicting)
+        });
+
+        let mut text = MORE.to_owned();
+        if last < self.table.columns[position].last {
+            let ends = [say!(self.language, "logs-to", index = last), format!("–{last}")];
+            text = ends.into_iter().find(|end| self.fits(end, 0..1)).unwrap_or(text);
+        }
+        cell.marks.push(CellMark::Stack(text));
+
+        if stack.first_term == Some(cell.term) {
+            cell.marks.push(CellMark::Term);
+        } else {
+            cell.term = Term(0);
+        }
+        cell
     }
 
     fn entry(&self, entry: &Cell, columns: Range<usize>) -> CellDrawing {
@@ -333,7 +366,7 @@ impl LogsDrawing<'_> {
         }
         words.retain(|word| !word.is_empty());
 
-        if self.table.is_compact || entry.label.is_empty() {
+        if self.table.widths.is_compact || entry.label.is_empty() {
             marks.push(CellMark::OnlyTerm);
         } else {
             marks.extend([CellMark::Command(entry.label.clone()), CellMark::Term]);
@@ -342,7 +375,7 @@ impl LogsDrawing<'_> {
     }
 
     fn value(&self, position: usize, column: SideColumn) -> SideValue {
-        let row = &self.logs.rows[position];
+        let row = &self.table.logs.rows[position];
         let gaps = self.details.gaps;
         let mut value = SideValue { column, text: NONE.to_owned(), next: None, is_lost: false };
         match (column, &row.volatile) {
@@ -352,9 +385,7 @@ impl LogsDrawing<'_> {
             }
             (_, None) => value.is_lost = !gaps.role.contains(row.id),
             (SideColumn::Commit, _) if gaps.commit.contains(row.id) => {}
-            (SideColumn::Applied, _) if gaps.applied.contains(row.id) => {}
             (SideColumn::Commit, Some(state)) => value.text = state.commit.0.to_string(),
-            (SideColumn::Applied, Some(state)) => value.text = state.applied.0.to_string(),
             (SideColumn::Store, Some(state)) => value.text.clone_from(&state.store),
         }
         value

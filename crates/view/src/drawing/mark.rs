@@ -178,6 +178,6 @@ marks! {
     NextIndex = "next-index",
     /// Its `matchIndex`.
     MatchIndex = "match-index",
-    /// The number of entries outside the table.
-    Outside = "outside",
+    /// A cell for several entries.
+    Stack = "is-stack",
 }

@@ -24,6 +24,7 @@ mod timeline;
 
 pub use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, TRACE_SIZE};
 pub use crate::geometry::diagram::RolePair;
+pub use crate::geometry::folds::LogColumn;
 pub use curves::{PlotDrawing, PlotPoint};
 pub use logs::{CellDrawing, CellMark, LogsDrawing, Pointer, RowDrawing, SideValue};
 pub use mark::Mark;

@@ -9,6 +9,8 @@ use core::mem::{Discriminant, discriminant};
 use playback::internal::{Condition, Health, Outcome, Repair, StateReport};
 use raft::RequestId;
 use scenario::internal::typography::join;
+use scenario::say;
+use sim::internal::WorkingLeader;
 
 /// The state of the cluster in a sentence or two.
 #[derive(Clone, Debug, PartialEq)]
@@ -60,6 +62,9 @@ impl Headline {
     fn new(store: &Store, health: &Health, report: &StateReport) -> Self {
         let language = store.language;
         let mut repairs = Vec::new();
+        if only_needs_time(store, report) {
+            repairs.push((say!(language, "health-play").to_owned(), Msg::PlayOrPause.into()));
+        }
         for (label, acts) in &report.remedies {
             repairs.push((label.clone(), Msg::ActAll(acts.clone()).into()));
         }
@@ -115,6 +120,14 @@ impl Headline {
             }
         }
     }
+}
+
+/// True if a paused cluster in the lab has no working leader, and will elect one without help.
+fn only_needs_time(store: &Store, report: &StateReport) -> bool {
+    let is_paused = !store.is_moving() && !store.play.is_manual() && store.embedded.is_none();
+    is_paused
+        && report.outcome == Some(Outcome::Works)
+        && WorkingLeader::new(store.timeline().world()).current().is_none()
 }
 
 fn intent(repair: Repair) -> Option<Intent> {

@@ -1,5 +1,6 @@
 //! The log tables.
 
+use crate::geometry::folds::LogColumn;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::messages::{self, Concern, command, entry};
@@ -85,30 +86,40 @@ const MAX_LINES: u64 = 5;
 const MAX_STORED: usize = 6;
 
 impl Logs {
-    /// The logs in so many columns from this index.
-    pub(super) fn in_columns(
-        store: &Store,
-        shown: &Observed<'_>,
-        first: Index,
-        columns: usize,
-    ) -> Self {
+    /// The consecutive indexes that `Msg::Columns` and `Msg::ScrollLogs` ask for. The page draws a `Table` instead.
+    pub(super) fn window(store: &Store, shown: &Observed<'_>) -> Self {
+        let count = store.layout.columns.max(2);
+        let last = shown.servers.iter().map(|server| server.last.0).max().unwrap_or_default();
+        let newest = last.saturating_sub(count as u64 - 2).max(1);
+
+        // The entry that a violation is about is in sight.
+        let centred =
+            messages::index(&store.play).map(|index| index.0.saturating_sub(count as u64 / 2));
+        let wanted = store.layout.opened_stack.map(|stack| stack.first).or(centred);
+        let first = wanted.map_or(newest, |first| first.clamp(1, newest));
+
+        let columns: Vec<_> = (first..=u64::MAX).take(count).map(LogColumn::single).collect();
+        Self::in_columns(store, shown, &columns)
+    }
+
+    /// The logs with one cell for each column. That of a stack is the server's last entry in it.
+    pub(super) fn in_columns(store: &Store, shown: &Observed<'_>, columns: &[LogColumn]) -> Self {
         let last = shown.servers.iter().map(|server| server.last).max().unwrap_or_default();
         let about = messages::index(&store.play);
-        let indexes = (first, columns as u64);
         let mut rows: Vec<LogRow> = match (shown.world, store.play.log()) {
             (Some(world), _) => {
                 let leader = world.leader().and_then(|id| world.server(id)).map(Server::node);
                 let servers = world.servers().iter();
-                servers.map(|server| row(world, server, leader, indexes, store.language)).collect()
+                servers.map(|server| row(world, server, leader, columns, store.language)).collect()
             }
-            (None, Some(log)) => of_log(log, &shown.servers, indexes),
+            (None, Some(log)) => of_log(log, &shown.servers, columns),
             (None, None) => Vec::new(),
         };
         for row in &mut rows {
             row.concern = about.zip(messages::concern(&store.play, row.id));
         }
         name_configurations(&mut rows);
-        Self { first, columns, last, rows }
+        Self { first: Index(columns[0].first), columns: columns.len(), last, rows }
     }
 }
 
@@ -133,7 +144,7 @@ fn row(
     world: &World,
     server: &Server,
     leader: Option<&Node>,
-    (first, columns): (Index, u64),
+    columns: &[LogColumn],
     language: Language,
 ) -> LogRow {
     let node = server.node();
@@ -141,8 +152,8 @@ fn row(
     let progress = leader.and_then(|leader| progress(leader, node));
     let rival = if leads { None } else { leader.map(Node::log) };
     let is_down = server.standing() == RoleKind::Down;
-    let cells = (first.0..first.0 + columns).map(|index| {
-        let index = Index(index);
+    let cells = columns.iter().map(|column| {
+        let index = Index(node.log().last_index().0.clamp(column.first, column.last));
         let entry = node.log().entry(index)?;
         let is_corrupt = server.disk().corrupt() == Some(index);
         let mut cell = cell(node, index, entry, rival);
@@ -187,7 +198,7 @@ pub(crate) fn compacted(node: &Node) -> LogPosition {
 }
 
 /// The entries that a log tells of. Those before the first that it names are not known.
-fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Vec<LogRow> {
+fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow> {
     let state = |id: NodeId| log.trace.state(id, log.record).map(|moment| moment.state);
     let leaders = servers.iter().filter(|server| server.standing == RoleKind::Leader);
     let leader = leaders.max_by_key(|server| server.term).and_then(|server| state(server.id));
@@ -200,7 +211,8 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
     let row = |server: &Seen| {
         let is_down = server.standing == RoleKind::Down;
         let state = state(server.id)?;
-        let cell = |index| {
+        let cell = |column: &LogColumn| {
+            let index = server.last.0.clamp(column.first, column.last);
             let entry = log.trace.entry(state.log, Index(index)).filter(|it| Term(0) < it.term)?;
             let theirs = leader.and_then(|leader| log.trace.entry(leader.log, Index(index)));
             Some(Cell {
@@ -220,7 +232,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], (first, columns): (Index, u64)) -> Ve
             standing: server.standing,
             term: server.term,
             snapshot: None,
-            cells: (first.0..first.0 + columns).map(cell).collect(),
+            cells: columns.iter().map(cell).collect(),
             next_index: None,
             match_index: None,
             volatile: (server.standing != RoleKind::Down).then(|| Volatile {

@@ -8,6 +8,7 @@ pub(crate) mod client;
 pub(crate) mod clock;
 pub(crate) mod cluster;
 mod composer;
+mod conflicts;
 pub(crate) mod details;
 mod dialog;
 mod drawer;
@@ -157,7 +158,7 @@ impl Frame {
             cluster: Cluster::of(store, &shown),
             roles: Roles::of(&shown, playback::internal::Gaps::of(&store.play).role, language),
             broken: if breaks { BrokenView::of(&store.play, language) } else { None },
-            logs: table::visible_logs(store, &shown),
+            logs: Logs::window(store, &shown),
             lamps: PropertyBadges::of(
                 &shown,
                 store.open_trace(),

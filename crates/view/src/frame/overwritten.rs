@@ -2,6 +2,7 @@
 
 use super::client::{Client, RequestState};
 use super::logs::Logs;
+use crate::geometry::folds::LogColumn;
 use crate::state::choice::Tool;
 use crate::state::store::Store;
 use playback::internal::Narrator;
@@ -21,11 +22,17 @@ pub(crate) struct OverwrittenCell {
 }
 
 /// The overwritten entries in the visible part of the logs.
-pub(super) fn overwritten_cells(store: &Store, logs: &Logs) -> Vec<OverwrittenCell> {
+pub(super) fn overwritten_cells(
+    store: &Store,
+    logs: &Logs,
+    columns: &[LogColumn],
+) -> Vec<OverwrittenCell> {
     let narrator = Narrator::of(&store.play, store.language);
     let mut cells = Vec::new();
     for row in &logs.rows {
-        for (cell, index) in row.cells.iter().zip((logs.first.0..=u64::MAX).map(Index)) {
+        for (cell, column) in row.cells.iter().zip(columns).filter(|(_, column)| !column.is_stack())
+        {
+            let index = Index(column.first);
             let Some((position, old)) = narrator.story.overwrite_at(row.id, index) else {
                 continue;
             };

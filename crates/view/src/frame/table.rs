@@ -1,18 +1,17 @@
-//! The columns of the log table: which fit, and how wide each is.
-//!
-//! A column is as wide as its longest command while there is room. To make room, the empty columns
-//! go first, then the store, then `lastApplied`. After that the widest commands are shortened.
+//! The columns of the log table: equal slots for the entries, and the side columns that its width allows.
 
+use super::conflicts::{first_conflict, reference, term_at};
 use super::logs::Logs;
 use super::overwritten::{OverwrittenCell, overwritten_cells};
 use super::pins::variable_name;
 use crate::geometry::code_width;
-use crate::state::layout::Layout;
+use crate::geometry::folds::{Landmarks, LogColumn, MIN_SLOTS, zoomed};
 use crate::state::store::Store;
 use playback::Observed;
 use playback::messages::{self, is_usual};
-use raft::Index;
+use raft::{Index, NodeId, Term};
 use scenario::{Pin, Variable};
+use sim::RoleKind;
 
 /// The distance between two cells.
 pub const GAP: f64 = 3.0;
@@ -27,28 +26,27 @@ pub const COMMAND_PADDING: f64 = 12.0;
 const NAME: f64 = 45.0;
 const IMPORTED_NAME: f64 = 135.0;
 const NUMBER: f64 = 50.0;
-const STORE: f64 = 90.0;
 const MIN_PINNED: f64 = 60.0;
 const PINNED_STORE: f64 = 108.0;
-const CELL: f64 = 46.0;
-const MIN_CELL: f64 = 41.0;
+const MIN_SLOT: f64 = 52.0;
+const MAX_SLOT: f64 = 96.0;
 const TERM_CELL: f64 = 19.0;
 /// The width of a digit of a term or an index.
 const DIGIT: f64 = 7.7;
 /// The width of the table until the page has measured it.
-const DEFAULT_WIDTH: u32 = 568;
-/// Below this width, the table has no room for the store beside commands.
-const NARROW: f64 = 450.0;
-const MAX_COLUMNS: usize = 64;
-const MIN_COLUMNS: usize = 3;
+const DEFAULT_WIDTH: u32 = 600;
+/// The widths of the table from which it has `commitIndex`, and the store. A laptop has both.
+const COMMIT_FROM: f64 = 420.0;
+const STORE_FROM: f64 = 520.0;
+/// The store's share of the width.
+const STORE_SHARE: f64 = 0.18;
+const MAX_SLOTS: usize = 64;
 
 /// A column right of the entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SideColumn {
     /// `commitIndex`.
     Commit,
-    /// `lastApplied`.
-    Applied,
     /// The state machine.
     Store,
     /// The pinned variable at this position. Such columns replace the others.
@@ -63,304 +61,221 @@ impl SideColumn {
     }
 }
 
-/// The layout of the log table. Its widths are in pixels, and add up to that of the table.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Table {
-    /// The index of the first column.
-    pub first: Index,
-    /// True if whole entries do not fit.
-    pub is_crowded: bool,
-    /// True if cells show only their terms.
-    pub is_compact: bool,
+/// The widths in the log table, in pixels. They add up to that of the table.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TableWidths {
     /// The width of the servers' names.
-    pub name_width: f64,
-    /// The width of each index.
-    pub widths: Vec<f64>,
+    pub name: f64,
+    /// The width of each column of entries.
+    pub slot: f64,
+    /// The number of those.
+    pub slots: usize,
     /// The columns right of those, with their widths.
     pub side: Vec<(SideColumn, f64)>,
-    /// For each row, the number of entries before the first column and after the last.
-    pub hidden: Vec<[u64; 2]>,
+    /// True if the logs have no commands, so that narrow cells show only their terms.
+    pub is_compact: bool,
+    /// True if the table has no room for `commitIndex`.
+    pub is_narrow: bool,
+}
+
+/// The log table at one moment.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Table {
+    /// The widths.
+    pub widths: TableWidths,
+    /// The indexes of each slot.
+    pub columns: Vec<LogColumn>,
+    /// The rows, with a cell for each slot.
+    pub logs: Logs,
+    /// True if the user has opened a stack.
+    pub is_opened: bool,
+    pub(crate) stacks: Vec<Stack>,
     /// The cells that had another entry before.
     pub(crate) overwritten: Vec<OverwrittenCell>,
 }
 
+/// The entries that one server has in a folded column.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Stack {
+    pub(crate) server: NodeId,
+    pub(crate) held: LogColumn,
+    /// The term of the first of them.
+    pub(crate) first_term: Option<Term>,
+}
+
 impl Table {
-    /// The layout of the logs in a frame of this store.
-    pub(crate) fn of(store: &Store, logs: &Logs) -> Self {
-        Space::new(store, &store.play.shown(), store.layout).table(logs)
+    /// The table on the page. Its columns stay in place while the run plays or steps.
+    pub(crate) fn of(store: &Store, recent: &Logs) -> Self {
+        let width = f64::from(store.layout.log_width.unwrap_or(DEFAULT_WIDTH));
+        let shown = store.play.shown();
+        let widths = TableWidths::new(store, &shown, recent, width);
+
+        // Each run of a comparison has columns of its own.
+        let branch = store.timeline().current();
+        let mut kept = store.log_columns.borrow_mut();
+        let position = kept.iter().position(|(other, _)| *other == branch);
+        let previous = position.map(|position| kept.swap_remove(position).1).unwrap_or_default();
+        let table = Self::new(store, &shown, widths, &previous);
+        if !table.is_opened {
+            kept.push((branch, table.columns.clone()));
+        }
+        table
     }
 
-    /// The layout in a picture of this width. Its reader cannot switch from terms to commands, so it
-    /// gives up the side columns before the commands.
+    /// The table in a picture of this width.
     #[must_use]
     pub fn of_picture(store: &Store, width: f64) -> Self {
         let shown = store.play.shown();
-        let mut layout = Layout { log_width: Some(width as u32), ..store.layout };
-        let needed = Space::new(store, &shown, layout).needed;
-        let most = ((width - NAME - NUMBER) / CELL) as usize;
-        layout.columns = Self::usual_columns(width).max(needed.min(most));
-
-        let space = Space::new(store, &shown, layout);
-        space.table(&space.logs())
+        let widths = TableWidths::new(store, &shown, &Logs::window(store, &shown), width);
+        Self::new(store, &shown, widths, &[])
     }
 
-    /// The number of indexes in a table of this width, while its commands are short.
+    /// The table at another moment of an animation, with the same widths.
     #[must_use]
-    pub fn usual_columns(width: f64) -> usize {
-        if width < NARROW {
-            (((width - NAME - 2.0 * NUMBER) / CELL) as usize).max(4)
-        } else {
-            (((width - NAME - 2.0 * NUMBER - STORE) / CELL) as usize).clamp(6, 24)
+    pub fn filled(&self, store: &Store) -> Self {
+        Self::new(store, &store.play.shown(), self.widths.clone(), &[])
+    }
+
+    fn new(
+        store: &Store,
+        shown: &Observed<'_>,
+        widths: TableWidths,
+        previous: &[LogColumn],
+    ) -> Self {
+        let (landmarks, diverged) = landmarks(store, shown);
+        let is_folded = landmarks.last > widths.slots as u64;
+        let opened = if is_folded { store.layout.opened_stack } else { None };
+        let columns = match opened {
+            Some(stack) => zoomed(stack, landmarks.last, widths.slots),
+            None => landmarks.columns(previous, widths.slots),
+        };
+
+        let mut logs = Logs::in_columns(store, shown, &columns);
+        let mut stacks = Vec::new();
+        for row in &mut logs.rows {
+            let server = row.id;
+            let end = shown.servers.iter().find(|seen| seen.id == server).map_or(0, |it| it.last.0);
+            let start = row.snapshot.map_or(1, |last| last.index.0 + 1);
+            for (cell, column) in row.cells.iter_mut().zip(&columns) {
+                let Some(cell) = cell else { continue };
+                cell.conflicts |=
+                    diverged.iter().any(|(id, from)| *id == server && column.last >= *from);
+                if column.is_stack() {
+                    let held =
+                        LogColumn { first: column.first.max(start), last: column.last.min(end) };
+                    stacks.push(Stack {
+                        server,
+                        held,
+                        first_term: term_at(store, server, held.first),
+                    });
+                }
+            }
         }
+
+        let overwritten = overwritten_cells(store, &logs, &columns);
+        Self { widths, columns, logs, is_opened: opened.is_some(), stacks, overwritten }
+    }
+
+    /// The position of the column with an index.
+    pub(crate) fn column_of(&self, index: Index) -> Option<usize> {
+        self.columns.iter().position(|column| column.contains(index.0))
     }
 
     /// The number of columns for pinned variables.
     #[must_use]
     pub fn pinned_count(&self) -> usize {
-        self.side.iter().filter(|(column, _)| matches!(column, SideColumn::Pinned(..))).count()
-    }
-
-    /// The logs of this store in the same columns, which stay in place during an animation.
-    #[must_use]
-    pub fn filled(&self, store: &Store) -> (Self, Logs) {
-        let shown = store.play.shown();
-        let logs = Logs::in_columns(store, &shown, self.first, self.widths.len());
-        let overwritten = overwritten_cells(store, &logs);
-        (Self { hidden: hidden(&logs, &shown), overwritten, ..self.clone() }, logs)
+        self.widths
+            .side
+            .iter()
+            .filter(|(column, _)| matches!(column, SideColumn::Pinned(..)))
+            .count()
     }
 }
 
-/// The part of the logs that the page shows.
-pub(super) fn visible_logs(store: &Store, shown: &Observed<'_>) -> Logs {
-    Space::new(store, shown, store.layout).logs()
+/// The notable indexes, and the servers whose logs the leader would truncate, each with its first conflict.
+fn landmarks(store: &Store, shown: &Observed<'_>) -> (Landmarks, Vec<(NodeId, u64)>) {
+    let mut landmarks = Landmarks::default();
+    let mut diverged = Vec::new();
+    let Some(reference) = reference(store, shown) else { return (landmarks, diverged) };
+
+    let selected = store.entry.map(|(_, index)| index as u64);
+    landmarks.focus = selected.or(messages::index(&store.play).map(|index| index.0));
+    let has_leader = reference.standing == RoleKind::Leader;
+    if has_leader {
+        landmarks.uncommitted = reference.commit.0.checked_add(1);
+    }
+
+    // Paxos replaces single entries, and an imported log may be one of Paxos.
+    let truncates = has_leader && shown.world.is_some_and(|world| !world.settings().raft.paxos);
+    for server in &shown.servers {
+        landmarks.last = landmarks.last.max(server.last.0);
+        landmarks.borders.push(server.last.0);
+        if let Some(first) = first_conflict(store, server, reference) {
+            landmarks.conflicts.push(LogColumn { first, last: server.last.0 });
+            if truncates {
+                diverged.push((server.id, first));
+            }
+        }
+    }
+
+    for server in shown.world.iter().flat_map(|world| world.servers()) {
+        let compacted = server.node().log().compacted().index;
+        if compacted > Index::ZERO {
+            landmarks.borders.push(compacted.0 + 1);
+        }
+    }
+    (landmarks, diverged)
 }
 
-/// The room of the table, and the decisions that do not depend on its commands.
-struct Space<'a> {
-    store: &'a Store,
-    shown: &'a Observed<'a>,
-    layout: Layout,
-    /// The last index of any log.
-    last: Index,
-    /// The number of columns for all entries and the next index.
-    needed: usize,
-    /// The number of columns if no command is long.
-    columns: usize,
-    is_crowded: bool,
-    is_compact: bool,
-    /// The width that the longest term or index needs.
-    number_width: f64,
-    name_width: f64,
-    /// The width for the entries and the optional side columns.
-    room: f64,
-    /// The side columns that are always shown.
-    required: Vec<(SideColumn, f64)>,
-    /// The other side columns, the most important first.
-    optional: Vec<(SideColumn, f64)>,
-}
-
-impl<'a> Space<'a> {
-    fn new(store: &'a Store, shown: &'a Observed<'a>, layout: Layout) -> Self {
-        let last = shown.servers.iter().map(|server| server.last).max().unwrap_or_default();
-        let needed = usize::try_from(last.0).unwrap_or(usize::MAX).saturating_add(1);
-        let terms = shown.servers.iter().map(|server| server.term.0);
-        let number_width = digits_width(terms.fold(last.0.saturating_add(1), u64::max)) + GAP;
-
+impl TableWidths {
+    /// The widths for the run's longest command. In an imported log, that is the longest among `recent`.
+    fn new(store: &Store, shown: &Observed<'_>, recent: &Logs, width: f64) -> Self {
         // The names of an imported log take the place of its store.
-        let width = f64::from(layout.log_width.unwrap_or(DEFAULT_WIDTH));
         let names = store.open_trace().map_or(&[][..], |trace| trace.servers());
         let has_names = names.iter().any(|(id, name)| !is_usual(*id, name));
-        let name_width = if has_names { IMPORTED_NAME.min(width / 4.0) } else { NAME };
+        let name = if has_names { IMPORTED_NAME.min(width / 4.0) } else { NAME };
 
-        let mut required = pinned_columns(store);
-        let mut optional = Vec::new();
-        let has_pins = !required.is_empty();
-        if !has_pins {
-            let highest =
-                shown.servers.iter().map(|server| server.commit.max(server.applied)).max();
-            let width = NUMBER.max(digits_width(highest.unwrap_or_default().0) + 2.0 * GAP);
-            required.push((SideColumn::Commit, width));
-            optional.push((SideColumn::Applied, width));
-            if !has_names {
-                optional.push((SideColumn::Store, STORE));
+        let mut side = pinned_columns(store);
+        if side.is_empty() && width >= COMMIT_FROM {
+            let highest = shown.servers.iter().map(|server| server.commit.0).max();
+            let digits = digits_width(highest.unwrap_or_default());
+            side.push((SideColumn::Commit, NUMBER.max(digits + 2.0 * GAP)));
+            if width >= STORE_FROM && !has_names {
+                side.push((SideColumn::Store, (STORE_SHARE * width).round()));
             }
         }
+        let taken: f64 = side.iter().map(|(_, width)| width).sum();
+        let room = (width - name - taken).max(TERM_CELL * MIN_SLOTS as f64);
 
-        let room = width - name_width - total(&required);
-        let is_measured = layout.log_width.is_some();
-        let columns = if has_pins && is_measured {
-            fitting(room, CELL)
-        } else if width < NARROW && needed <= fitting(room, CELL) {
-            // A phone gives up `lastApplied` before the commands.
-            layout.columns.max(needed).max(2)
+        let mut command = code_width(&store.writes.longest_command, COMMAND_SIZE);
+        let mut has_given_logs = !store.timeline().world().settings().start.is_empty();
+        if shown.world.is_none() {
+            let cells = recent.rows.iter().flat_map(|row| &row.cells).flatten();
+            has_given_logs = cells.clone().next().is_some();
+            command = cells.map(|cell| code_width(&cell.label, COMMAND_SIZE)).fold(0.0, f64::max);
+        }
+
+        let last = recent.last.0;
+        let terms = shown.servers.iter().map(|server| server.term.0);
+        let number =
+            digits_width(terms.fold(last.saturating_add(MAX_SLOTS as u64), u64::max)) + GAP;
+        let term_cell = TERM_CELL.max(number);
+        let is_compact = has_given_logs && command == 0.0 && last as f64 * term_cell <= room;
+
+        let slots = if is_compact {
+            (room / term_cell).min((last as f64 + 1.0).max(room / MIN_SLOT))
         } else {
-            layout.columns.max(2)
+            room / (command + COMMAND_PADDING).ceil().clamp(MIN_SLOT, MAX_SLOT).max(number + DIGIT)
         };
-
-        // Initial entries have no commands to show.
-        let has_initial_logs = !store.timeline().world().settings().start.is_empty();
-        let is_crowded = is_measured && (needed > columns || has_initial_logs);
-        let is_compact = is_crowded && layout.shrinks_logs;
+        let slots = (slots as usize).clamp(MIN_SLOTS, MAX_SLOTS);
         Self {
-            store,
-            shown,
-            layout,
-            last,
-            needed,
-            columns,
-            is_crowded,
-            is_compact,
-            number_width,
-            name_width,
-            room,
-            required,
-            optional,
-        }
-    }
-
-    /// The width of `‹17` after a server's name.
-    fn count_width(&self) -> f64 {
-        digits_width(self.last.0) + 2.0 * DIGIT
-    }
-
-    /// The logs in as many columns as fit.
-    fn logs(&self) -> Logs {
-        let columns = if self.is_compact {
-            self.compact_columns()
-        } else if self.layout.log_width.is_some() {
-            self.command_columns()
-        } else {
-            self.columns
-        };
-
-        // The entry that a violation is about is in sight.
-        let about = messages::index(&self.store.play);
-        let centred = about.map(|index| Index(index.0.saturating_sub(columns as u64 / 2)));
-        let newest = self.newest_window(columns);
-        let first =
-            self.layout.logs_from.or(centred).map_or(newest, |it| it.clamp(Index(1), newest));
-        Logs::in_columns(self.store, self.shown, first, columns)
-    }
-
-    /// The first of so many columns that end with the next index. That one gives way to the first entry
-    /// if all shrunken cells then fit.
-    fn newest_window(&self, columns: usize) -> Index {
-        if self.is_compact && self.last.0 <= columns as u64 {
-            return Index(1);
-        }
-        Index(self.last.0.saturating_sub(columns as u64 - 2).max(1))
-    }
-
-    fn compact_columns(&self) -> usize {
-        let cell = TERM_CELL.max(self.number_width);
-        let columns = fitting(self.room, cell);
-        if self.last.0 > columns as u64 {
-            return fitting(self.room - self.count_width(), cell);
-        }
-        columns.min(self.needed.max(self.columns))
-    }
-
-    /// The number of columns with commands. The newest entries decide, so that scrolling keeps it.
-    fn command_columns(&self) -> usize {
-        let first = self.newest_window(self.columns);
-        let newest = Logs::in_columns(self.store, self.shown, first, self.columns);
-        let wanted = self.wanted_widths(&newest);
-
-        let mut columns = self.columns;
-        if self.needed > columns {
-            let room = self.room - self.count_width();
-            while columns > MIN_COLUMNS && sum(&wanted[self.columns - columns..]) > room {
-                columns -= 1;
-            }
-            return columns;
-        }
-
-        let side = self.side_columns(MIN_CELL * columns as f64);
-        let growth = store_growth(&side, &newest) + store_growth(&self.required, &newest);
-        let room = self.room - total(&side) - growth;
-        while columns > self.needed.max(2) && sum(&wanted[..columns]) > room {
-            columns -= 1;
-        }
-        columns
-    }
-
-    /// The width at which each column shows all its cells whole.
-    fn wanted_widths(&self, logs: &Logs) -> Vec<f64> {
-        if self.is_compact {
-            return vec![TERM_CELL.max(self.number_width); logs.columns];
-        }
-
-        let mut widths = vec![MIN_CELL.max(self.number_width); logs.columns];
-        for row in &logs.rows {
-            for (width, cell) in widths.iter_mut().zip(&row.cells) {
-                let Some(cell) = cell else { continue };
-                *width =
-                    width.max((code_width(&cell.label, COMMAND_SIZE) + COMMAND_PADDING).ceil());
-            }
-        }
-        widths
-    }
-
-    /// The optional side columns that fit if this much of the room is taken.
-    fn side_columns(&self, taken: f64) -> Vec<(SideColumn, f64)> {
-        let mut side = self.optional.clone();
-        while !side.is_empty() && taken + total(&side) > self.room {
-            side.pop();
-        }
-        side
-    }
-
-    fn table(&self, logs: &Logs) -> Table {
-        let hidden = hidden(logs, self.shown);
-        let has_hidden = hidden.iter().any(|counts| *counts != [0, 0]);
-        let count_width = if has_hidden { self.count_width() } else { 0.0 };
-
-        let mut widths = self.wanted_widths(logs);
-        let taken = count_width + sum(&widths);
-        let mut side = self.required.clone();
-        side.extend(self.side_columns(taken));
-        let spare = self.room + total(&self.required) - total(&side) - taken;
-
-        // The store takes what it needs of the spare room, and the entries share the rest.
-        let growth = store_growth(&side, logs).min(spare).max(0.0);
-        if let Some((_, width)) = side.iter_mut().find(|(column, _)| column.is_store()) {
-            *width += growth;
-        }
-        spread(&mut widths, spare - growth);
-
-        Table {
-            first: logs.first,
-            is_crowded: self.is_crowded,
-            is_compact: self.is_compact,
-            name_width: self.name_width + count_width,
-            widths,
+            name,
+            slot: room / slots as f64,
+            slots,
             side,
-            hidden,
-            overwritten: overwritten_cells(self.store, logs),
+            is_compact,
+            is_narrow: width < COMMIT_FROM,
         }
-    }
-}
-
-/// Shares spare room among the columns. Missing room is taken from the widest ones.
-fn spread(widths: &mut [f64], spare: f64) {
-    let count = widths.len() as f64;
-    if spare >= 0.0 {
-        for width in widths {
-            *width += spare / count;
-        }
-        return;
-    }
-
-    // Each round hands on the room that the columns below the limit do not use.
-    let room = (sum(widths) + spare).max(TERM_CELL * count);
-    let mut limit = room / count;
-    for _ in 0..widths.len() {
-        let used: f64 = widths.iter().map(|width| width.min(limit)).sum();
-        let limited = widths.iter().filter(|width| **width > limit).count();
-        limit += (room - used) / limited.max(1) as f64;
-    }
-    for width in widths {
-        *width = width.min(limit);
     }
 }
 
@@ -378,37 +293,6 @@ fn pinned_columns(store: &Store) -> Vec<(SideColumn, f64)> {
     columns
 }
 
-/// The width that the store's column lacks for its longest text, if it is among these.
-fn store_growth(side: &[(SideColumn, f64)], logs: &Logs) -> f64 {
-    let Some((_, width)) = side.iter().find(|(column, _)| column.is_store()) else { return 0.0 };
-    let stores = logs.rows.iter().filter_map(|row| row.volatile.as_ref());
-    stores.map(|state| code_width(&state.store, 11.0) + COMMAND_PADDING - width).fold(0.0, f64::max)
-}
-
-/// For each row, the number of entries before the first column and after the last.
-fn hidden(logs: &Logs, shown: &Observed<'_>) -> Vec<[u64; 2]> {
-    let before = logs.first.0 - 1;
-    let end = before + logs.columns as u64;
-    let counts = logs.rows.iter().map(|row| {
-        let last = shown.servers.iter().find(|it| it.id == row.id).map_or(0, |it| it.last.0);
-        let compacted = row.snapshot.map_or(0, |it| it.index.0);
-        [last.min(before).saturating_sub(compacted), last.saturating_sub(compacted.max(end))]
-    });
-    counts.collect()
-}
-
-fn fitting(room: f64, cell: f64) -> usize {
-    ((room / cell) as usize).clamp(MIN_COLUMNS, MAX_COLUMNS)
-}
-
 fn digits_width(number: u64) -> f64 {
     DIGIT * f64::from(number.max(1).ilog10() + 1)
-}
-
-fn sum(widths: &[f64]) -> f64 {
-    widths.iter().sum()
-}
-
-fn total(side: &[(SideColumn, f64)]) -> f64 {
-    side.iter().map(|(_, width)| width).sum()
 }

@@ -6,6 +6,7 @@ mod axis;
 pub(crate) mod chips;
 pub(crate) mod curve;
 pub(crate) mod diagram;
+pub(crate) mod folds;
 mod lanes;
 pub mod plot;
 mod ring;

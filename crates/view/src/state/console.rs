@@ -19,19 +19,13 @@ pub enum ConsoleError {
 }
 
 /// The state of the client's console.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Console {
     pub(crate) input: String,
     pub(crate) error: Option<ConsoleError>,
     pub(crate) target: Option<NodeId>,
     /// The way in which a `get` is answered; none for a read through the log.
     pub(crate) reads: Option<ReadBy>,
-}
-
-impl Default for Console {
-    fn default() -> Self {
-        Self { input: "put x 1".to_owned(), error: None, target: None, reads: None }
-    }
 }
 
 impl Console {

@@ -4,6 +4,7 @@
 use super::figure::FigureMsg;
 use super::selection::CardEdit;
 use crate::geometry::diagram::RolePair;
+use crate::geometry::folds::LogColumn;
 use crate::state::msg::Msg;
 use crate::state::selection::CardSection;
 use crate::state::staging::Screen;
@@ -126,9 +127,12 @@ pub enum Intent {
     /// The log table is this many pixels wide.
     #[doc(hidden)]
     SetLogWidth(u32),
-    /// Shrink entries to their terms when they do not fit, or scroll instead.
+    /// Pauses, and opens a folded range of the logs.
     #[doc(hidden)]
-    ShrinkLogs(bool),
+    OpenStack(LogColumn),
+    /// Sends a fresh value to the leader.
+    #[doc(hidden)]
+    Write,
     /// Edit the logs, or ask about an entry.
     #[doc(hidden)]
     EditTable(Edit),

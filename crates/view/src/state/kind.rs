@@ -106,7 +106,7 @@ impl Intent {
             Self::Story(msg) => msg.class(),
             Self::CanFollow(_)
             | Self::Follow(_)
-            | Self::ShrinkLogs(_)
+            | Self::OpenStack(_)
             | Self::SeekArrow(_)
             | Self::SelectSite(_)
             | Self::ShowCluster(_) => VIEW,
@@ -133,7 +133,7 @@ impl Intent {
             Self::ToggleClusterMenu | Self::ToggleCardSection(_) | Self::ClickLink(..) => {
                 VIEW.prepares()
             }
-            Self::CardEdit(CardEdit::Apply) => CHANGES,
+            Self::Write | Self::CardEdit(CardEdit::Apply) => CHANGES,
             Self::CardEdit(_) | Self::OpenRecoveries(_) => RUN.prepares(),
             Self::SeekToLine(_) | Self::PresentDraft => OPENS,
             Self::Redo => CHANGES,

@@ -26,3 +26,4 @@ pub mod store;
 pub(crate) mod tool_id;
 pub mod user_code;
 pub(crate) mod window;
+pub(crate) mod writes;

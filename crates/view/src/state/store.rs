@@ -2,6 +2,7 @@
 //!
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
+use crate::geometry::folds::LogColumn;
 use crate::state::choice::{Panel, Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
@@ -21,6 +22,7 @@ use crate::state::staging::{Screen, Staging};
 use crate::state::tool_id::ToolId;
 use crate::state::user_code::UserCode;
 use crate::state::window::Window;
+use crate::state::writes::Writes;
 use crate::text::words::Language;
 use crate::tools::compare::state::CompareState;
 use crate::tools::find::question::state::Searches;
@@ -59,6 +61,9 @@ pub struct Store {
     pub(crate) held_health: Option<HeldHealth>,
     /// The number of times that actions were added to this run.
     pub(crate) action_count: usize,
+    pub(crate) writes: Writes,
+    /// The columns that the log table of each shown branch had last.
+    pub(crate) log_columns: RefCell<Vec<(sim::BranchId, Vec<LogColumn>)>>,
     /// A cache, which is filled only when a sentence is needed.
     pub(crate) forecast: RefCell<Option<Rc<LastForecast>>>,
     pub(crate) window: Window,
@@ -169,6 +174,7 @@ impl Store {
         let long_timeout = long_timeout(&play);
         let mut player = Player::default();
         player.follow_timeout(long_timeout);
+        let writes = Writes::of(play.timeline().branch().script());
         Self {
             is_start_impossible: is_start_impossible(&play),
             editor: None,
@@ -184,7 +190,9 @@ impl Store {
             selected: Selected::default(),
             edited_value: String::new(),
             composing: None,
-            console: Console::default(),
+            console: Console { input: writes.suggestion(), ..Console::default() },
+            writes,
+            log_columns: RefCell::default(),
             opened: None,
             layout: Layout::default(),
             story: StoryState::default(),

@@ -1,5 +1,6 @@
 //! The one path by which the page's state changes: guard, handler, follow-up.
 
+use crate::geometry::folds::LogColumn;
 use crate::state::choice::Place;
 use crate::state::choice::{Opening, Tab, Tool};
 use crate::state::intent::Intent;
@@ -51,6 +52,12 @@ const fn is_step(intent: &Intent) -> bool {
         Intent::Msg(Msg::StepForward | Msg::StepBack | Msg::SeekRecord(_) | Msg::SeekEdge(_))
             | Intent::SeekArrow(_)
     )
+}
+
+/// True if the message plays or steps, during which the log table keeps its columns.
+const fn is_continuous(intent: &Intent) -> bool {
+    matches!(intent, Intent::Msg(Msg::Tick(_) | Msg::StepForward | Msg::StepBack))
+        || matches!(intent.class().kind, Kind::Changes)
 }
 
 impl Store {
@@ -123,6 +130,8 @@ impl Store {
         let focus = focus_after(&intent);
         let draft = self.draft_at_risk(&intent);
         let is_step = is_step(&intent);
+        let is_continuous = is_continuous(&intent);
+        let old_script = self.script_version();
         let elapsed = if let Intent::Msg(Msg::Tick(ms)) = intent { ms } else { 0.0 };
 
         let mut requests = Vec::new();
@@ -143,6 +152,13 @@ impl Store {
             self.is_moving() || self.shown_moment() != old_moment || kind == Kind::Changes;
         if is_step || has_moved {
             self.story.is_stepping = is_step;
+        }
+
+        if self.script_version() != old_script {
+            self.update_writes();
+        }
+        if !is_continuous && self.shown_moment() != old_moment {
+            self.log_columns.get_mut().clear();
         }
 
         let is_navigation = kind == Kind::Address;
@@ -239,7 +255,11 @@ impl Store {
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),
             Intent::SetLogWidth(width) => self.layout.log_width = Some(width),
-            Intent::ShrinkLogs(is_on) => self.layout.shrinks_logs = is_on,
+            Intent::OpenStack(stack) => {
+                self.player.pause();
+                self.layout.opened_stack = Some(stack);
+            }
+            Intent::Write => self.write(),
             Intent::ShareFromStart(_) | Intent::ShareInLab(_) => {
                 requests.extend(self.delegate(ToolId::Share, intent))
             }
@@ -305,7 +325,9 @@ impl Store {
             Msg::ReadBy(by) => self.console.reads = by,
             Msg::Send => self.send_console_command(),
             Msg::OpenRequest(id) => Opened::toggle(&mut self.opened, id),
-            Msg::ScrollLogs(from) => self.layout.logs_from = from,
+            Msg::ScrollLogs(from) => {
+                self.layout.opened_stack = from.map(|index| LogColumn::single(index.0))
+            }
             Msg::OpenLesson(name) => self.open_lesson(name),
             Msg::NextNote => self.next_note(),
             Msg::PreviousNote => self.previous_note(),
@@ -354,6 +376,11 @@ impl Store {
             record: timeline.record(),
             note: self.play.lesson().map(|lesson| lesson.place),
         })
+    }
+
+    /// A value that changes whenever the script of this run does.
+    fn script_version(&self) -> (BranchId, usize) {
+        (self.timeline().current(), self.timeline().branch().script().acts.len())
     }
 
     /// The values that the timeline's window follows: the branch, the time, and true in manual mode.

@@ -26,3 +26,4 @@ mod undo;
 mod user_code;
 mod versions;
 mod walkthrough;
+mod write;

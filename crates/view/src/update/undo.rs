@@ -44,6 +44,7 @@ impl Store {
 
         let draft = self.scenario.draft.clone().filter(|it| !it.is_applied);
         let current = self.saved_view();
+        let is_suggested = current.input == self.writes.suggestion();
         visit.note = self.note.take();
         visit.is_on_stage &= current.tool.is_none();
         visit.view = visit.view.map(|old| SavedView {
@@ -62,6 +63,9 @@ impl Store {
         self.past.label = label;
         self.past.has_work = has_work;
         self.scenario.draft = draft;
+        if is_suggested {
+            self.console.input = self.writes.suggestion();
+        }
     }
 
     /// Undoes an action that a visit has kept without the state before it.

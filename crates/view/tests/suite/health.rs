@@ -335,7 +335,7 @@ fn a_cluster_that_is_about_to_elect_is_not_called_stuck() {
     assert_eq!(shown.sentence, "No leader yet, so no write commits for now.");
     assert!(shown.other.starts_with("S1 is down."), "{shown:?}");
     assert!(shown.other.ends_with("Writes can commit within 1 s."), "{shown:?}");
-    assert_eq!(shown.repairs[0].0, "Restart S1");
+    assert_eq!([&shown.repairs[0].0, &shown.repairs[1].0], ["Play the election", "Restart S1"]);
 }
 
 #[test]

@@ -136,31 +136,6 @@ fn drafts_survive_a_reload() {
 }
 
 #[test]
-fn entries_shrink_before_they_are_hidden_and_hidden_ones_are_counted() {
-    let puts = |count: usize| {
-        format!(
-            "raft-scenario 1\nservers 3\nseed 7\nat 500ms crash S3\n{}at 900ms\nnote End.\n",
-            "at 600ms put x 1\n".repeat(count)
-        )
-    };
-    let table = |count, width| {
-        let mut store = open(&puts(count));
-        store.dispatch(Intent::SetLogWidth(width));
-        let page = Page::of(&mut store, false);
-        (
-            page.table.is_compact,
-            page.frame.logs.first.0,
-            page.table.hidden[0][0],
-            page.table.hidden[2][0],
-        )
-    };
-    assert_eq!(table(4, 568), (false, 1, 0, 0));
-    assert_eq!(table(11, 568), (true, 1, 0, 0));
-    assert_eq!(table(11, 346), (true, 1, 0, 0), "the 12 indexes of Figure 7 on a phone");
-    assert_eq!(table(39, 568), (true, 19, 18, 1));
-}
-
-#[test]
 fn every_lesson_can_be_presented() {
     for lesson in scenario::lessons::ALL {
         let mut store = open(&format!("lesson/{}", lesson.name));

@@ -1,13 +1,17 @@
 //! Translates the log table to HTML. `picture/src/logs` does the same for pictures.
 
+use crate::dispatch::Dispatch;
 use crate::panel::broken::step_kind_class;
+use crate::panel::button::{on_click, on_key_press};
 use crate::panel::word::{Reach, named};
 use crate::panel::{pins, role_class, shape, term_class};
 use raft::NodeId;
 use scenario::say;
 use view::geometry::Round;
+use view::intent::Intent;
 use view::internal::drawing::{
-    CellDrawing, CellMark, GAP, LogsDrawing, Mark, Pointer, RowDrawing, SideColumn, SideValue,
+    CellDrawing, CellMark, GAP, LogColumn, LogsDrawing, Mark, Pointer, RowDrawing, SideColumn,
+    SideValue,
 };
 use view::words::Language;
 use yew::prelude::*;
@@ -20,22 +24,22 @@ pub(super) fn draw(
     asked: Option<(NodeId, usize)>,
     has_bracket: bool,
     onclick: Callback<MouseEvent>,
+    dispatch: &Dispatch,
 ) -> Html {
     let LogsDrawing { table, details, language, .. } = *drawing;
 
     // The content security policy forbids `style`, but not the older `width`.
-    let mut widths = vec![table.name_width];
-    widths.extend(&table.widths);
-    widths.extend(table.side.iter().map(|(_, width)| width));
+    let mut widths = vec![table.widths.name];
+    widths.extend(core::iter::repeat_n(table.widths.slot, table.widths.slots));
+    widths.extend(table.widths.side.iter().map(|(_, width)| width));
 
     // The layout's widths include the gap between cells, which the browser adds as `border-spacing`.
     let total: f64 = widths.iter().map(|width| width - GAP).sum();
     let columns =
         widths.iter().map(|width| html! { <col width={percent((width - GAP) / total)} /> });
 
-    let indexes = (table.first.0..).take(table.widths.len());
     let class = classes!(
-        table.is_compact.then_some("is-compact"),
+        table.widths.is_compact.then_some("is-compact"),
         (!details.names.is_empty()).then_some("has-names")
     );
 
@@ -45,8 +49,8 @@ pub(super) fn draw(
             <thead>
                 <tr>
                     <td><span class="unseen">{ say!(language, "server") }</span></td>
-                    { for indexes.map(|index| html! { <th key={index} scope="col">{ index }</th> }) }
-                    { for table.side.iter().map(|(column, _)| heading(drawing, *column)) }
+                    { for table.columns.iter().map(|column| index_heading(drawing, *column, dispatch)) }
+                    { for table.widths.side.iter().map(|(column, _)| heading(drawing, *column)) }
                 </tr>
             </thead>
             <tbody {onclick}>{ for drawing.rows().into_iter().map(|it| row(it, drawing, selected, asked)) }</tbody>
@@ -78,11 +82,35 @@ fn percent(share: f64) -> String {
     format!("{}%", (100.0 * share).fine())
 }
 
+/// The heading of a stack is the button that opens it.
+fn index_heading(drawing: &LogsDrawing, column: LogColumn, dispatch: &Dispatch) -> Html {
+    let text = drawing.index_heading(column);
+    if !column.is_stack() {
+        return html! { <th scope="col">{ text }</th> };
+    }
+
+    let label = say!(drawing.language, "logs-open", first = column.first, last = column.last);
+    html! {
+        <th scope="col">
+            <span
+                class="open-stack"
+                role="button"
+                tabindex="0"
+                aria-label={label.clone()}
+                title={label}
+                onclick={on_click(dispatch, Intent::OpenStack(column))}
+                onkeydown={on_key_press(dispatch, Intent::OpenStack(column))}
+            >
+                { text }
+            </span>
+        </th>
+    }
+}
+
 fn heading(drawing: &LogsDrawing, column: SideColumn) -> Html {
     let text = drawing.heading(column);
     let content = match column {
         SideColumn::Commit => named("committed", text, Reach::Tab, drawing.language),
-        SideColumn::Applied => named("applied", text, Reach::Arrows, drawing.language),
         SideColumn::Store => named("store", text, Reach::Arrows, drawing.language),
         SideColumn::Pinned(..) => text.into(),
     };
@@ -91,7 +119,7 @@ fn heading(drawing: &LogsDrawing, column: SideColumn) -> Html {
 
 const fn side_class(column: SideColumn) -> &'static str {
     match column {
-        SideColumn::Commit | SideColumn::Applied => "number",
+        SideColumn::Commit => "number",
         SideColumn::Store => "stored",
         SideColumn::Pinned(..) if column.is_store() => "stored is-pinned",
         SideColumn::Pinned(..) => "number is-pinned",
@@ -104,9 +132,9 @@ fn row(
     selected: Option<NodeId>,
     asked: Option<(NodeId, usize)>,
 ) -> Html {
-    let RowDrawing { id, role, sign, outside, cells, values } = row;
+    let RowDrawing { id, role, sign, cells, values } = row;
     let cells = cells.into_iter().map(|it| {
-        let index = drawing.table.first.0 + it.columns.start as u64;
+        let index = drawing.table.columns[it.columns.start].first;
         cell(it, index, asked == Some((id, index as usize)))
     });
     let class = classes!(role_class(role), (selected == Some(id)).then_some("is-selected"));
@@ -118,11 +146,6 @@ fn row(
                     { shape::draw(&sign.titled("")) }
                 </svg>
                 { id.to_string() }
-                if let Some((count, title)) = outside {
-                    <small class={Mark::Outside.name()} role="img" aria-label={title.clone()} {title}>
-                        { count }
-                    </small>
-                }
                 if let Some(name) = drawing.details.short_name(id) {
                     <small class="log-name" title={drawing.details.name(id).map(str::to_owned)}>
                         { name }
@@ -142,6 +165,7 @@ fn cell(
 ) -> Html {
     let mut class = classes!(Mark::Cell.name(), term_class(term), is_asked.then_some("is-asked"));
     let mut entry_index = Some(index.to_string());
+    let mut stack = None;
     let mut overwrite = None;
     let mut contents = Vec::new();
     for mark in marks {
@@ -153,6 +177,12 @@ fn cell(
             CellMark::Snapshot(range) => {
                 class.push(Mark::Snapshot.name());
                 contents.push(text("command", range));
+                entry_index = None;
+            }
+            CellMark::Stack(end) => {
+                class.push(Mark::Stack.name());
+                contents.push(text("command", end));
+                stack = Some(columns.start.to_string());
                 entry_index = None;
             }
             CellMark::Committed => class.push(Mark::Committed.name()),
@@ -193,6 +223,7 @@ fn cell(
             {class}
             {colspan}
             data-index={entry_index}
+            data-stack={stack}
             data-overwrite={overwrite}
             title={title.clone()}
         >

@@ -33,6 +33,7 @@ impl Drawing for CardPanel {
         let Self { card, language, dispatch } = self;
         let is_selected = card.subject != Subject::Leader;
         let has_rows = !card.rows.is_empty();
+        let play = if card.is_playing { say!(language, "pause") } else { say!(language, "play") };
         html! {
             <section
                 data-name={has_rows.then_some(MENU)}
@@ -46,6 +47,9 @@ impl Drawing for CardPanel {
                     <h3 key={card.title.clone()} class={term_class(card.term)}>{ &card.title }</h3>
                     <span key={card.state.clone()} class="state">{ &card.state }</span>
                     if is_selected {
+                        <button class="small primary card-play" onclick={on_click(dispatch, Msg::PlayOrPause)}>
+                            <span key={play}>{ play }</span>
+                        </button>
                         { sign_button("plain icon", say!(language, "close"), "×", Msg::Deselect, dispatch) }
                     }
                 </header>

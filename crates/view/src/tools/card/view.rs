@@ -69,11 +69,21 @@ pub struct CardView {
     pub editing: Option<Editing>,
     /// True if it leads to the failover times of its site.
     pub offers_failover: bool,
+    /// True if the run plays. A phone's card covers Play, and so has its own.
+    pub is_playing: bool,
 }
 
 impl CardView {
     /// The card of the selection, with this state and this open menu; without one, the leader's.
     pub(super) fn of(
+        store: &Store,
+        state: Option<&Inspector>,
+        menu: Option<&MenuView>,
+    ) -> Option<Self> {
+        Some(Self { is_playing: store.is_moving(), ..Self::of_selection(store, state, menu)? })
+    }
+
+    fn of_selection(
         store: &Store,
         state: Option<&Inspector>,
         menu: Option<&MenuView>,
@@ -150,6 +160,7 @@ impl CardView {
             editable: Vec::new(),
             editing: None,
             offers_failover: false,
+            is_playing: false,
         }
     }
 
