@@ -6,6 +6,7 @@ import axe from 'axe-core';
 import { becomes, drawn, inFlight, openPage, stands, together, openTool } from './support/browser.mjs';
 import { breaks } from './support/broken.mjs';
 import { choose } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -116,7 +117,7 @@ for (const [locale, themes] of ROUNDS) {
     let turn = 0;
     for (const [width, height, address, states] of CASES) {
       await page.setViewportSize({ width, height });
-      for (const [state, reach] of Object.entries(states)) {
+      for (const [state, reach] of sample(Object.entries(states), [locale, width])) {
         turn += 1;
         await begin(page, address, turn);
         await reach(page);

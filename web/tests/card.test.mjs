@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, passes, resize, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -54,7 +55,7 @@ for (const mode of ['Auto', 'Manual']) {
     const page = await openLab(t, here, START);
     await click(page, mode);
     await click(page, 'Send');
-    for (const size of [[1280, 585], [1366, 768], [1440, 900], [1920, 1080]]) {
+    for (const size of sample([[1280, 585], [1366, 768], [1440, 900], [1920, 1080]], mode)) {
       await resize(page, ...size);
       const before = await buttons(page);
       for (const [name, target, actions] of CARDS) {
@@ -98,7 +99,7 @@ test('a server is selected and highlighted in the ring, Roles and Logs alike', a
   }
 });
 
-for (const height of [844, 664]) {
+for (const height of sample([844, 664])) {
   test(`a phone of 390×${height} opens on the whole of Logs, and shows the whole of Roles`, async (t) => {
     const stuck = run('raft pre-vote on\nat 400ms put balance 2500\nat 500ms crash leader\nat 1s isolate leader\nat 1.1s put x 5\nend 1.5s');
     for (const fragment of [START, stuck]) {

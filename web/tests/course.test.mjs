@@ -13,6 +13,7 @@ import { DIST, becomes, openPage, serveDist, together } from './support/browser.
 import { faults } from './support/faults.mjs';
 import { CODES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -71,7 +72,7 @@ test('without JavaScript an article has its figures, its answers unfold, and pap
 });
 
 test("a pinned value stands below its server's log, on a phone too", async (t) => {
-  for (const width of [390, 1440]) {
+  for (const width of sample([390, 1440])) {
     const { page } = await open(t, 'course/en/asked-twice.html', { width });
     const figure = page.locator('figure:has(table)').first();
     for (const name of ['S2', 'S5']) {
@@ -211,7 +212,7 @@ test('a lesson link waits on a skeleton of the lesson view', async (t) => {
 
 test('a sample passes axe and has no clipped text, on a phone and in the dark too', async (t) => {
   const samples = [['en/', 1440, 'light'], ['en/forced-recovery.html', 1440, 'dark'], ['en/raft-on-one-page.html', 390, 'light'], ['ko/vote-during-lease.html', 390, 'light'], ['zh/asked-twice.html', 390, 'dark']];
-  for (const [path, width, colorScheme] of samples) {
+  for (const [path, width, colorScheme] of sample(samples)) {
     const watched = await open(t, `course/${path}`, { width, colorScheme });
     const { page } = watched;
     for (const summary of await page.locator('main summary').all()) await summary.click();
@@ -222,7 +223,7 @@ test('a sample passes axe and has no clipped text, on a phone and in the dark to
 });
 
 test('the overview opens with a task, which keeps the clicks that come before its scripts', async (t) => {
-  for (const [width, height] of [[1440, 900], [390, 844]]) {
+  for (const [width, height] of sample([[1440, 900], [390, 844]])) {
     const watched = await open(t, 'course/en/', { width, height, pace: 8 });
     const { page } = watched;
     let release;

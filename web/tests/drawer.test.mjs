@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, resize, settles, together, openTool } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { LOCALES } from './support/languages.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -449,7 +450,7 @@ for (const locale of LOCALES) {
   test(`every setting can be reached at every size in ${locale}`, async (t) => {
     const watched = await open(t, { locale });
     const { page } = watched;
-    for (const [width, height] of [[1440, 900], [1280, 585], [1024, 768], [390, 844]]) {
+    for (const [width, height] of sample([[1440, 900], [1280, 585], [1024, 768], [390, 844]], locale)) {
       await resize(page, width, height);
       await page.keyboard.press('o');
       await page.locator('.drawer').waitFor();

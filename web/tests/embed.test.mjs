@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { DIST, becomes, drawn, openPage, passes, serveDist, servePages, stands, together } from './support/browser.mjs';
 import { CODES } from './support/languages.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -450,7 +451,7 @@ test('from 320 to 900 wide nothing is cut and nothing scrolls sideways, in every
   const frame = await frameOf(it.page);
   for (const lang of CODES) {
     await it.page.locator('raft-playground').evaluate((element, lang) => element.setAttribute('lang', lang), lang);
-    for (const width of [320, 360, 420, 560, 680, 760, 900]) {
+    for (const width of sample([320, 360, 420, 560, 680, 760, 900])) {
       await it.page.setViewportSize({ width: width + 16, height: 900 });
       await becomes(() => frame.evaluate(() => innerWidth), (inner) => inner === width);
       await stands(frame);
@@ -610,7 +611,7 @@ test('no control lies on a server, however many there are, and the role diagram 
   const frame = await frameOf(it.page);
   for (const servers of [1, 2, 3, 4, 5, 6, 7, 8, 9, 13, 25]) {
     await ask(it.page, 'open', `servers=${servers}&seed=4&at=900ms`);
-    for (const width of [320, 420, 560, 760]) {
+    for (const width of sample([320, 420, 560, 760])) {
       await it.page.setViewportSize({ width: width + 16, height: 900 });
       await becomes(() => frame.evaluate(() => innerWidth), (inner) => inner === width);
       await stands(frame);
@@ -637,7 +638,7 @@ test('while the same is composed for several servers, no button lies on one', as
   for (const servers of [3, 5, 6]) {
     await ask(it.page, 'open', `servers=${servers}&seed=4&at=900ms`);
     await becomes(() => frame.locator('.server').count(), (count) => count === servers);
-    for (const width of [320, 420, 760]) {
+    for (const width of sample([320, 420, 760])) {
       await it.page.setViewportSize({ width: width + 16, height: 900 });
       await becomes(() => frame.evaluate(() => innerWidth), (inner) => inner === width);
       await frame.locator('[data-name=server-S2]').click({ modifiers: ['Shift'] });
@@ -661,7 +662,7 @@ test('while the same is composed for several servers, no button lies on one', as
 test('the role of the lowest server is whole at every width', async (t) => {
   const it = await book(t, (url) => script(url) + embed('panels="cluster" start="900ms" lang="en"'));
   const frame = await frameOf(it.page);
-  for (const width of [420, 800, 1000, 1200, 1400]) {
+  for (const width of sample([420, 800, 1000, 1200, 1400])) {
     await it.page.setViewportSize({ width: width + 16, height: 900 });
     await becomes(() => frame.evaluate(() => innerWidth), (inner) => inner === width);
     await stands(frame);

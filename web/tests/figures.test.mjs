@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { DIST, becomes, drawn, openPage, passes, serveDist, together } from './support/browser.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -66,7 +67,7 @@ test('a site can load all its embeds on a click, and one can opt out', async (t)
   await embeds.first().locator('iframe.ready').waitFor();
 });
 
-for (const width of [1280, 360]) {
+for (const width of sample([1280, 360])) {
   test(`the player takes the place of the picture without moving the page, at ${width} pixels`, async (t) => {
     const panels = ['cluster', 'stage', 'cluster,logs', 'roles', 'cluster,lesson,timeline', 'cluster controls=no readonly', 'cluster moving end=1.2s', 'cluster,lesson start=0.84s'];
     const { embeds } = await site(t, panels.map((it) => block(`${it.includes('start=') ? 'src=lesson/cut-off-leader' : LESSON} panels=${it}`)).join(''), { width });
@@ -103,7 +104,7 @@ function labelsOf(root) {
   return labels;
 }
 
-for (const width of [1280, 632, 390]) {
+for (const width of sample([1280, 632, 390])) {
   test(`the stage of the player lies on that of the picture, at ${width} pixels`, async (t) => {
     const runs = ['cut-off-leader start=1.14s', 'three-roles start=612ms', 'forced-recovery start=1.1s', 'changing-members start=820ms'];
     const { embeds } = await site(t, runs.map((it) => block(`panels=stage src=lesson/${it}`)).join(''), { width, reducedMotion: 'reduce' });
@@ -152,7 +153,7 @@ test('a player that is taller than its picture grows only off screen or after a 
 test('a figure has a width in a table cell and in a flex container', async (t) => {
   const one = block(LESSON);
   const body = `<table><tr><td>${one}</table><div style="display: flex">${one}${one}</div><div style="display: grid; place-items: center">${one}</div>`;
-  for (const width of [1280, 390]) {
+  for (const width of sample([1280, 390])) {
     const { page, embeds } = await site(t, body, { width });
     const widths = await embeds.evaluateAll((all) => all.map((it) => it.offsetWidth));
     assert.ok(widths.every((it) => 150 < it), String(widths));

@@ -9,6 +9,7 @@ import { becomes, openPage, resize, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { choose } from './support/lab.mjs';
 import { CODES, LOCALES } from './support/languages.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -116,7 +117,7 @@ test('the laboratory goes on with the same run, and Back finds the screen as it 
 for (const locale of LOCALES) {
   test(`picture and button stand in the first screen at every size, ${locale}`, async (t) => {
     const { page, button } = await front(t, { width: 320, height: 568, locale, reducedMotion: 'reduce' });
-    for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [3840, 2160]]) {
+    for (const [width, height] of sample([[320, 568], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [3840, 2160]], locale)) {
       await resize(page, width, height);
       const size = `${width}×${height}`;
       const seen = await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth);
@@ -131,7 +132,7 @@ for (const locale of LOCALES) {
 }
 
 test('axe finds nothing, before and after a crash, in both themes and languages', async (t) => {
-  for (const [locale, colorScheme] of [['en-US', 'light'], ['ko-KR', 'dark']]) {
+  for (const [locale, colorScheme] of sample([['en-US', 'light'], ['ko-KR', 'dark']])) {
     const { page, button, offered } = await front(t, { locale, colorScheme, pace: 6 });
     assert.deepEqual(await faults(page), []);
     await button.click();
@@ -180,7 +181,7 @@ test('no sentence and no question moves the picture, at any width', async (t) =>
     const tops = new Map();
     for (const [number, keys] of [/^\w+$/, /^write-/, /^two-/, /^four-/, /^(break-.*|\w+)$/].entries()) {
       if (number) await page.locator('.door').nth(number - 1).click();
-      for (const [width, height] of [[320, 568], [360, 740], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [1440, 900]]) {
+      for (const [width, height] of sample([[320, 568], [360, 740], [390, 844], [820, 1180], [1024, 700], [1280, 585], [1366, 650], [1440, 900]], locale)) {
         await page.setViewportSize({ width, height });
         const seen = await page.evaluate((all) => all.map(([key, bold, rest]) => {
           const shown = document.querySelector('.say p');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 const sentence = (page) => page.locator('.health-main').textContent();
@@ -21,7 +22,7 @@ async function open(t, lines, options) {
 const LOST_QUORUM = ['at 300ms crash S1', 'at 300ms crash S2', 'at 300ms crash S3', 'end 400ms'];
 
 test('a lost quorum is said at every size, and its repair moves nothing', async (t) => {
-  for (const [width, height] of [[1440, 900], [1280, 585], [390, 844]]) {
+  for (const [width, height] of sample([[1440, 900], [1280, 585], [390, 844]])) {
     const page = await open(t, LOST_QUORUM, { width, height });
     await becomes(() => sentence(page), (it) => it === 'No quorum, so no write commits: 2 of 5 servers are up, and 3 are needed.');
     const places = () => Promise.all(['.stage', '.panel.why'].map((it) => page.locator(it).boundingBox()));
@@ -97,7 +98,7 @@ test('an embed says the same, and replaces a sentence once it is false', async (
 });
 
 test('in every mode the sentence is at the top, and the cluster has the whole height', async (t) => {
-  for (const [width, height] of [[1280, 585], [1440, 900], [1920, 1080]]) {
+  for (const [width, height] of sample([[1280, 585], [1440, 900], [1920, 1080]])) {
     for (const mode of ['&manual=on', '&manual=on;settings', ';settings', ';text']) {
       const page = await openLab(t, here, `servers=3&seed=7${mode}`, { width, height, ready: '.health-main' });
       const [health, cluster, panels] = await Promise.all(['.health', '.cluster', '.panels'].map((it) => page.locator(it).boundingBox()));

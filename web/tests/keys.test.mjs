@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
+import { sample } from './support/sample.mjs';
 
 /** Twenty-five servers, at 600 ms. */
 const CROWD = '#AQfXtpeGUkEkmI0kZsicJLg';
@@ -222,7 +223,7 @@ test('Escape leaves the client’s line, and the space bar plays again', async (
   await watched.assertClean();
 });
 
-for (const [width, height, locale] of [[1366, 650, 'en-US'], [1280, 585, 'ko-KR'], [320, 700, 'en-US']]) {
+for (const [width, height, locale] of sample([[1366, 650, 'en-US'], [1280, 585, 'ko-KR'], [320, 700, 'en-US']])) {
   test(`the end of a lesson has room for where it leads, at ${width}×${height} in ${locale}`, async (t) => {
     const { watched, page } = await open(t, '#lesson/leader-crashes;lab', { width, height, locale, pace: 6 });
     const onward = page.locator('.turn .primary');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
 import { CODES } from './support/languages.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -77,7 +78,7 @@ test('a composition in the request field survives a playing run, and is sent onl
   }
 });
 
-for (const locale of CODES) {
+for (const locale of sample(CODES)) {
   test(`the help describes every key, in ${locale}`, async (t) => {
     const watched = await openPage(here.browser, here.dist.url + ELECTED, { ready: '.stage .server', locale });
     t.after(() => watched.close());

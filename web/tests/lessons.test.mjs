@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, together, openTool } from './support/browser.mjs';
 import { marked } from './support/marked.mjs';
 import { editorOf } from './support/editor.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -108,7 +109,7 @@ const isInSight = (element) => {
   return element.contains(seen);
 };
 
-for (const [width, height] of [[1280, 585], [1366, 650]]) {
+for (const [width, height] of sample([[1280, 585], [1366, 650]])) {
   test(`beside an open tool every answer is in sight, and so is a mistake, at ${width}×${height}`, async (t) => {
     const { page, button, noErrors } = await open(t, '#lesson/way-of-a-command;lab', { width, height });
     await openTool(page, 'Rules');

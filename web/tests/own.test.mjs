@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { DIST, openPage, settles, stands, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { faults } from './support/faults.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -153,7 +154,7 @@ test('the last question leads there, and the engine is loaded only then', async 
 
 test('an arrow runs from S3 to the line that will answer, at any size of the window', async (t) => {
   const { page } = await open(t, '#own');
-  for (const [width, height] of [[1440, 900], [1280, 585]]) {
+  for (const [width, height] of sample([[1440, 900], [1280, 585]])) {
     await page.setViewportSize({ width, height });
     await stands(page);
     const [wire, server, line] = await Promise.all(['.own-wire path', '.at-2 .front-server', '.is-next'].map((it) => page.locator(it).evaluate((one) => one.getBoundingClientRect().toJSON())));

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { ELECTED, drawn, inFlight, launch, openPage, resize, serveDist, openTool } from './support/browser.mjs';
 import { CODES, LOCALES } from './support/languages.mjs';
+import { sample } from './support/sample.mjs';
 
 const REAL_TIME = '30';
 const LEADER = '.stage .is-leader';
@@ -382,7 +383,7 @@ for (const locale of LOCALES) {
   test(`nothing hangs over the side at any size in ${locale}`, async (t) => {
     const { page, leader, clean } = await open(t, ELECTED, { locale });
     await leader();
-    for (const [width, height] of [[1440, 900], [390, 844], [320, 640], [3840, 2160]]) {
+    for (const [width, height] of sample([[1440, 900], [390, 844], [320, 640], [3840, 2160]], locale)) {
       await resize(page, width, height);
       const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(over <= 0, `${over} pixels too wide at ${width}×${height}`);
@@ -411,7 +412,7 @@ test('on a phone the whole timeline opens, with its jumps and its overview', asy
 test('a word tells its meaning when it is pressed, and the search among the rules knows it', async (t) => {
   const { page, button, clean } = await open(t, '#lesson/raft-and-paxos;lab');
   await page.locator('.logs .word', { hasText: 'store' }).first().click();
-  await page.locator('.notices').getByText('applied: Executed by a server\'s state machine, which happens only after the entry is committed.').waitFor();
+  await page.locator('.notices').getByText('store: The keys and values produced by the applied commands.').waitFor();
   const inNote = page.locator('.lesson .note .word').first();
   assert.ok((await inNote.getAttribute('title')).endsWith('.'));
   await openTool(page, 'Rules');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, openPage, resize, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -159,7 +160,7 @@ for (const [question, [build, values, card]] of Object.entries(QUESTIONS)) {
 
     const reader = await openPage(here.browser, link, { width: 390, height: 844, ready: '.lesson .note', silence: 0 });
     t.after(() => reader.close());
-    for (const [width, height] of [[390, 844], [1440, 900]]) {
+    for (const [width, height] of sample([[390, 844], [1440, 900]], question)) {
       await resize(reader.page, width, height);
       assert.deepEqual(await reader.page.evaluate(pinnedValues), values);
       const cards = reader.page.locator('.pin-cards li:visible');

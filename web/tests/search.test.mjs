@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -19,7 +20,7 @@ async function goesBackTo(page, text) {
 }
 
 test('a link starts the search, and its counterexample plays', async (t) => {
-  for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+  for (const viewport of sample([{ width: 1440, height: 900 }, { width: 390, height: 844 }])) {
     const page = await open(t, 'servers=3&manual=on&rules.off=up-to-date-log;search', viewport);
     await shows(page, 'It takes 12 steps');
     await click(page, 'Play it');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resize, together } from './support/browser.mjs';
 import { openLab } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -68,7 +69,7 @@ for (const hasTouch of [false, true]) {
     const seed = Number(process.env.SEED ?? 20_261_231) + (hasTouch ? 7_654_321 : 0);
 
     const found = [];
-    for (const [width, height] of [...TABLETS, ...SIDEWAYS, [320, 480], [761, 585], [1093, 520], [2560, 1440], ...randomSizes(40, seed)]) {
+    for (const [width, height] of sample([...TABLETS, ...SIDEWAYS, [320, 480], [761, 585], [1093, 520], [2560, 1440], ...randomSizes(40, seed)], hasTouch)) {
       await resize(page, width, height);
       const showsBoth = TABLETS.some((size) => width >= size[0] && height >= size[1]);
       const minServer = width >= 844 && height < 480 ? 30 : 24;

@@ -6,6 +6,7 @@ import { becomes, openPage, settles, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -60,7 +61,7 @@ test('on a phone a goal is reached by three taps, with goal and success in sight
 });
 
 test('a question follows its setup, and is in sight with its answers at every size, in every language', async (t) => {
-  for (const locale of LOCALES) {
+  for (const locale of sample(LOCALES)) {
     const { page } = await open(t, '#lesson/conflicting-logs', { locale });
     await skip(page, 1);
     for (const [width, height] of [[320, 568], [390, 844], [820, 1180], [1280, 585], [3840, 2160]]) {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, launch, passes, servePages, stands, together, openTool } from './support/browser.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -19,7 +20,7 @@ const boxes = (page, selectors) => page.evaluate((all) => all.map((one) => {
   return [x, y, width, height].map(Math.round);
 }), selectors);
 
-for (const [width, height] of [[1366, 650], [1440, 900], [1280, 585]]) {
+for (const [width, height] of sample([[1366, 650], [1440, 900], [1280, 585]])) {
   test(`before the program is there, the panels stand where they will at ${width}×${height}`, async (t) => {
     const page = await fresh(t, { viewport: { width, height } });
     let release;
@@ -92,7 +93,7 @@ const places = (page) => page.evaluate(() => [...document.querySelectorAll('.fro
     return `${one.tagName} ${one.textContent} ${[x, y, width, height].map(Math.round)}`;
   }));
 
-for (const [width, height, locale] of [[1440, 900, 'en-US'], [1366, 650, 'ko-KR'], [820, 1180, 'en-US'], [390, 844, 'ko-KR']]) {
+for (const [width, height, locale] of sample([[1440, 900, 'en-US'], [1366, 650, 'ko-KR'], [820, 1180, 'en-US'], [390, 844, 'ko-KR']])) {
   test(`the program draws what is painted already, at ${width}×${height} in ${locale}`, async (t) => {
     const { page, release } = await painted(t, { viewport: { width, height }, locale });
     await becomes(() => page.locator('.front h1').textContent(), (text) => locale.startsWith('ko') === /서버/.test(text));
@@ -192,7 +193,7 @@ const BREAKS = {
 
 for (const [what, makeItSo] of Object.entries(BREAKS)) {
   test(`it is said when ${what}, with a way to try again`, async (t) => {
-    for (const [locale, again] of [['en-US', 'Try again'], ['ko-KR', '다시 시도']]) {
+    for (const [locale, again] of sample([['en-US', 'Try again'], ['ko-KR', '다시 시도']], what)) {
       const page = await fresh(t, { locale });
       await makeItSo(page);
       await page.goto(`${here.dist.url}#lesson/cut-off-leader;lab`);

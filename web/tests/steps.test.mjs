@@ -7,6 +7,7 @@ import { becomes, drawn, openPage, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -34,9 +35,10 @@ const VIEWS = [[LOCALES[0], 1440, 900], [LOCALES[0], 1100, 720], ...LOCALES.map(
 
 for (const [locale, width, height] of VIEWS) {
   test(`all text of every step can be read, in ${locale} at ${width}×${height}`, async (t) => {
-    const { page } = await open(t, LESSONS[0], { locale, width, height });
+    const lessons = sample(LESSONS, [locale, width]);
+    const { page } = await open(t, lessons[0], { locale, width, height });
     const found = [];
-    for (const [number, name] of LESSONS.entries()) {
+    for (const [number, name] of lessons.entries()) {
       if (number > 0) {
         const before = await page.locator('.telling h1').textContent();
         await page.evaluate((it) => { window.location.hash = `#lesson/${it}`; }, name);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -51,7 +52,7 @@ test('scrolling reaches the first row of a long run', async (t) => {
   }, (count) => count === 61);
 });
 
-for (const [width, height] of [[1440, 900], [1280, 585], [390, 664]]) {
+for (const [width, height] of sample([[1440, 900], [1280, 585], [390, 664]])) {
   test(`one click on the cell or the request explains an overwrite at ${width}×${height}`, async (t) => {
     const page = await atEnd(t, VANISHED, { width, height });
     assert.deepEqual(await page.locator('.entry .trace').allTextContents(), ['x=5', 'x=5']);

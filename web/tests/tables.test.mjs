@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -71,7 +72,7 @@ for (const [question, [start, acts, answers]] of Object.entries(QUESTIONS)) {
     await click(page, 'Share');
     const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
     t.diagnostic(`${link.split('#')[1].length} characters after #`);
-    for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+    for (const viewport of sample([{ width: 1440, height: 900 }, { width: 390, height: 844 }], question)) {
       const reader = await open(t, link.split('#')[1], viewport);
       for (const answer of answers) await reader.getByText(answer).filter({ visible: true }).first().waitFor({ timeout: 5_000 });
       assert.equal(await reader.locator('.notice').count(), 0);

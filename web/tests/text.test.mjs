@@ -6,6 +6,7 @@ import { together } from './support/browser.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
 import { VIEWS, visit } from './support/views.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -13,7 +14,7 @@ for (const [group, views] of Object.entries(VIEWS)) {
   for (const locale of LOCALES) {
     test(`all text of the ${group} can be read, in ${locale}`, async () => {
       const found = new Map();
-      await visit(here, views, locale, async (page, view, size) => {
+      await visit(here, sample(views, locale), locale, async (page, view, size) => {
         for (const { kind, place, text } of await page.evaluate(illegibleText)) {
           found.set(`${view}: ${kind} ${place}`, `"${text}" at ${size}`);
         }

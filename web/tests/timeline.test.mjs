@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, openPage, together } from './support/browser.mjs';
+import { sample } from './support/sample.mjs';
 
 /** put x 1 at 400 ms, crash S1 at 800 ms, restart S1 at 2 s; stands at 600 ms. */
 const TO_COME = '#AQaEc8vZM2dmnd48ajMGE38tXYCAUg';
@@ -123,7 +124,7 @@ test('the overview shows the whole run, and moves the window', async (t) => {
   await watched.assertClean();
 });
 
-for (const [width, height] of [[1366, 650], [1920, 940]]) {
+for (const [width, height] of sample([[1366, 650], [1920, 940]])) {
   test(`branches are lines at ${width}×${height}, and are chosen there`, async (t) => {
     const watched = await open(t, TO_COME, { width, height });
     const { page } = watched;

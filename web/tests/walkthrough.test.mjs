@@ -6,6 +6,7 @@ import { drawn, openPage, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -13,7 +14,7 @@ const run = (lines) => `scenario/${encodeURIComponent(`raft-scenario 1\nseed 7\n
 const STORY = run('at 600ms partition S1 S2 | S3 S4 S5\nat 620ms put balance 250\nat 1200ms heal');
 const PHONE = { width: 390, height: 664, hasTouch: true, reducedMotion: 'reduce' };
 
-for (const locale of LOCALES) {
+for (const locale of sample(LOCALES)) {
   test(`a phone shows every step whole in ${locale}`, async (t) => {
     const watched = await openPage(here.browser, `${here.dist.url}#${STORY}`, { ...PHONE, locale, ready: '.watch' });
     t.after(() => watched.close());

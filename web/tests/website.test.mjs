@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { DIST, openPage, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -28,7 +29,7 @@ async function follow(page, name) {
 const FRONT = '.front:not(.is-painted) .doors';
 const TOUR = [['Lab', '.stage .server'], ['Exercises', '.own .site'], ['Manual', 'main.manual'], ['Learn', '.raft-task'], ['Import logs', '.trace']];
 
-for (const width of [1440, 390]) {
+for (const width of sample([1440, 390])) {
   test(`at ${width} px the header leads through all screens, and Back returns through them`, async (t) => {
     const { page, pageErrors } = await open(t, '#start', { width, ready: FRONT });
     for (const [name, screen] of TOUR) {

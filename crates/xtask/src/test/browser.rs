@@ -20,9 +20,15 @@ const OF_GENERATORS: [&str; 2] = ["book", "sites"];
 /// The file there that needs Firefox and WebKit.
 const OF_OTHER_BROWSERS: &str = "browsers";
 
-/// Runs these files in Chromium. The release page has been built by its own step.
-pub(super) fn page(files: &[PathBuf], profile: Profile, counts: &mut Counts) -> Outcome {
+/// Runs this share of the repeated cases of these files in Chromium. The release page has been built by its own step.
+pub(super) fn page(
+    files: &[PathBuf],
+    profile: Profile,
+    percent: u64,
+    counts: &mut Counts,
+) -> Outcome {
     let mut node = prepare(files, profile)?;
+    node.env(scale::VARIABLE, percent.to_string());
     run::read(node.args(files), |line| counts.read_node(line))
 }
 

@@ -67,8 +67,8 @@ pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
         reports.push(report);
     }
     summary(&reports);
-    for line in plan.left_to_ci() {
-        report::note(&format!("left to CI: {line}"));
+    for line in plan.left_out() {
+        report::note(&format!("left out: {line}"));
     }
     let total = total(&reports);
     let not_run = reports.iter().filter(|it| matches!(it.result, Ok(Verdict::NotRun(_))));
@@ -103,7 +103,7 @@ fn run(
         Step::Peers => native::peers(counts)?,
         Step::Planted => planted::find(counts)?,
         Step::Page => build_page(plan)?,
-        Step::Browser => browser::page(&plan.files, plan.profile(), counts)?,
+        Step::Browser => browser::page(&plan.files, plan.profile(), plan.scale, counts)?,
         Step::Package => package::from_dist()?,
         Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare()?,
         Step::Published => browser::published(counts)?,
@@ -142,7 +142,7 @@ impl Report {
         match &self.result {
             Ok(Verdict::Passed) if self.counts.is_empty() => "passed".into(),
             Ok(Verdict::Passed) if self.counts.ignored > 0 => {
-                format!("{}; {} left to CI", self.counts, self.counts.ignored)
+                format!("{}; {} left out", self.counts, self.counts.ignored)
             }
             Ok(Verdict::Passed) => self.counts.to_string(),
             Ok(Verdict::NotRun(why)) => format!("not run: {why}"),
@@ -211,11 +211,11 @@ mod tests {
     }
 
     #[test]
-    fn the_summary_tells_tests_left_to_ci_from_those_that_could_not_run() {
+    fn the_summary_tells_tests_left_out_from_those_that_could_not_run() {
         let mut native = report(Step::Native, Ok(Verdict::Passed), 0, 0);
         native.counts.read_cargo("SKIPPED: go is not installed");
         native.counts.read_cargo("test result: ok. 4 passed; 0 failed; 7 ignored");
-        assert_eq!(native.verdict(), "3 passed, 0 failed, 1 skipped; 7 left to CI");
+        assert_eq!(native.verdict(), "3 passed, 0 failed, 1 skipped; 7 left out");
     }
 
     #[test]

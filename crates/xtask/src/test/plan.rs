@@ -32,10 +32,14 @@ impl Plan {
             steps.push(Step::Page);
         }
 
+        let is_only_files = !request.files.is_empty() && !steps.contains(&Step::Native);
         let scale = match std::env::var(scale::VARIABLE) {
             Ok(text) => scale::parse(&text)?,
+            Err(_) if is_only_files => scale::FULL,
             Err(_) => request.default_scale,
         };
+        let scale = if request.is_strict { scale.max(scale::FULL) } else { scale };
+
         // Slow tests write generated files too.
         let is_update = std::env::var_os("UPDATE").is_some();
         let has_slow_tests = scale >= scale::FULL || is_update || !packages.is_empty();
@@ -49,20 +53,29 @@ impl Plan {
         if self.has(Step::Page) { Profile::Release } else { Profile::Development }
     }
 
-    /// Lines that say what this run leaves to CI on purpose, and how to check it here.
-    pub(super) fn left_to_ci(&self) -> Vec<String> {
+    /// Lines that say what this run leaves out on purpose, and which command runs it.
+    pub(super) fn left_out(&self) -> Vec<String> {
         let mut lines = Vec::new();
         if self.has(Step::Native) && !self.has_slow_tests {
-            lines.push("the slow tests; `cargo xtask test native CRATE` includes them".into());
+            lines.push("the slow tests; `cargo xtask test native CRATE` and `.ci/run --strict` include them".into());
         }
         if self.has(Step::Native) && self.scale < scale::FULL {
             let percent = scale::FULL - self.scale;
             let variable = scale::VARIABLE;
             lines.push(format!("{percent}% of the work of heavy tests; {variable}=100 does all"));
         }
+        if self.has(Step::Browser) && self.scale < scale::FULL {
+            lines.push(format!(
+                "about {}% of the lessons, languages, themes and sizes in repeated browser tests; \
+                 `cargo xtask test browser --strict` and `.ci/run --strict` run all",
+                scale::FULL - self.scale
+            ));
+        }
         if self.has(Step::Smoke) && !self.has(Step::Browser) {
             lines.push(
-                "the release page, and the browser tests that smoke.txt does not list".into(),
+                "the release page, and the browser tests that smoke.txt does not list; \
+                 `cargo xtask test browser` has them"
+                    .into(),
             );
         }
 
@@ -102,14 +115,21 @@ mod tests {
 
     #[test]
     fn the_quick_tier_says_what_it_left_out_and_a_strict_run_of_all_leaves_out_nothing() {
-        let quick = Plan { scale: 20, has_slow_tests: false, ..plan("") }.left_to_ci().join("\n");
+        let quick = Plan { scale: 20, has_slow_tests: false, ..plan("") }.left_out().join("\n");
         for part in ["slow tests", "80% of the work", "the release page", "released", "browsers"] {
             assert!(quick.contains(part), "{quick}");
         }
-        assert!(plan("release").left_to_ci().concat().contains("--strict`: reproducible"));
+        assert!(plan("release").left_out().concat().contains("--strict`: reproducible"));
 
         let all = Plan { scale: 100, has_slow_tests: true, ..plan("all --strict") };
-        assert_eq!(all.left_to_ci(), [""; 0]);
+        assert_eq!(all.left_out(), [""; 0]);
+    }
+
+    #[test]
+    fn a_sample_of_browser_tests_names_the_command_that_runs_all() {
+        let sampled = Plan { scale: 20, ..plan("browser") }.left_out().concat();
+        assert!(sampled.contains("`cargo xtask test browser --strict`"), "{sampled}");
+        assert_eq!(plan("browser --strict").left_out(), [""; 0]);
     }
 
     #[test]
