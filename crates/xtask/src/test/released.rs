@@ -68,9 +68,10 @@ fn compile(mut tests: Tree, mut today: Tree, folder: &Path) -> Outcome {
 
 /// Empties the test files that use `internal` items, which may change, and the files that import those.
 fn omit_internal(tests: &mut Tree) {
-    // Nearly every test of a crate imports its common helpers, so those must keep compiling.
+    // Nearly every test of a crate imports its helpers or its oracle, so those must keep compiling.
     let mut helpers = tests.clone();
-    helpers.keep(|place| place.ends_with("tests/common/mod.rs"));
+    let is_shared = |folder: &Path| folder.ends_with("common") || folder.ends_with("oracle");
+    helpers.keep(|place| place.parent().is_some_and(is_shared));
 
     let mut marks = vec!["::internal".to_owned()];
     while let Some(mark) = marks.pop() {
