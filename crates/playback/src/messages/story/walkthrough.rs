@@ -63,8 +63,8 @@ impl Narrator<'_> {
             // The outcome repeats the lost writes, which its own sentence does not show.
             let repeated = if time == end { earlier } else { &[] };
             let repeated = repeated.iter().filter(|it| it.row.event.step().is_some());
-            sentences.extend(self.losses(repeated.chain(skipped).chain(untold.iter().copied())));
-            sentences.extend(self.omissions(skipped.iter().chain(untold).collect()));
+            let without_step = skipped.iter().chain(untold).collect();
+            sentences.extend(self.look_back(repeated, without_step, time));
 
             let mut focus = StepFocus::default();
             for row in told {
@@ -81,7 +81,10 @@ impl Narrator<'_> {
         let earlier = self.rows(usize::MAX).into_iter().skip(newest).rev();
         let mut rows: Vec<_> = earlier.map(|row| self.ranked(row)).collect();
         rows.retain(|it| it.row.event.step().is_some() && it.priority == Priority::Violation);
-        self.losses(rows.iter())
+
+        let (told, untold) = most_important(rows.iter(), Priority::Loss);
+        let dated = told.into_iter().map(|it| self.dated_sentence(it));
+        dated.chain(self.more_losses(untold.len())).collect()
     }
 
     /// The sentences of simultaneous rows. A lost write comes first, because a step's first sentence is its heading.
@@ -173,33 +176,49 @@ impl Narrator<'_> {
         Some(text)
     }
 
-    /// The violations and lost writes among these rows, each with its time.
-    fn losses<'r>(&self, rows: impl Iterator<Item = &'r Ranked<'r>>) -> Vec<String> {
-        let (told, untold) = most_important(rows, Priority::Loss);
-        let mut sentences: Vec<String> =
-            told.into_iter().map(|it| self.dated_sentence(it)).collect();
-        if !untold.is_empty() {
-            sentences.push(say!(self.language, "watch-more-losses", count = untold.len()));
-        }
-        sentences
-    }
-
-    /// The last step-down or split vote among rows that have no step, and the number of other notable events.
-    fn omissions(&self, mut rows: Vec<&Ranked<'_>>) -> Vec<String> {
-        let mut sentences = Vec::new();
-        if let Some(place) = rows
+    /// The sentences about rows that a step's picture does not show, the oldest first: the losses, and the last
+    /// step-down or split vote. Other notable rows without a step are only counted.
+    fn look_back<'r>(
+        &self,
+        repeated: impl Iterator<Item = &'r Ranked<'r>>,
+        mut without_step: Vec<&'r Ranked<'r>>,
+        now: Time,
+    ) -> Vec<String> {
+        let (mut told, untold) =
+            most_important(repeated.chain(without_step.iter().copied()), Priority::Loss);
+        let last_change = without_step
             .iter()
-            .rposition(|it| matches!(it.priority, Priority::Leadership | Priority::Deposition))
-        {
-            sentences.push(self.dated_sentence(rows.remove(place)));
+            .rposition(|it| matches!(it.priority, Priority::Leadership | Priority::Deposition));
+        if let Some(place) = last_change {
+            told.push(without_step.remove(place));
         }
+        sim::ascend(&mut told, |it| it.row.position);
 
-        rows.retain(|it| it.priority > Priority::Loss && it.priority < Priority::Detail);
-        let count: usize = rows.iter().map(|it| it.row.count).sum();
+        let mut sentences = Vec::new();
+        for ranked in told {
+            let sentence = self.ranked_sentence(ranked);
+            let time = ranked.row.event.time;
+            sentences.push(if time < now {
+                say!(self.language, "watch-earlier", time = clock::brief(time), sentence = sentence)
+            } else {
+                sentence
+            });
+        }
+        sentences.extend(self.more_losses(untold.len()));
+
+        without_step.retain(|it| it.priority > Priority::Loss && it.priority < Priority::Detail);
+        let count: usize = without_step.iter().map(|it| it.row.count).sum();
         if count > 0 {
             sentences.push(say!(self.language, "watch-omitted", count = count));
         }
         sentences
+    }
+
+    fn more_losses(&self, count: usize) -> Option<String> {
+        if count == 0 {
+            return None;
+        }
+        Some(say!(self.language, "watch-more-losses", count = count))
     }
 }
 
