@@ -1,12 +1,13 @@
 //! The clients above the stage: what each server was asked, and what it replied.
 
+use super::focus;
 use super::lane::Lane;
 use super::scene::Scene;
 use super::step::Step;
 use crate::frame::{RequestState, client};
 use crate::state::store::Store;
 use crate::text::words::parts;
-use raft::NodeId;
+use raft::{NodeId, RequestId};
 use scenario::say;
 use sim::{ClientOperation, RequestLife, RequestStatus, Violation};
 
@@ -39,7 +40,12 @@ impl Clients {
         } else {
             say!(language, "stage-no-request")
         };
-        Self { name, caption, cards: cards(store, scene, step, violation), idle }
+
+        let cards = match focus::current(store) {
+            Some(focus) => focused_cards(store, scene, &focus.requests),
+            None => cards(store, scene, step, violation),
+        };
+        Self { name, caption, cards, idle }
     }
 }
 
@@ -95,6 +101,24 @@ fn cards(
             shown.extend(last);
         }
         cards.extend(card(store, server, &shown));
+    }
+    cards
+}
+
+/// The cards of a walkthrough's step: its own requests, or without any, those that still wait.
+fn focused_cards(store: &Store, scene: &Scene, own: &[RequestId]) -> Vec<ClientCard> {
+    let world = store.timeline().world();
+    let mut requests: Vec<&RequestLife> = world.pending().collect();
+    if !own.is_empty() {
+        requests.extend(world.ended_from(0));
+        requests.retain(|request| own.binary_search(&request.id).is_ok());
+    }
+
+    let mut cards = Vec::new();
+    for actor in &scene.stage.servers {
+        let mut shown = requests.clone();
+        shown.retain(|request| request.server == actor.id);
+        cards.extend(card(store, actor.id, &shown));
     }
     cards
 }

@@ -11,22 +11,28 @@ const CLICKS: &str = "seed 5; at 400ms put x 1; at 988.637ms crash S1; at 1.1891
     at 1.281828s partition S2 S3 S4 | S1 S5; at 1.281828s put x 1; at 1.281828s put x 1; at 1.437193s put x 1; \
     at 1.462252s put x 1; at 1.487312s put x 1; at 1.487312s heal; end 1.622s";
 
-/// The text and the picture of each step.
-fn steps(lines: &str) -> Vec<(String, Stage)> {
+/// The text and the page of each step.
+fn pages(lines: &str) -> Vec<(String, Page)> {
     let mut store = open(&at_end(lines).link().expect("a link"));
-    let mut steps = Vec::new();
+    let mut pages = Vec::new();
     loop {
-        store.dispatch(Intent::Story(StoryMsg::ResumeWatching(steps.len())));
+        store.dispatch(Intent::Story(StoryMsg::ResumeWatching(pages.len())));
         let page = Page::of(&mut store, false);
-        let lesson = page.frame.lesson.as_ref().expect("a step");
-        steps.push((lesson.note.clone(), page.narration.expect("a stage").scene.stage));
+        let lesson = page.frame.lesson.clone().expect("a step");
+        pages.push((lesson.note, page));
         if lesson.is_last {
-            return steps;
+            return pages;
         }
     }
 }
 
-fn find<'a>(steps: &'a [(String, Stage)], words: &str) -> &'a (String, Stage) {
+/// The text and the picture of each step.
+fn steps(lines: &str) -> Vec<(String, Stage)> {
+    let pages = pages(lines).into_iter();
+    pages.map(|(text, page)| (text, page.narration.expect("a stage").scene.stage)).collect()
+}
+
+fn find<'a, T>(steps: &'a [(String, T)], words: &str) -> &'a (String, T) {
     let texts: Vec<_> = steps.iter().map(|it| &it.0).collect();
     steps
         .iter()
@@ -151,4 +157,26 @@ fn a_server_whose_removal_was_lost_is_no_new_voter() {
         servers[0].note.starts_with("Voter") && servers[3].note.contains("Removed"),
         "{servers:?}"
     );
+}
+
+#[test]
+fn a_step_draws_its_own_request_and_no_other() {
+    let pages = pages(
+        "servers 3; at 0us timeout S1; at 100ms isolate S1; at 110ms put x 1; at 120ms timeout S2; \
+         at 300ms put x 2; at 400ms get x; at 500ms heal; end 1s",
+    );
+    for (words, expected) in [
+        ("S1 appended x = 1", "S1: put x 1, Pending"),
+        ("S2 won", "S1: put x 1, Pending"),
+        ("S2 committed x = 2", "S2: put x 2, Acknowledged"),
+        ("“get x”", "S2: get x = 2, Acknowledged"),
+        ("overwritten", "S1: put x 1, Unknown"),
+    ] {
+        let clients =
+            find(&pages, words).1.stage_details.clients.as_ref().expect("a row of clients");
+        let cards = clients.cards.iter();
+        let cards = cards.map(|it| format!("{}: {}, {:?}", it.server, it.request, it.state));
+        assert_eq!(cards.collect::<Vec<_>>(), [expected], "{words}");
+    }
+    assert!(find(&pages, "The outcome").0.contains("Earlier, at 0.5"));
 }

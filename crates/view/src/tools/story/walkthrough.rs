@@ -169,6 +169,9 @@ fn notes(steps: &[StoryStep]) -> Vec<(Time, &str, Vec<Marked>)> {
         if !focus.deleted.is_empty() {
             marks.push(Marked::Indexes);
         }
+        if !focus.requests.is_empty() {
+            marks.push(Marked::Client);
+        }
         marks.extend([StageDetail::Store, StageDetail::Reply].map(Marked::Hide));
         notes.push((*time, text.as_str(), marks));
     }

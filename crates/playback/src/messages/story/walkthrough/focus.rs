@@ -1,10 +1,10 @@
-//! The servers and entries that a step is about, from its events.
+//! The servers, entries and requests that a step is about, from its events.
 
 use super::priority::Ranked;
 use crate::messages::story::narrator::Narrator;
-use raft::{Index, NodeId, NodeSet};
+use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::Value;
-use sim::internal::story::{Entry, EventKind, Row, Step, Subject};
+use sim::internal::story::{Entry, Event, EventKind, Row, Step, Subject};
 
 /// The things that the picture of a step marks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,6 +17,8 @@ pub struct StepFocus {
     pub deleted: Vec<(NodeId, Entry)>,
     /// The votes: each voter with its candidate.
     pub votes: Vec<(NodeId, NodeId)>,
+    /// The requests that are received or answered, or whose entries are marked, in ascending order.
+    pub requests: Vec<RequestId>,
 }
 
 impl StepFocus {
@@ -35,6 +37,7 @@ impl StepFocus {
             return;
         }
 
+        self.add_requests(row, narrator);
         match &row.event.kind {
             EventKind::Action(action) => {
                 if let [Value::Server(id), ..] = action.act.apart().1[..] {
@@ -83,6 +86,17 @@ impl StepFocus {
         }
     }
 
+    fn add_requests(&mut self, row: &Row<'_>, narrator: &Narrator<'_>) {
+        for position in narrator.story.members(row, row.count).into_iter().rev() {
+            if let Some(event) = narrator.story.event(position)
+                && let Some(request) = request_behind(event, narrator)
+                && let Err(place) = self.requests.binary_search(&request)
+            {
+                self.requests.insert(place, request);
+            }
+        }
+    }
+
     fn add_votes(&mut self, candidate: NodeId, voters: NodeSet) {
         self.servers.insert(candidate);
         self.votes.extend(voters.iter().filter(|id| *id != candidate).map(|id| (id, candidate)));
@@ -110,5 +124,13 @@ impl StepFocus {
                 }
             }
         }
+    }
+}
+
+/// The request that an event is about, or for which its entry was appended.
+fn request_behind<'a>(event: &'a Event, narrator: &Narrator<'a>) -> Option<RequestId> {
+    match event.entry() {
+        Some(entry) => narrator.story.write(entry).appended?.request(),
+        None => event.request(),
     }
 }
