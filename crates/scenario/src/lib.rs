@@ -93,6 +93,7 @@ pub mod internal {
     pub use crate::explain::sites::{describe_site_act, site_mark};
     pub use crate::format::outline::Outline;
     pub use crate::format::parse::{outline, parse_built_in, requirements};
+    pub use crate::format::print::written_among;
     pub use crate::judge::attempt::{Attempt, Obstacle};
     pub use crate::judge::blind_spots::{blind_spots, has_expectation_for};
     pub use crate::judge::solutions::Solutions;

@@ -189,3 +189,36 @@ fn an_animation_of_real_timeouts_has_the_speed_of_the_player() {
     assert!(animation("paper", &[]) == animation("paper", &["--speed", "1/20"]));
     assert!(animation("etcd-real", &[]) != animation("etcd-real", &["--speed", "1/20"]));
 }
+
+const TO_GROW: &str = "raft-scenario 1\nsite a S1\nsite b S2\nsite 서울 S3\nrtt all 10ms\n";
+
+#[test]
+fn an_added_server_keeps_its_chosen_site_in_text_and_links() {
+    let text = format!(
+        "{TO_GROW}at 1s add S4 to 서울\nat 2s ADD s5 learner TO B\nat 3s add S5\nat 4s crash 서울\n"
+    );
+    let scenario = scenario::parse(&text).unwrap();
+    let crashed = scenario.script.acts[3..].iter().map(|it| it.act.server().unwrap().number());
+    assert_eq!(crashed.collect::<Vec<_>>(), [3, 4]);
+    assert_eq!(scenario::parse(&scenario::print(&scenario)).unwrap(), scenario);
+
+    let (_, link, warnings) = crate::command::lab(&["link", "-"], &text);
+    assert!(!warnings.contains("warning"), "{warnings}");
+    let (_, again, _) = crate::command::lab(&["text", link.trim()], "");
+    assert_eq!(scenario::parse(&again).unwrap().script, scenario.script);
+}
+
+#[test]
+fn a_missing_unknown_or_second_site_is_reported() {
+    for (lines, code, words) in [
+        ("at 1s add S4", 0, "S4 joins the first site"),
+        ("at 1s add S4 to mars", 2, "the sites are a, b, 서울"),
+        ("at 1s add S4 to", 2, "a site for S4"),
+        ("at 1s add S2 learner to a", 2, "S2 is in b"),
+        ("at 1s add S4 learner\nat 2s add S4 to b", 2, "S4 is in a"),
+    ] {
+        let (status, _, errors) =
+            crate::command::lab(&["link", "-"], &format!("{TO_GROW}{lines}\n"));
+        assert!(status == code && errors.contains(words), "{lines}: {errors}");
+    }
+}

@@ -15,13 +15,25 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use sim::Setting;
 use sim::internal::{STEP, site_folds, switches_manual};
+use sim::{Act, Setting, Sites};
 
 /// The canonical text of a scenario: [`crate::parse`] undoes it.
 #[must_use]
 pub fn print(scenario: &Scenario) -> String {
     scenario.to_string()
+}
+
+/// An action as its line has it, with the site that was chosen for a server that it adds.
+#[must_use]
+pub fn written_among(act: &Act, sites: &Sites) -> String {
+    if let Some(server) = act.joins()
+        && sites.added().contains(server)
+        && let Some(site) = sites.of(server)
+    {
+        return format!("{} to {site}", Written(act));
+    }
+    Written(act).to_string()
 }
 
 /// The width at which a note continues on another line. A character outside ASCII counts as two.
@@ -118,7 +130,11 @@ fn write_actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> f
                 // The line stands for the fold's other actions too.
                 while acts.next_if(|(position, _)| *position < first + fold.count).is_some() {}
             } else {
-                writeln!(f, "{gap}{head} {}", Written(&timed.act))?;
+                writeln!(
+                    f,
+                    "{gap}{head} {}",
+                    written_among(&timed.act, &scenario.script.settings.sites)
+                )?;
             }
             after_note = false;
         } else if let Some(note) = notes.next() {
@@ -186,7 +202,7 @@ fn write_buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result
             }
         }
         for act in &button.acts {
-            writeln!(f, "{prefix}do {}", Written(act))?;
+            writeln!(f, "{prefix}do {}", written_among(act, &scenario.script.settings.sites))?;
         }
     }
     Ok(())

@@ -9,7 +9,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use raft::NodeSet;
+use raft::{NodeId, NodeSet};
 use sim::{Setting, Site, Sites, Span, SpanRange};
 
 /// The `site` and `rtt` lines that were read so far. They may come in any order.
@@ -25,6 +25,8 @@ pub(crate) struct SiteReader {
 struct SiteLine {
     name: String,
     servers: NodeSet,
+    /// The servers of `add … to` lines.
+    added: NodeSet,
     /// An error at the start of the line, whose expectation later lines decide.
     line_error: ParseError,
 }
@@ -69,7 +71,12 @@ impl SiteReader {
         }
 
         let servers = self.read_servers(&mut words, name)?;
-        self.sites.push(SiteLine { name: name.to_string(), servers, line_error });
+        self.sites.push(SiteLine {
+            name: name.to_string(),
+            servers,
+            added: NodeSet::EMPTY,
+            line_error,
+        });
         Ok(())
     }
 
@@ -172,9 +179,45 @@ impl SiteReader {
         self.is_incomplete
     }
 
-    /// The name and the initial servers of each site.
+    /// Reads the site at the end of `add S4 to c`. A server that is not new can only return to its own.
+    pub(crate) fn read_destination(
+        &mut self,
+        mut words: Words<'_>,
+        server: NodeId,
+        is_new: bool,
+    ) -> Result<(), ParseError> {
+        let word = words.next();
+        let name = word.map_or("", |word| word.text);
+        let Some(position) = self.sites.iter().position(|it| it.name.eq_ignore_ascii_case(name))
+        else {
+            let error = words.error(word, phrase!("wants-site-of", server = server));
+            return Err(error.with_hint(self.names_hint()));
+        };
+        words.end()?;
+
+        if is_new {
+            self.sites[position].added.insert(server);
+        }
+        let own =
+            self.groups().iter().position(|(_, servers)| servers.contains(server)).unwrap_or(0);
+        if own != position {
+            let hint = phrase!("hint-other-site", server = server, site = self.sites[own].name);
+            return Err(words.error(word, phrase!("wants-own-site")).with_hint(hint));
+        }
+        Ok(())
+    }
+
+    fn names_hint(&self) -> Phrase {
+        if self.sites.is_empty() {
+            return phrase!("hint-no-sites");
+        }
+        let names: Vec<&str> = self.sites.iter().map(|site| &*site.name).collect();
+        phrase!("hint-sites", sites = names.join(", "))
+    }
+
+    /// The name and the servers of each site so far.
     pub(crate) fn groups(&self) -> Vec<(&str, NodeSet)> {
-        self.sites.iter().map(|site| (&*site.name, site.servers)).collect()
+        self.sites.iter().map(|site| (&*site.name, site.servers.or(site.added))).collect()
     }
 
     /// The number of the highest server in any site.
@@ -220,8 +263,18 @@ impl SiteReader {
             round_trips[one][other] = line.span;
         }
 
-        Sites::new(&self.groups(), |one, other| round_trips[one][other])
-            .ok_or_else(|| last.line_error.clone())
+        self.build(|one, other| round_trips[one][other]).ok_or_else(|| last.line_error.clone())
+    }
+
+    fn build(&self, round_trip: impl Fn(usize, usize) -> Span) -> Option<Sites> {
+        let initial: Vec<_> = self.sites.iter().map(|site| (&*site.name, site.servers)).collect();
+        let mut sites = Sites::new(&initial, round_trip)?;
+        for (position, site) in self.sites.iter().enumerate() {
+            for server in site.added.iter() {
+                sites.choose(server, position)?;
+            }
+        }
+        Some(sites)
     }
 
     /// Checks that there are two sites or more, which together have exactly the cluster's servers.
@@ -254,10 +307,7 @@ impl SiteReader {
     fn check_names(&self) -> Result<(), ParseError> {
         for (name, error) in self.round_trips.iter().flat_map(|line| &line.ends) {
             if self.sites.iter().all(|site| !site.name.eq_ignore_ascii_case(name)) {
-                let names: Vec<&str> = self.sites.iter().map(|site| &*site.name).collect();
-                return Err(error
-                    .clone()
-                    .with_hint(phrase!("hint-sites", sites = names.join(", "))));
+                return Err(error.clone().with_hint(self.names_hint()));
             }
         }
         Ok(())

@@ -293,8 +293,8 @@ fn next_field(settings: &Settings, last: u64) -> u64 {
 
     if let Some(number) = later.min() {
         number
-    } else if last < sites::FIELD && !settings.sites.is_empty() {
-        sites::FIELD
+    } else if last < sites::WITH_ADDED && !settings.sites.is_empty() {
+        if settings.sites.added().is_empty() { sites::FIELD } else { sites::WITH_ADDED }
     } else if last < initial::DETAILS && !settings.start.is_empty() {
         initial::field(&settings.start)
     } else {
@@ -318,9 +318,12 @@ fn code_settings(
 
         match field {
             0 => return Ok(settings),
-            sites::FIELD if last < sites::FIELD => {
+            sites::WITH_ADDED | sites::FIELD if last < sites::WITH_ADDED => {
                 let known = known.map(|known| known.sites).unwrap_or_default();
                 settings.sites = sites::sites(coder, settings.all(), &known)?;
+                if field == sites::WITH_ADDED {
+                    sites::added(coder, &mut settings.sites, &known)?;
+                }
             }
             initial::DETAILS | initial::TERMS if last < initial::DETAILS => {
                 let known = known.map(|known| &known.start);

@@ -6,10 +6,12 @@ use crate::link::strings::Letters;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeSet;
-use sim::{Site, Sites, Span};
+use sim::{Setting, Site, Sites, Span};
 
 /// The field. It follows all settings, so the number of servers is known before it.
 pub(super) const FIELD: u64 = 60;
+/// The field in its place if a site was chosen for an added server.
+pub(super) const WITH_ADDED: u64 = 59;
 
 const BAD: LinkError = LinkError::Bad { what: "sites", act: 0 };
 /// The number of bits of a site's position, and of the number of sites.
@@ -44,4 +46,23 @@ pub(super) fn sites(
     let groups: Vec<(&str, NodeSet)> =
         groups.iter().map(|(name, servers)| (&**name, *servers)).collect();
     Sites::new(&groups, |one, other| round_trips[one][other]).ok_or(BAD)
+}
+
+/// Codes the site of each server that could be added: its position plus 1, or 0 if none was chosen.
+pub(super) fn added(
+    coder: &mut dyn Coder,
+    sites: &mut Sites,
+    known: &Sites,
+) -> Result<(), LinkError> {
+    for id in NodeSet::first(Setting::MAX_SERVERS).without(sites.servers()).iter() {
+        let chosen = if known.added().contains(id) { known.of(id) } else { None };
+        let number = chosen.map_or(0, |site| site.position() + 1);
+
+        let number = coder.even_bits(POSITION_BITS, number as u64)? as usize;
+        if let Some(position) = number.checked_sub(1) {
+            sites.choose(id, position).ok_or(BAD)?;
+        }
+    }
+
+    if sites.added().is_empty() { Err(BAD) } else { Ok(()) }
 }

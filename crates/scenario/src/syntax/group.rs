@@ -18,7 +18,7 @@ use sim::{Act, FOLLOWER, LinkAct, Section, World, roles};
 pub(crate) struct Names<'a> {
     /// The servers so far.
     pub(crate) servers: NodeSet,
-    /// The name and the initial servers of each site.
+    /// The name and the servers of each site.
     pub(crate) sites: &'a [(&'a str, NodeSet)],
 }
 
@@ -27,8 +27,8 @@ pub(crate) struct Names<'a> {
 /// # Errors
 /// What is wrong with it; it is line 1.
 pub fn acts(text: &str, world: &World) -> Result<Vec<Act>, ParseError> {
-    let sites: Vec<_> =
-        world.settings().sites.iter().map(|site| (site.name(), site.servers())).collect();
+    let sites = world.settings().sites.among(world.all());
+    let sites: Vec<_> = sites.iter().map(|site| (site.name(), site.servers())).collect();
     Names { servers: world.all(), sites: &sites }.parse(&Words::new(1, text))
 }
 
@@ -97,7 +97,7 @@ impl Names<'_> {
         self.site(name).or(range)
     }
 
-    /// The servers of a site. Added servers are in the first site.
+    /// The servers of a site. Those that no site lists are in the first.
     pub(crate) fn site(self, name: &str) -> Option<NodeSet> {
         let position = self.sites.iter().position(|(site, _)| site.eq_ignore_ascii_case(name))?;
         if position > 0 {

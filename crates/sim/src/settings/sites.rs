@@ -72,6 +72,8 @@ pub struct Sites {
     sites: [Site; MAX_SITES],
     /// In microseconds, by the positions of both sites.
     round_trips: [[u32; MAX_SITES]; MAX_SITES],
+    /// The servers that join each site later, by its position.
+    added: [NodeSet; MAX_SITES],
 }
 
 impl Sites {
@@ -155,12 +157,32 @@ impl Sites {
         self.iter().fold(NodeSet::EMPTY, |all, site| all.or(site.servers))
     }
 
-    /// The sites of a cluster that now has these servers. Added ones are in the first site.
+    /// Chooses the site that a server will join. None if there is no such site, or the server has one.
+    #[doc(hidden)]
+    pub fn choose(&mut self, server: NodeId, position: usize) -> Option<()> {
+        let has_site = self.servers().or(self.added()).contains(server);
+        if has_site || position >= self.len() {
+            return None;
+        }
+        self.added[position].insert(server);
+        Some(())
+    }
+
+    /// The later servers for which a site was chosen.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn added(&self) -> NodeSet {
+        self.added.iter().fold(NodeSet::EMPTY, |all, added| all.or(*added))
+    }
+
+    /// The sites of a cluster that now has these servers. Added ones are in the first site, unless another was chosen.
     #[must_use]
     pub fn among(&self, servers: NodeSet) -> Vec<Site> {
         let mut sites: Vec<Site> = self.iter().copied().collect();
-        if let Some(first) = sites.first_mut() {
-            first.servers = first.servers.or(servers.without(self.servers()));
+        for server in servers.without(self.servers()).iter() {
+            if let Some(site) = self.of(server) {
+                sites[site.position()].servers.insert(server);
+            }
         }
         sites
     }
@@ -168,7 +190,9 @@ impl Sites {
     /// The site of a server; none if there are no sites.
     #[must_use]
     pub fn of(&self, server: NodeId) -> Option<&Site> {
-        self.iter().find(|site| site.servers.contains(server)).or(self.iter().next())
+        let own =
+            self.iter().find(|site| site.servers.or(self.added[site.position()]).contains(server));
+        own.or(self.iter().next())
     }
 
     /// The round trip between two sites, by their positions.

@@ -13,9 +13,10 @@ use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::group::Names;
 use crate::syntax::limits::{MAX_ACTS, MAX_EXPECTS, MAX_NOTES};
 use crate::syntax::time::read_time;
-use crate::syntax::value;
 use crate::syntax::words::Words;
+use crate::syntax::{value, verb};
 use alloc::format;
+use alloc::vec::Vec;
 use raft::NodeSet;
 use sim::internal::{ActKind, STEP, switches_manual};
 use sim::{Act, Time, TimedAction, Value};
@@ -65,7 +66,7 @@ impl Reader {
 
     /// Adds the action of a line to the script. One on a site or on several servers expands into several.
     fn read_actions(&mut self, words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
-        let acts = Names { servers: self.servers(), sites: &self.sites.groups() }.parse(&words)?;
+        let acts = self.parse_actions(&words)?;
         if !self.buttons.is_empty() {
             let error = words.error(words.beginning().peek(), phrase!("wants-no-later-action"));
             return Err(error.with_hint(phrase!("hint-later-action")));
@@ -84,6 +85,33 @@ impl Reader {
             self.scenario.script.acts.push(TimedAction { at, after, act });
         }
         Ok(())
+    }
+
+    /// The actions of the rest of a line. The site in `add S4 to c` is no part of the action, and goes to the sites.
+    fn parse_actions(&mut self, words: &Words<'_>) -> Result<Vec<Act>, ParseError> {
+        let servers = self.servers();
+        let mut rest = words.clone();
+        if words.clone().take("add")
+            && let Ok(act) = verb::parse(&mut rest, servers)
+            && let Some(server) = act.joins()
+        {
+            let is_new = !servers.contains(server);
+            if rest.take("to") {
+                self.sites.read_destination(rest, server, is_new)?;
+                return Ok(Vec::from([act]));
+            }
+            if is_new && let Some((site, _)) = self.sites.groups().first() {
+                let action = verb::Written(&act);
+                words.advise(phrase!(
+                    "warn-first-site",
+                    server = server,
+                    site = site,
+                    action = action
+                ));
+            }
+        }
+
+        Names { servers, sites: &self.sites.groups() }.parse(words)
     }
 
     pub(super) fn read_note(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
@@ -158,7 +186,7 @@ impl Reader {
     }
 
     pub(super) fn read_button_action(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
-        let acts = Names { servers: self.servers(), sites: &self.sites.groups() }.parse(words);
+        let acts = self.parse_actions(words);
         self.joined = self.joined.or(acts.iter().flatten().filter_map(Act::joins).collect());
 
         if let Some((line, warning)) = self.buttons.take_merge_warning() {
