@@ -72,7 +72,7 @@ test('a site’s card starts the trials, and Cancel ends their workers', async (
   const { watched, page, button } = await open(t, `${SITES};seeds.10000;site.1`);
   await button('Cancel').click();
   await button('What if a site fails?').click();
-  await page.getByText('If main crashes while it has the leader, no majority is left').waitFor();
+  await page.getByText('Writes do not resume after “crash main”').waitFor();
   await button('Cancel').click();
   await page.getByText(/^Stopped after [\d,]+ of 30,000 runs$/).waitFor();
   await becomes(() => page.workers().length, (count) => count === 0);
@@ -88,4 +88,17 @@ test('on a phone, a tap on the curve opens a run', async (t) => {
   await button('Back to your run').tap();
   await button('Back to your run').waitFor({ state: 'detached' });
   await assertClean(watched);
+});
+
+test('a step’s row opens its outage, also on a phone', async (t) => {
+  const steps = 'raft-scenario 1\nservers 3\nat 0us timeout S1\nat 1s transfer S2\nat 2s crash S1 S2\n';
+  for (const size of [{}, { width: 390, height: 664 }]) {
+    const { watched, page, button } = await open(t, `#scenario/${encodeURIComponent(steps)};compare;seeds.20`, size);
+    await page.getByText('Writes do not resume after “crash S1; crash S2” at 2s in 20 of 20 runs').waitFor();
+    await button('transfer S2 at 1s').scrollIntoViewIfNeeded();
+    assert.deepEqual(await page.evaluate(illegibleText), []);
+    await button('transfer S2 at 1s').click();
+    await page.locator('.timeline').getByText(/next write after [\d.]+ ms/).waitFor({ state: 'attached' });
+    await assertClean(watched);
+  }
 });

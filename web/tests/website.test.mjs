@@ -59,7 +59,7 @@ test('Back returns from the lab to the lesson view', async (t) => {
 test('the first screen leads to the failure of a site, and to an example of a log', async (t) => {
   const { page } = await open(t, '#start', { ready: FRONT });
   await page.getByRole('link', { name: 'What if a data centre fails?' }).click();
-  await page.getByText('If virginia crashes').first().waitFor();
+  await page.getByText('The longest outage follows “crash virginia”').first().waitFor();
   await page.goBack();
   await page.locator(FRONT).waitFor();
   await follow(page, 'Import logs');

@@ -226,16 +226,20 @@ pub(crate) struct Compare {
     /// Apply the change at this time, such as 400ms [default: from the start].
     #[arg(long, value_name = "TIME", requires = "with", value_parser = time)]
     pub(crate) from: Option<Time>,
-    /// Measure the failover with N consecutive seeds, starting with the scenario's.
+    /// Measure outages with N consecutive seeds, starting with the scenario's.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub(crate) seeds: Option<u32>,
+    /// Exit with 1 if a run of any variant is stuck, is skipped, or has a longer outage than this,
+    /// such as 2s.
+    #[arg(long, value_name = "TIME", requires = "seeds", value_parser = time)]
+    pub(crate) max_outage: Option<Time>,
     /// Print one JSON object.
     #[arg(long, group = "format")]
     pub(crate) json: bool,
     /// Print one CSV row for each run.
     #[arg(long, group = "format", requires = "seeds")]
     pub(crate) csv: bool,
-    /// Print the plot of the failover times as SVG.
+    /// Print the plot of the longest outages as SVG.
     #[arg(long, group = "format", requires = "seeds")]
     pub(crate) svg: bool,
     /// Number of threads, which does not change the result [default: number of CPUs].

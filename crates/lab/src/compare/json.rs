@@ -1,6 +1,6 @@
 //! A study as JSON, which `docs/json.md` specifies. The runs are written one by one, because there can be millions.
 
-use playback::internal::failover::{Distribution, Measure, Outcome, Series, Study};
+use playback::internal::failover::{Distribution, Measure, Outage, Outcome, Series, Study};
 use scenario::described::ms;
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
@@ -47,10 +47,10 @@ impl<'a> SeriesJson<'a> {
         let mut measures = Map::new();
         for measure in Measure::ALL {
             let values = Distribution::of(&series.trials, measure);
-            let percentiles = [("min", 0), ("p50", 50), ("p95", 95), ("p99", 99), ("max", 100)]
-                .map(|(name, percent)| (name, number(measure, values.percentile(percent))));
-            measures.insert(measure.id().to_owned(), Value::from_iter(percentiles));
+            measures.insert(measure.id().to_owned(), percentiles(measure, &values));
         }
+        let downtime = Distribution::of_downtime(&series.trials);
+        measures.insert("downtime".to_owned(), percentiles(Measure::Failover, &downtime));
 
         Self {
             name: &series.name,
@@ -79,6 +79,8 @@ impl Runs<'_> {
             "seed": self.series.plan.seed(position),
             "outcome": trial.outcome.id(),
             "faultAt": ms(Time(trial.wait.from)),
+            "downtime": trial.downtime().map(|time| ms(Time(time))),
+            "outages": Value::from_iter(trial.outages.iter().map(|outage| self.outage(outage))),
             "duration": ms(Time(trial.duration)),
             "leader": trial.leader.map(|number| format!("S{number}")),
             "violation": violation.map(|property| property.id()),
@@ -90,6 +92,23 @@ impl Runs<'_> {
         }
         run
     }
+
+    fn outage(&self, outage: &Outage) -> Value {
+        let step = outage.step.map(Time);
+        json!({
+            "from": ms(Time(outage.period.from)),
+            "to": if outage.is_open { None } else { Some(ms(Time(outage.period.to))) },
+            "step": step.map(|time| self.series.plan.step_text(time, usize::MAX)),
+            "stepAt": step.map(ms),
+        })
+    }
+}
+
+fn percentiles(measure: Measure, values: &Distribution) -> Value {
+    let ranks = [("min", 0), ("p50", 50), ("p95", 95), ("p99", 99), ("max", 100)];
+    Value::from_iter(
+        ranks.map(|(name, percent)| (name, number(measure, values.percentile(percent)))),
+    )
 }
 
 fn number(measure: Measure, value: Option<u64>) -> Value {

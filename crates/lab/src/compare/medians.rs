@@ -7,7 +7,7 @@ use crate::table::aligned;
 use playback::internal::failover::{Options, percentile_rank};
 use scenario::{Comparison, Scenario};
 use sim::internal::Edit;
-use sim::{Baseline, Figures, Script, Span, Time, Timeline};
+use sim::{Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
 
 /// A row of the table.
 struct Figure {
@@ -24,55 +24,128 @@ const FIGURES: [Figure; 5] = [
     Figure { name: "requests answered", value: |run| run.answered as u64, is_time: false },
 ];
 
-/// The medians and the 95th percentiles of each variant.
-pub(super) fn table(scenario: &Scenario, options: &Options, workers: &Workers) -> Result<String> {
-    let end = options.until.unwrap_or(scenario.end);
-    let replays = workers.map(options.seeds as usize, |position| {
-        let seed = scenario.script.seed.wrapping_add(position as u64);
-        replay(Script { seed, ..scenario.script.clone() }, end, options)
-    });
-    let replays: Vec<Vec<Figures>> = replays.into_iter().collect::<Result<_>>()?;
-
-    let mut heads = vec![format!("{} seeds", options.seeds)];
-    heads.push(options.original_name(&scenario.script.settings));
-    heads.extend(options.changes.iter().map(ToString::to_string));
-
-    let mut rows = vec![heads];
-    for figure in &FIGURES {
-        let mut row = vec![figure.name.to_owned()];
-        for variant in 0..=options.changes.len() {
-            row.push(figure.cell(replays.iter().map(|variants| &variants[variant])));
-        }
-        rows.push(row);
-    }
-
-    let mut text = aligned(&rows) + "\nmedians, and 95th percentiles in parentheses";
-    if scenario.script.acts.iter().any(|timed| Edit::of(&timed.act).is_some()) {
-        text += "\nmodified Raft: each run makes the scenario's edits where it can";
-    }
-    Ok(text)
+/// One variant with one seed.
+struct Replay {
+    figures: Figures,
+    /// True if an action other than a client's request was impossible.
+    skips_action: bool,
+    /// True if no leader was ever elected, or an action needed one before the first election.
+    lacks_leader: bool,
 }
 
-/// The figures of the original and of each variant, with one seed.
-fn replay(script: Script, end: Time, options: &Options) -> Result<Vec<Figures>> {
+/// The runs of a scenario as it is written.
+pub(super) struct Replays {
+    /// The name of each variant, and its run with each seed.
+    variants: Vec<(String, Vec<Replay>)>,
+    seeds: usize,
+    has_edits: bool,
+}
+
+impl Replays {
+    pub(super) fn play(
+        scenario: &Scenario,
+        options: &Options,
+        end: Time,
+        workers: &Workers,
+    ) -> Result<Self> {
+        let script = &scenario.script;
+        let seeds = options.seeds as usize;
+        let by_seed = workers.map(seeds, |position| {
+            let seed = script.seed.wrapping_add(position as u64);
+            replay(Script { seed, ..script.clone() }, end, options)
+        });
+
+        let mut variants = vec![(options.original_name(&script.settings), Vec::new())];
+        variants.extend(options.changes.iter().map(|change| (change.to_string(), Vec::new())));
+        for replays in by_seed {
+            for ((_, runs), replay) in variants.iter_mut().zip(replays?) {
+                runs.push(replay);
+            }
+        }
+
+        let has_edits = script.acts.iter().any(|timed| Edit::of(&timed.act).is_some());
+        Ok(Self { variants, seeds, has_edits })
+    }
+
+    /// True if the typical run of some variant had no leader to measure.
+    pub(super) fn lack_leader(&self) -> bool {
+        let mut variants = self.variants.iter();
+        variants
+            .any(|(_, runs)| 2 * runs.iter().filter(|run| run.lacks_leader).count() >= self.seeds)
+    }
+
+    /// The medians and the 95th percentiles of each variant.
+    pub(super) fn table(&self) -> String {
+        let mut heads = vec![format!("{} seeds", self.seeds)];
+        heads.extend(self.variants.iter().map(|(name, _)| name.clone()));
+
+        let mut rows = vec![heads];
+        for figure in &FIGURES {
+            let mut row = vec![figure.name.to_owned()];
+            for (_, runs) in &self.variants {
+                row.push(figure.cell(runs.iter().map(|run| &run.figures)));
+            }
+            rows.push(row);
+        }
+
+        let mut text = aligned(&rows) + "\nmedians, and 95th percentiles in parentheses";
+        for (name, runs) in &self.variants {
+            let count = runs.iter().filter(|run| run.skips_action).count();
+            if count > 0 {
+                text += &format!("\n{name}: an action was impossible in {count} of these runs");
+            }
+        }
+        if self.has_edits {
+            text += "\nmodified Raft: each run makes the scenario's edits where it can";
+        }
+        text
+    }
+}
+
+/// The runs of the original and of each variant, with one seed.
+fn replay(script: Script, end: Time, options: &Options) -> Result<Vec<Replay>> {
     if options.changes.is_empty() {
         let mut timeline = Timeline::new(script);
         timeline.seek(end);
-        return Ok(vec![Figures::of(timeline.branch(), timeline.world(), &Baseline::default())]);
+        return Ok(vec![Replay::of(&timeline, &Baseline::default())]);
     }
 
-    let mut figures = Vec::new();
+    let mut replays = Vec::new();
     for &change in &options.changes {
         let comparison = Comparison { from: options.from, change };
         let (mut timeline, since) = pair::play(script.clone(), end, &comparison)?;
-        if figures.is_empty() {
-            figures.push(Figures::of(timeline.branch(), timeline.world(), &since));
+        if replays.is_empty() {
+            replays.push(Replay::of(&timeline, &since));
         }
         // A turn switches to the changed run.
         timeline.turn();
-        figures.push(Figures::of(timeline.branch(), timeline.world(), &since));
+        replays.push(Replay::of(&timeline, &since));
     }
-    Ok(figures)
+    Ok(replays)
+}
+
+impl Replay {
+    fn of(timeline: &Timeline, since: &Baseline) -> Self {
+        let history = timeline.branch().history();
+        let mut skipped = history.left_out().iter().filter(|it| it.act.asks().is_none());
+        let election = history.markers().iter().find(|it| matches!(it.mark, Mark::Election(..)));
+        let lacks_leader = match election {
+            Some(election) => {
+                skipped.clone().any(|it| it.time <= election.time && needs_leader(&it.refusal))
+            }
+            None => timeline.world().leader().is_none(),
+        };
+
+        Self {
+            figures: Figures::of(timeline.branch(), timeline.world(), since),
+            skips_action: skipped.next().is_some(),
+            lacks_leader,
+        }
+    }
+}
+
+fn needs_leader(refusal: &Refusal) -> bool {
+    [Refusal::NoLeader, Refusal::NoSuchServer(LEADER)].contains(refusal)
 }
 
 impl Figure {

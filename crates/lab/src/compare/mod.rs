@@ -1,6 +1,7 @@
 //! `raft-lab compare`: a run beside the same run with a difference, with one seed or with many.
 
 mod json;
+mod limit;
 mod medians;
 mod pair;
 mod seeds;
@@ -29,10 +30,9 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
 
     if let Some(seeds) = args.seeds {
         let options = Options { seeds, ..options };
-        own::with_server(server.as_ref(), &scenario, |scenario| {
+        return own::with_server(server.as_ref(), &scenario, |scenario| {
             seeds::report(args, scenario, options)
-        })??;
-        return Ok(ExitCode::SUCCESS);
+        })?;
     }
 
     let comparison = only_comparison(args, &options)?;

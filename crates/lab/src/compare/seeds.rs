@@ -1,26 +1,32 @@
-//! `compare --seeds`: failover times over many seeds.
+//! `compare --seeds`: outages over many seeds.
 
-use super::{json, medians};
+use super::medians::Replays;
+use super::{json, limit};
 use crate::arguments::Compare;
 use crate::parallel::Workers;
 use crate::table::aligned;
 use crate::{Result, print, processors, stream};
 use playback::internal::failover::{
     Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, measure_name,
-    obstacle_reason,
+    obstacle_reason, step_columns,
 };
 use scenario::internal::typography::join;
 use scenario::{Language, Scenario};
+use sim::Span;
 use std::io::{self, Write};
+use std::process::ExitCode;
 use view::choice::Theme;
 
 /// Plays the failover trials, and prints them in the format that the options choose.
-pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> Result<()> {
+pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> Result<ExitCode> {
     let language = args.language.value;
     let home = args.host.playground_url()?;
     let mut study = match Study::new(scenario, options.clone()) {
         Ok(study) => study,
-        Err(obstacle) => return without_trials(args, scenario, &options, obstacle),
+        Err(obstacle) => {
+            without_trials(args, scenario, &options, obstacle)?;
+            return Ok(ExitCode::SUCCESS);
+        }
     };
 
     let seeds = options.seeds as usize;
@@ -32,25 +38,47 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
         series.trials = workers.map(seeds, |position| series.plan.play(position, needs_links));
     }
     let replays =
-        if args.is_text() { medians::table(scenario, &options, &workers)? } else { String::new() };
+        if args.is_text() { as_written(scenario, &study, &workers, language)? } else { None };
     drop(workers);
 
     let report = Report::of(&study, language);
     if args.is_text() {
-        return print(&text(&study, &report, &replays, home, language));
-    }
-    if args.svg {
-        return print(&picture::internal::plot_file(&report, Theme::Light, language));
+        print(&text(&study, &report, replays, home, language))?;
+    } else if args.svg {
+        print(&picture::internal::plot_file(&report, Theme::Light, language))?;
+    } else {
+        for note in report.violations.iter().chain(&report.notes) {
+            note!("note: {}", note.text);
+        }
+        let write = if args.json { json::write } else { write_csv };
+        stream(|out| write(out, &study, home))?;
     }
 
-    for note in report.violations.iter().chain(&report.notes) {
-        note!("note: {}", note.text);
+    Ok(match args.max_outage {
+        Some(time) => limit::check(&study, Span(time.0), home),
+        None => ExitCode::SUCCESS,
+    })
+}
+
+/// The table of the scenario without the study's additions; none if it measured nothing.
+fn as_written(
+    scenario: &Scenario,
+    study: &Study,
+    workers: &Workers,
+    language: Language,
+) -> Result<Option<String>> {
+    // All variants run equally long, and the slowest has time for an election after the last action.
+    let timeout =
+        study.variants().iter().map(|series| series.plan.timeout()).max().unwrap_or_default();
+    let last_action = scenario.script.acts.last().map(|timed| timed.at).unwrap_or_default();
+    let end = study.options.until.unwrap_or(scenario.end).max(last_action + Span(2 * timeout.0));
+
+    let replays = Replays::play(scenario, &study.options, end, workers)?;
+    if replays.lack_leader() {
+        return Ok(None);
     }
-    if args.json {
-        stream(|out| json::write(out, &study, home))
-    } else {
-        stream(|out| write_csv(out, &study, home))
-    }
+    let heading = scenario::say!(language, "trials-plain", time = end);
+    Ok(Some(format!("{heading}\n{}", replays.table())))
 }
 
 fn jobs(args: &Compare, scenario: &Scenario) -> usize {
@@ -70,12 +98,14 @@ fn without_trials(
 ) -> Result<()> {
     let language = args.language.value;
     let reason = obstacle_reason(obstacle, language);
-    if !args.is_text() {
+    if !args.is_text() || args.max_outage.is_some() {
         return Err(format!("{}: {reason}", args.run));
     }
 
     let workers = Workers::new(jobs(args, scenario), options.seeds as usize).logging();
-    let mut lines = vec![format!("{reason}\n"), medians::table(scenario, options, &workers)?];
+    let end = options.until.unwrap_or(scenario.end);
+    let replays = Replays::play(scenario, options, end, &workers)?;
+    let mut lines = vec![format!("{reason}\n"), replays.table()];
     drop(workers);
 
     for change in &options.changes {
@@ -85,7 +115,13 @@ fn without_trials(
     print(&(lines.join("\n") + "\n"))
 }
 
-fn text(study: &Study, report: &Report, replays: &str, home: &str, language: Language) -> String {
+fn text(
+    study: &Study,
+    report: &Report,
+    replays: Option<String>,
+    home: &str,
+    language: Language,
+) -> String {
     let mut answer = vec![join([&report.answer, &report.counts])];
     answer.extend(report.violations.iter().map(|note| note.text.clone()));
 
@@ -96,15 +132,31 @@ fn text(study: &Study, report: &Report, replays: &str, home: &str, language: Lan
         rows.extend(table(heading, &report.sites, report, language));
     }
 
+    let mut tables = aligned(&rows);
+    if !report.sites.is_empty() {
+        tables = format!("{tables}\n{}", report.site_caption);
+    }
+    if !report.steps.is_empty() {
+        tables = format!("{tables}\n\n{}", step_table(report, language));
+    }
+
     let mut notes: Vec<String> = report.notes.iter().map(|note| note.text.clone()).collect();
     notes.push(report.footer.clone());
     if let Some(fragment) = study.fragment() {
         notes.push(format!("{} {home}#{fragment}", scenario::say!(language, "trials-plot-link")));
     }
 
-    let end = study.options.until.unwrap_or_default();
-    let replays = format!("{}\n{replays}\n", scenario::say!(language, "trials-plain", time = end));
-    [answer.join("\n"), aligned(&rows), notes.join("\n"), replays].join("\n\n")
+    let mut paragraphs = vec![answer.join("\n"), tables, notes.join("\n")];
+    paragraphs.extend(replays);
+    paragraphs.join("\n\n") + "\n"
+}
+
+fn step_table(report: &Report, language: Language) -> String {
+    let mut lines = vec![step_columns(language).map(str::to_owned).to_vec()];
+    for row in &report.steps {
+        lines.push([&row.name].into_iter().chain(&row.cells).cloned().collect());
+    }
+    aligned(&lines)
 }
 
 fn table(heading: &str, rows: &[Row], report: &Report, language: Language) -> Vec<Vec<String>> {

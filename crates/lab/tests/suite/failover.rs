@@ -12,14 +12,14 @@ const THREE_SITES: &str = "profile etcd-real; site virginia S1 S2; site ohio S3 
 const THREE_REGIONS: &str = "profile etcd-real; site east S1; site west S2; site europe S3; \
     rtt east west 70ms; rtt east europe 80ms; rtt west europe 140ms";
 
-fn compare(lines: &str, options: &[&str]) -> String {
+pub(crate) fn compare(lines: &str, options: &[&str]) -> String {
     let text = format!("raft-scenario 1\n{}\n", lines.replace("; ", "\n"));
     let (code, out, errors) = lab(&[&["compare", "-"], options].concat(), &text);
     assert_eq!(code, 0, "{lines}: {errors}");
     out
 }
 
-fn json(lines: &str, options: &[&str]) -> Value {
+pub(crate) fn json(lines: &str, options: &[&str]) -> Value {
     serde_json::from_str(&compare(lines, &[options, &["--json"]].concat())).expect("JSON")
 }
 
@@ -27,11 +27,11 @@ fn original(lines: &str) -> Value {
     json(lines, &["--seeds", "20"])["variants"][0].take()
 }
 
-fn list(value: &Value) -> &[Value] {
+pub(crate) fn list(value: &Value) -> &[Value] {
     value.as_array().expect("a list")
 }
 
-fn micros(ms: &Value) -> Option<u64> {
+pub(crate) fn micros(ms: &Value) -> Option<u64> {
     ms.as_f64().map(|ms| (ms * 1_000.0).round() as u64)
 }
 
@@ -64,7 +64,7 @@ fn the_medians_of_three_deployments_are_those_worked_out_by_hand() {
 }
 
 /// Replays a run's link, and compares its numbers with the requests of that world.
-fn assert_replays(run: &Value) {
+pub(crate) fn assert_replays(run: &Value) {
     let opened = scenario::open(run["link"].as_str().expect("a link").as_bytes()).expect("a run");
     let scenario::Run::Link(link) = opened.run else { panic!("{run}") };
     let mut replay = Run::new(&link.script);
@@ -83,8 +83,11 @@ fn assert_replays(run: &Value) {
         let ClientOperation::Command(Command::Put { key, .. }) = &request.wish else { return None };
         let RequestStatus::Settled { at, outcome } = &request.life else { return None };
         let Outcome::Acknowledged { response, .. } = outcome else { return None };
-        let is_later = sent_at(request.again.unwrap_or(request.id))? >= Time(fault);
-        let counts = key == "probe" && is_later && *response != Response::NoSession;
+        let sent = sent_at(request.again.unwrap_or(request.id))?;
+        // A late reply ends no outage while a later write waits too.
+        let may_end_it = at.since(sent).0 <= 500_000 || *at == world.now();
+        let counts =
+            key == "probe" && sent >= Time(fault) && may_end_it && *response != Response::NoSession;
         counts.then(|| (at.0 - fault, request.server.to_string()))
     });
     let leader = run["leader"].as_str().map(str::to_owned);
@@ -126,14 +129,13 @@ fn every_link_replays_its_number_with_every_fault_and_setting() {
 }
 
 #[test]
-fn the_measured_fault_is_the_one_that_costs_the_leader() {
+fn an_outage_starts_at_its_step() {
     for (lines, fault_ms, outcome) in [
-        ("at 400ms crash S2; at 600ms crash S1; at 2s crash leader", 600, "resumed"),
-        ("at 400ms crash S2; at 600ms crash S3", 400, "resumed"),
+        ("at 400ms crash S2; at 600ms crash S1; at 2s restart S1", 600, "resumed"),
         ("at 400ms crash S2; at 600ms crash S3 S4", 600, "stuck"),
         ("at 0us crash S2; end 100ms", 600, "resumed"),
         ("raft lease-reads on; at 0us timeout S3; at 200ms crash S3", 200, "resumed"),
-        ("at 0us crash S2; at 400ms crash S2", 400, "skipped"),
+        ("at 0us crash S2; at 400ms crash S2", 400, "resumed"),
         ("at 0us crash S1 S2 S3; at 400ms crash S4", 400, "skipped"),
     ] {
         let variant = original(&format!("seed 7; {lines}"));
@@ -195,15 +197,21 @@ fn every_format_has_the_same_runs_on_any_number_of_threads() {
 fn the_text_hides_nothing_that_changes_the_meaning_of_its_numbers() {
     for (lines, expected) in [
         ("at 500ms cut all->leader", "10 stuck and 0 skipped"),
-        ("at 0us crash S2; at 500ms crash S2", "10 skipped, because the fault was impossible"),
-        ("at 500ms crash follower", "the same leader answers"),
-        ("at 500ms crash S1 S2 S3; at 2s restart S1", "includes the wait for “restart S1”"),
+        (
+            "at 0us crash S2; at 500ms crash S2",
+            "“crash S2” at 500ms had no effect in 10 of 10 runs",
+        ),
+        ("at 500ms crash follower", "No write fails or waits over 500 ms"),
+        (
+            "at 500ms crash S1 S2 S3; at 2s restart S1",
+            "follows “crash S1; crash S2; crash S3” at 500ms",
+        ),
         ("at 500ms disk leader stalled", "A real etcd deposes it"),
         ("profile consul", "are scaled"),
         ("heartbeat 150ms", "one lost heartbeat can start an election"),
         ("profile etcd-real", "the default 10ms..20ms one way"),
         ("at 500ms cut S1->S2; end 2s", "a later end may show more"),
-        ("election timeout 200ms", "not randomized"),
+        ("election timeout 200ms; at 0us timeout S1", "not randomized"),
         (
             "rules off entries-on-disk; disk sync 50ms; at 1s put x 1; at 1045ms crash S1 S2 S3 S4 S5; at 1.1s restart S1 S2 S3 S4 S5",
             "A property is violated",

@@ -1,25 +1,28 @@
-//! Failover times over many seeds, for `raft-lab compare --seeds`, the Compare tool and the articles.
+//! Outages over many seeds, for `raft-lab compare --seeds`, the Compare tool and the articles.
 //!
 //! A [`Study`] derives a [`Plan`] from the user's script for each variant and each site. A plan and a seed give a
-//! [`Trial`]: an ordinary script with a few probe writes, whose link replays it. The callers play the trials, on as
-//! many threads as they like.
+//! [`Trial`]: an ordinary script in which a client writes throughout, and whose link replays it. The callers play the
+//! trials, on as many threads as they like.
 //!
-//! Invariant: a trial depends only on its plan and its seed, and its link shows the measured times
-//! (`lab/tests/suite/failover.rs`).
+//! Invariants: a trial depends only on its plan and its seed, and its link shows the measured times
+//! (`lab/tests/suite/failover.rs`). Another client's write fails during an outage, and succeeds at other times
+//! (`downtime.rs` beside it).
 
-mod fault;
+mod client;
 mod needless;
 mod options;
+mod outages;
 mod plan;
-mod probes;
 mod runner;
+mod site;
+mod step;
 mod study;
 mod summary;
 mod trial;
 
-pub use fault::Fault;
 pub use options::{Measure, Options};
-pub use plan::{Obstacle, Plan};
+pub use outages::CLIENT_TIMEOUT;
+pub use plan::{Obstacle, Plan, SiteCrash};
 pub use study::{Series, Study};
 pub use summary::{Distribution, percentile_rank};
-pub use trial::{Bracket, BracketKind, Outcome, Period, Skip, Trial};
+pub use trial::{Bracket, BracketKind, Outage, Outcome, Period, Skip, Trial};

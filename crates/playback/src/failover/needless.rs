@@ -1,6 +1,6 @@
 //! The count of needless elections: those that depose a working leader.
 
-use raft::{NodeId, Role, Term};
+use raft::{NodeId, Role};
 use sim::internal::WorkingLeader;
 use sim::internal::quorum::{Count, reached_by, runs};
 use sim::{Time, World};
@@ -16,10 +16,6 @@ pub(super) struct NeedlessElections {
 impl NeedlessElections {
     pub(super) fn new(world: &World) -> Self {
         Self { working: WorkingLeader::new(world), is_leaving: false, count: 0, first: None }
-    }
-
-    pub(super) const fn working_leader(&self) -> Option<(NodeId, Term)> {
-        self.working.current()
     }
 
     /// Takes in the world's next record.

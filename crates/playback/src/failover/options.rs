@@ -25,11 +25,11 @@ pub struct Options {
 /// A value that each trial measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// The time from the fault until a write is acknowledged.
+    /// The longest outage, or the longest wait of a step's write if that is longer.
     Failover,
-    /// The duration of a write before the fault.
+    /// The duration of a write before that.
     LatencyBefore,
-    /// The duration of a write after the failover.
+    /// The duration of a write after it.
     LatencyAfter,
     /// The number of times that a working leader was deposed.
     NeedlessElections,

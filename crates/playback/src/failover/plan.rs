@@ -1,15 +1,15 @@
 //! The part of a trial that does not depend on its seed.
 
-use super::fault::{Fault, Leaders, is_fault};
-use raft::NodeId;
+use raft::{Configuration, NodeId};
 use scenario::Change;
-use sim::internal::{ActKind, Edit, ServerVerb, switches_manual};
+use scenario::limits::MAX_RECORDS;
+use sim::internal::{ActKind, Edit, switches_manual};
 use sim::{
-    Act, InitialLogs, LEADER, Script, ServerAct, SettingAct, Settings, Site, Span, Time,
-    TimedAction, Value, World,
+    Act, LEADER, Run, Script, ServerAct, SettingAct, Settings, Site, Span, Time, TimedAction,
+    Value, World,
 };
 
-/// The number of the longest election timeouts for which a trial waits after its fault, at least.
+/// The number of the longest election timeouts for which a trial waits for its last outage to end.
 const TIMEOUTS_TO_WAIT: u64 = 10;
 /// The number of those before a fault that the plan adds, at least.
 const TIMEOUTS_TO_SETTLE: u64 = 2;
@@ -19,16 +19,29 @@ const FIRST_SERVER: NodeId = NodeId::new(1).unwrap();
 /// The part of a trial that does not depend on its seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// The settings, the first seed, and the actions with the fault.
+    /// The settings, the first seed, and the actions.
     pub script: Script,
-    /// The measured fault.
-    pub fault: Fault,
-    /// True if the user's script had no fault.
+    /// The time of the last step that is more than a setting or a timeout.
+    pub last_step: Time,
+    /// True if the user's script had no such step, so that a crash of the leader was added.
     pub adds_fault: bool,
+    /// The crash that replaces the user's actions.
+    pub crash: Option<SiteCrash>,
     /// The server that is made to win the first election, unless the script sees to that. Otherwise a fault that
     /// names the leader by its number would hit a follower with most seeds.
-    first_leader: Option<NodeId>,
+    pub first_leader: Option<NodeId>,
     pub(super) end: Time,
+}
+
+/// The crash of a site in an otherwise healthy cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SiteCrash {
+    /// The site.
+    pub site: Site,
+    /// The server that must lead at that time: the site's first voter, or else the cluster's.
+    pub leader: NodeId,
+    /// The cluster's voters and learners.
+    pub members: Configuration,
 }
 
 /// The reason why a run cannot be repeated with other seeds.
@@ -67,56 +80,34 @@ fn is_numbered(act: &Act) -> bool {
 }
 
 impl Plan {
-    /// The plan for a user's script, which is played once to find its leader and its fault.
+    /// The plan for a user's script.
     pub(super) fn of(original: &Script, end: Time) -> Self {
         let mut script = original.clone();
-        let last_action = script.acts.last().map_or(Time::ZERO, |last| last.at);
-        let mut end = end.max(last_action);
+        let mut end = end.max(last_action(&script));
         let timeout = longest_timeout(&script, end);
-        let chooses_leader = starts_with_timeout(&script) || starts_with_leader(&script);
 
-        // The script's own timeout wins the first election of each trial, so it must here too.
-        let mut reference = original.clone();
-        reference.settings.raft.lease_reads &= !starts_with_timeout(original);
-        let leaders = Leaders::of(&reference, last_action + Span(TIMEOUTS_TO_WAIT * timeout.0));
-        let first_leader = leaders.first().unwrap_or(FIRST_SERVER);
-
-        let fault_time = leaders.fault_time(&script);
-        if fault_time.is_none() {
+        let last_step = script.acts.iter().rfind(|timed| !is_set_up(timed)).map(|timed| timed.at);
+        if last_step.is_none() {
             end = end.max(Time(TIMEOUTS_TO_SETTLE * timeout.0));
             script.acts.push(timed(end, ServerAct::Crash(LEADER).into()));
         }
 
-        let at = fault_time.unwrap_or(end);
-        let faults = script.acts.iter().filter(|timed| timed.at == at && is_fault(&timed.act));
-        let acts = faults.map(|timed| timed.act.clone()).collect();
+        let mut first_leader = None;
+        if !starts_with_timeout(original) && !starts_with_leader(original) {
+            let deadline = last_action(original) + Span(TIMEOUTS_TO_WAIT * timeout.0);
+            first_leader = Some(first_winner(original, deadline).unwrap_or(FIRST_SERVER));
+        }
         Self {
-            fault: Fault { at, acts, leader: leaders.before(at).unwrap_or(first_leader) },
-            adds_fault: fault_time.is_none(),
-            first_leader: if chooses_leader { None } else { Some(first_leader) },
             script,
+            last_step: last_step.unwrap_or(end),
+            adds_fault: last_step.is_none(),
+            crash: None,
+            first_leader,
             end,
         }
     }
 
-    /// The plan in which a site crashes while its first server leads. It keeps only this one's settings and seed.
-    pub(super) fn for_site(&self, site: &Site) -> Self {
-        let settings = Settings { start: InitialLogs::default(), ..self.settings() };
-        let at = Time(TIMEOUTS_TO_SETTLE * settings.election_timeout.most.0);
-        let leader = site.servers().iter().next().unwrap_or(FIRST_SERVER);
-        let crashes = ServerVerb::Crash.acts(site.servers());
-
-        let acts = crashes.iter().map(|act| timed(at, act.clone())).collect();
-        Self {
-            script: Script { settings, seed: self.script.seed, acts },
-            fault: Fault { at, acts: crashes, leader },
-            adds_fault: false,
-            first_leader: Some(leader),
-            end: at,
-        }
-    }
-
-    /// The same leader, fault and seeds with one difference.
+    /// The same leader, steps and seeds with one difference.
     pub(super) fn with(&self, change: Change, from: Option<Time>) -> Self {
         let mut plan = self.clone();
         if let Some(from) = from
@@ -140,16 +131,16 @@ impl Plan {
                 else {
                     return true;
                 };
-                *changed != setting || timed.at > self.fault.at
+                *changed != setting || timed.at > self.last_step
             });
         }
         plan
     }
 
-    /// The settings at the time of the fault.
+    /// The settings at the last step.
     #[must_use]
     pub fn settings(&self) -> Settings {
-        settings_at(&self.script, self.fault.at)
+        settings_at(&self.script, self.last_step)
     }
 
     /// The seed of the trial at this position.
@@ -158,39 +149,69 @@ impl Plan {
         self.script.seed.wrapping_add(position as u64)
     }
 
-    /// The time after the fault at which a trial without an acknowledgement is stuck.
+    /// The longest election timeout.
+    #[must_use]
+    pub fn timeout(&self) -> Span {
+        longest_timeout(&self.script, self.last_step)
+    }
+
+    /// The time up to which a trial counts new outages.
+    pub(super) fn observed_until(&self) -> Time {
+        self.end.max(last_action(&self.script) + self.timeout())
+    }
+
+    /// The time after that at which a trial with an open outage is stuck.
     #[must_use]
     pub fn longest_wait(&self) -> Span {
-        let timeout = longest_timeout(&self.script, self.fault.at);
-        Span(TIMEOUTS_TO_WAIT * timeout.0).max(self.end.since(self.fault.at))
+        Span(TIMEOUTS_TO_WAIT * self.timeout().0)
+    }
+
+    /// True if an action is part of a step. Those that prepare a site's crash are not.
+    pub(super) fn is_step(&self, timed: &TimedAction) -> bool {
+        let is_preparation = self.crash.is_some() && timed.at < self.last_step;
+        timed.at > Time::ZERO && timed.act.asks().is_none() && !is_preparation
     }
 
     /// A rough number of events in a trial: those of its heartbeats.
     #[must_use]
     pub fn estimated_events(&self) -> u64 {
         let settings = self.settings();
-        let duration = self.end + settings.election_timeout.most;
+        let duration = self.observed_until();
         duration.0 / settings.heartbeat.0.max(1) * 2 * u64::from(settings.servers)
     }
 
-    /// The actions of a trial, without its probes. Those after the start are delayed by `phase`.
-    pub(super) fn acts(&self, phase: Span) -> Vec<TimedAction> {
-        let mut acts = self.script.acts.clone();
-        for timed in acts.iter_mut().filter(|timed| timed.at > Time::ZERO) {
-            timed.at = timed.at + phase;
-        }
-
-        if let Some(leader) = self.first_leader {
-            let servers = self.script.settings.all();
-            let leader = if servers.contains(leader) { leader } else { FIRST_SERVER };
-            let position = acts.partition_point(|timed| timed.at == Time::ZERO);
-            acts.insert(position, timed(Time::ZERO, ServerAct::ElectionTimeout(leader).into()));
-        }
-        acts
+    /// The action that starts the first election, unless the script does. A smaller variant may lack its server.
+    pub(super) fn first_election(&self) -> Option<Act> {
+        let leader = self.first_leader?;
+        let leader =
+            if self.script.settings.all().contains(leader) { leader } else { FIRST_SERVER };
+        Some(ServerAct::ElectionTimeout(leader).into())
     }
 }
 
-const fn timed(at: Time, act: Act) -> TimedAction {
+fn last_action(script: &Script) -> Time {
+    script.acts.last().map_or(Time::ZERO, |last| last.at)
+}
+
+/// True for the actions that a script has even if it tests nothing: initial ones, requests, settings and timeouts.
+fn is_set_up(timed: &TimedAction) -> bool {
+    timed.at == Time::ZERO
+        || timed.act.asks().is_some()
+        || matches!(
+            ActKind::of(&timed.act),
+            ActKind::Setting(_) | ActKind::Server(ServerAct::ElectionTimeout(_))
+        )
+}
+
+fn first_winner(script: &Script, deadline: Time) -> Option<NodeId> {
+    let mut run = Run::new(script);
+    while run.world().leader().is_none() && run.world().record().number < MAX_RECORDS {
+        run.step(script, deadline)?;
+    }
+    run.world().leader()
+}
+
+pub(super) const fn timed(at: Time, act: Act) -> TimedAction {
     TimedAction { at, after: 0, act }
 }
 

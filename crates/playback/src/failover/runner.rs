@@ -1,73 +1,31 @@
 //! Plays one trial, and writes its script as it goes.
 
-use super::fault::is_fault;
+use super::client::{Acknowledgement, Client};
 use super::needless::NeedlessElections;
+use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, starts_with_leader};
-use super::probes::Probes;
-use super::trial::{Outcome, Period, Skip, Trial};
-use raft::{NodeId, Term};
+use super::trial::{Outage, Outcome, Skip, Trial};
+use raft::RequestId;
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
+use sim::internal::ActKind;
 use sim::{Act, Amount, Property, Refusal, Run, Script, Span, Time, TimedAction};
-use std::collections::VecDeque;
 
 impl Plan {
     /// Plays the trial at this position.
     #[must_use]
     pub fn play(&self, position: usize, needs_link: bool) -> Trial {
-        let seed = self.seed(position);
-        let phase = phase(self.settings().heartbeat, seed);
-        let fault_at = self.fault.at + phase;
-        let mut runner = Runner::new(self, seed, phase);
+        let mut runner = Runner::new(self, self.seed(position));
+        runner.play();
+        runner.into_trial(needs_link)
+    }
 
-        runner.play_until(Time(fault_at.0 - 1), |_| false);
-        let old_leader = runner.run.world().leader();
-        let leader_at_fault = runner.working_leader();
-        let skip = runner.inject_fault(self, fault_at);
-
-        let mut keeps_leader = leader_at_fault.is_some();
-        if skip.is_none() {
-            runner.probes.begin_failover(fault_at);
-            runner.play_until(fault_at + self.longest_wait(), |runner| {
-                keeps_leader &= runner.working_leader() == leader_at_fault;
-                runner.probes.resumed_by.is_some()
-            });
-        }
-        let wait = Period::new(fault_at, runner.now().max(fault_at));
-        let moment = ShareLink::to(Script::default(), runner.run.world());
-        let resumed_by = runner.probes.resumed_by;
-
-        if resumed_by.is_some() {
-            let deadline = runner.now() + self.longest_wait();
-            runner.play_until(deadline, |runner| runner.probes.write_after.is_some());
-        }
-        runner.probes.stop();
-        runner.play_until(self.end + phase, |_| false);
-
-        let outcome = match (skip, resumed_by) {
-            _ if runner.is_at_limit => Outcome::Skipped(Skip::TooLong),
-            (Some(skip), _) => Outcome::Skipped(skip),
-            (None, Some(_)) => Outcome::Resumed,
-            (None, None) => Outcome::Stuck,
-        };
-        Trial {
-            outcome,
-            wait,
-            write_before: runner.probes.write_before,
-            write_after: runner.probes.write_after,
-            old_leader: old_leader.map(NodeId::number),
-            leader: resumed_by.map(NodeId::number),
-            keeps_leader,
-            needless_elections: runner.needless.count,
-            first_needless_election: runner.needless.first.map(|time| time.0),
-            violation: runner.violation,
-            duration: runner.now().0,
-            link: if needs_link {
-                link::encode(&ShareLink { script: runner.script, ..moment }).ok()
-            } else {
-                None
-            },
-        }
+    /// The script of the first trial, and its end.
+    pub(super) fn first_script(&self) -> (Script, Time) {
+        let mut runner = Runner::new(self, self.seed(0));
+        runner.play();
+        let end = runner.now();
+        (runner.script, end)
     }
 }
 
@@ -77,22 +35,38 @@ const fn phase(heartbeat: Span, seed: u64) -> Span {
     Span(heartbeat.0 * (seed % 1_000 * 619 % 1_000) / 1_000)
 }
 
-struct Runner {
+struct Runner<'a> {
+    plan: &'a Plan,
+    phase: Span,
     /// The actions so far. Impossible ones are left out, because no link can name a server that a variant lacks.
     script: Script,
     run: Run,
-    /// The plan's actions to come.
-    planned: VecDeque<TimedAction>,
     /// The action that switches lease reads on after the first election. With them, fresh servers deny all votes.
     lease_switch: Option<Act>,
-    probes: Probes,
+    progress: Progress,
+    client: Client,
     needless: NeedlessElections,
     violation: Option<(u64, u8)>,
-    is_at_limit: bool,
+    skip: Option<Skip>,
 }
 
-impl Runner {
-    fn new(plan: &Plan, seed: u64, phase: Span) -> Self {
+/// The fate of the plan's actions so far. Positions and times are those in the plan's script.
+#[derive(Default)]
+struct Progress {
+    /// The position of the next action.
+    next: usize,
+    /// The times of the steps of which some action was possible.
+    steps: Vec<Time>,
+    /// The positions of the actions that were impossible, or that the leader rejected.
+    without_effect: Vec<usize>,
+    /// The membership changes that await their reply, each with its position.
+    changes: Vec<(RequestId, usize)>,
+    /// True if a server could not be added. Its absence is then a result of the trial, and no reason to skip it.
+    has_failed_to_add: bool,
+}
+
+impl<'a> Runner<'a> {
+    fn new(plan: &'a Plan, seed: u64) -> Self {
         let mut script = Script { settings: plan.script.settings, seed, acts: Vec::new() };
         let mut lease_switch = None;
         if script.settings.raft.lease_reads && !starts_with_leader(&script) {
@@ -102,12 +76,14 @@ impl Runner {
 
         let run = Run::new(&script);
         Self {
-            planned: plan.acts(phase).into(),
+            plan,
+            phase: phase(plan.settings().heartbeat, seed),
             lease_switch,
-            probes: Probes::new(Time(plan.fault.at.0 / 2)),
+            progress: Progress::default(),
+            client: Client::new(run.world(), plan.observed_until()),
             needless: NeedlessElections::new(run.world()),
             violation: None,
-            is_at_limit: false,
+            skip: None,
             script,
             run,
         }
@@ -117,71 +93,124 @@ impl Runner {
         self.run.world().now()
     }
 
-    const fn working_leader(&self) -> Option<(NodeId, Term)> {
-        self.needless.working_leader()
+    fn play(&mut self) {
+        self.perform_moment(Time::ZERO, Time::ZERO);
+        if let Some(act) = self.plan.first_election() {
+            self.perform_if_possible(Time::ZERO, act);
+        }
+
+        while let Some(timed) = self.plan.script.acts.get(self.progress.next)
+            && !self.is_at_limit()
+        {
+            // An action comes before the events and the write of its microsecond.
+            let at = timed.at + self.phase;
+            self.play_until(Time(at.0 - 1), |_| false);
+            self.perform_moment(timed.at, at);
+        }
+
+        let end = self.plan.observed_until() + self.phase;
+        self.play_until(end, |_| false);
+        self.play_until(end + self.plan.longest_wait(), Client::is_idle);
+
+        if self.is_at_limit() {
+            self.skip = Some(Skip::TooLong);
+        } else if self.client.writes.iter().all(|write| write.acknowledgement.is_none()) {
+            self.skip.get_or_insert(Skip::NoWrite);
+        }
     }
 
-    /// Plays events, planned actions and probes up to and including `end`, or until `is_done`.
-    fn play_until(&mut self, end: Time, mut is_done: impl FnMut(&Self) -> bool) {
-        while !self.is_at_limit && !is_done(self) {
-            let planned_at = self.planned.front().map_or(Time::NEVER, |timed| timed.at);
-            let next_at = planned_at.min(self.probes.due().unwrap_or(Time::NEVER));
+    fn is_at_limit(&self) -> bool {
+        self.run.world().record().number >= MAX_RECORDS
+            || self.script.acts.len() >= MAX_ACTS
+            || self.now() > LATEST
+    }
 
-            // An action comes before the events of its microsecond.
-            let has_time = next_at > self.now();
-            if has_time && self.run.step(&self.script, end.min(Time(next_at.0 - 1))).is_some() {
+    /// Plays events and the client's writes up to and including `end`, or until `is_done`.
+    fn play_until(&mut self, end: Time, is_done: fn(&Client) -> bool) {
+        while !self.is_at_limit() && !is_done(&self.client) {
+            let write_at = self.client.next_write_at();
+            let has_time = write_at > self.now();
+            if has_time && self.run.step(&self.script, end.min(Time(write_at.0 - 1))).is_some() {
                 self.observe();
-            } else if next_at > end {
-                return;
-            } else if next_at == planned_at {
-                self.perform_planned();
+            } else if write_at <= end {
+                self.write(write_at);
             } else {
-                self.send_probe(next_at);
+                return;
             }
         }
     }
 
-    /// Performs the actions at the time of the fault. Returns the reason why the trial cannot measure it, if any.
-    fn inject_fault(&mut self, plan: &Plan, at: Time) -> Option<Skip> {
-        let leader = self.run.world().leader();
-        let mut has_happened = false;
-        let mut lacks_server = false;
-        while let Some(timed) = self.planned.front().filter(|timed| timed.at == at)
-            && !self.is_at_limit
+    /// Performs at `at` the actions that the plan has at the time `planned`.
+    fn perform_moment(&mut self, planned: Time, at: Time) {
+        let plan = self.plan;
+        if let Some(crash) = plan.crash
+            && planned == plan.last_step
+            && self.run.world().leader() != Some(crash.leader)
         {
-            if is_fault(&timed.act) {
-                let verdict = self.run.world().allows(&timed.act);
-                has_happened |= verdict.is_ok();
-                lacks_server |= matches!(verdict, Err(Refusal::NoSuchServer(_)));
+            self.skip = Some(Skip::OtherLeader);
+        }
+
+        let mut is_step = false;
+        while let Some(timed) = plan.script.acts.get(self.progress.next)
+            && timed.at == planned
+            && !self.is_at_limit()
+        {
+            match self.run.world().allows(&timed.act) {
+                Ok(()) => self.perform_planned(timed, at),
+                Err(refusal) => self.leave_out(&timed.act, &refusal),
             }
-            self.perform_planned();
+            is_step |= plan.is_step(timed);
+            self.progress.next += 1;
         }
 
-        if leader.is_none() {
-            Some(Skip::NoLeader)
-        } else if !has_happened || lacks_server {
-            Some(Skip::Impossible)
-        } else if plan.fault.names_servers() && leader != Some(plan.fault.leader) {
-            Some(Skip::OtherLeader)
-        } else {
-            None
+        if is_step {
+            self.client.on_step(at);
         }
     }
 
-    fn perform_planned(&mut self) {
-        if let Some(TimedAction { at, act, .. }) = self.planned.pop_front()
-            && self.run.world().allows(&act).is_ok()
+    fn perform_planned(&mut self, timed: &TimedAction, at: Time) {
+        self.perform(at, timed.act.clone());
+        if self.plan.is_step(timed) {
+            self.progress.steps.push(timed.at);
+        }
+        if let ActKind::Member(_) = ActKind::of(&timed.act)
+            && let Some(request) = self.run.world().record().followed.request
         {
-            self.perform(at, act);
-            self.observe();
+            self.progress.changes.push((request, self.progress.next));
         }
+        self.observe();
     }
 
-    fn send_probe(&mut self, at: Time) {
-        let act = self.probes.take();
+    fn leave_out(&mut self, act: &Act, refusal: &Refusal) {
+        let progress = &mut self.progress;
+        let lacks_server =
+            matches!(refusal, Refusal::NoSuchServer(id) if !sim::roles().contains(*id));
+        if lacks_server && !progress.has_failed_to_add {
+            self.skip = Some(Skip::MissingServer);
+        }
+        progress.has_failed_to_add |= act.joins().is_some();
+        progress.without_effect.push(progress.next);
+    }
+
+    fn write(&mut self, at: Time) {
+        if self.run.world().leader().is_some()
+            && let Some(act) = self.lease_switch.take()
+        {
+            return self.perform_if_possible(at, act);
+        }
+
+        let act = self.client.begin_write();
         if self.run.world().allows(&act).is_ok() {
             self.perform(at, act);
-            self.probes.on_sent(self.run.world());
+            self.client.on_sent(self.run.world());
+            self.observe();
+        }
+        self.client.schedule_routine_write(self.run.world());
+    }
+
+    fn perform_if_possible(&mut self, at: Time, act: Act) {
+        if self.run.world().allows(&act).is_ok() {
+            self.perform(at, act);
             self.observe();
         }
     }
@@ -198,7 +227,10 @@ impl Runner {
     fn observe(&mut self) {
         let world = self.run.world();
         self.needless.update(world);
-        self.probes.update(world);
+        self.client.update(world);
+        for (request, outcome) in &world.record().followed.settled {
+            self.progress.on_reply(*request, outcome);
+        }
 
         if self.violation.is_none()
             && let Some((_, violation)) = world.broken().first()
@@ -206,13 +238,70 @@ impl Runner {
             let property = Property::ALL.iter().position(|it| *it == violation.property);
             self.violation = property.map(|position| (world.now().0, position as u8));
         }
+    }
 
-        if let Some(act) = self.lease_switch.take_if(|_| world.leader().is_some()) {
-            self.planned.push_front(TimedAction { at: world.now(), after: 0, act });
+    fn into_trial(mut self, needs_link: bool) -> Trial {
+        let now = self.now();
+        let waits = match self.skip {
+            Some(_) => Waits::default(),
+            None => Waits::of(&self.client.writes, self.plan.observed_until() + self.phase),
+        };
+        let unmeasured = Wait { from: self.plan.last_step + self.phase, ended_by: None };
+        let longest = waits.longest().unwrap_or(unmeasured);
+        let (write_before, write_after) = writes_around(&self.client.writes, longest.period(now));
+
+        let timeout = self.plan.timeout();
+        let outages = waits.outages.iter().map(|wait| Outage {
+            period: wait.period(now),
+            is_open: wait.ended_by.is_none(),
+            step: self.step_before(wait.from, timeout),
+        });
+        Trial {
+            outcome: match (self.skip, longest.ended_by) {
+                (Some(skip), _) => Outcome::Skipped(skip),
+                (None, Some(_)) => Outcome::Resumed,
+                (None, None) => Outcome::Stuck,
+            },
+            outages: outages.collect(),
+            wait: longest.period(now),
+            step: self.step_before(longest.from, timeout),
+            write_before,
+            write_after,
+            leader: longest.ended_by.map(|it| it.server.number()),
+            without_effect: core::mem::take(&mut self.progress.without_effect),
+            needless_elections: self.needless.count,
+            first_needless_election: self.needless.first.map(|time| time.0),
+            violation: self.violation,
+            duration: now.0,
+            link: if needs_link { self.into_link(longest.ended_by) } else { None },
         }
+    }
 
-        self.is_at_limit = world.record().number >= MAX_RECORDS
-            || self.script.acts.len() >= MAX_ACTS
-            || world.now() > LATEST;
+    /// The planned time of the last step that came at most `within` before this time.
+    fn step_before(&self, time: Time, within: Span) -> Option<u64> {
+        let steps = &self.progress.steps;
+        let step = *steps[..steps.partition_point(|step| *step + self.phase <= time)].last()?;
+        if time.since(step + self.phase) <= within { Some(step.0) } else { None }
+    }
+
+    /// The link to an acknowledgement, or else to the end.
+    fn into_link(self, moment: Option<Acknowledgement>) -> Option<String> {
+        let mut link = ShareLink::to(self.script, self.run.world());
+        if let Some(Acknowledgement { at, record, digest, .. }) = moment {
+            link.moment.time = at;
+            link.moment.record = record;
+            link.digest = digest.0 as u32;
+        }
+        link::encode(&link).ok()
+    }
+}
+
+impl Progress {
+    fn on_reply(&mut self, request: RequestId, outcome: &sim::Outcome) {
+        let Some(place) = self.changes.iter().position(|(id, _)| *id == request) else { return };
+        let (_, position) = self.changes.swap_remove(place);
+        if matches!(outcome, sim::Outcome::Refused | sim::Outcome::Failed { .. }) {
+            self.without_effect.push(position);
+        }
     }
 }

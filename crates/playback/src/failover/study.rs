@@ -5,7 +5,7 @@ use super::plan::{Obstacle, Plan};
 use super::trial::{Outcome, Trial};
 use scenario::link::{self, ShareLink};
 use scenario::{Change, Scenario};
-use sim::{Run, Script, Site, Time};
+use sim::{Run, Script, Time};
 
 /// The trials of all variants and sites.
 #[derive(Clone, Debug)]
@@ -25,8 +25,6 @@ pub struct Series {
     pub name: String,
     /// The difference from the original.
     pub change: Option<Change>,
-    /// The site whose crash replaces the user's actions.
-    pub site: Option<Site>,
     /// The plan.
     pub plan: Plan,
     /// The trials so far, by seed.
@@ -47,27 +45,29 @@ impl Study {
             return Err(obstacle);
         }
 
-        let sites = original.settings.sites;
-        options.site.take_if(|position| *position >= sites.len());
         options.changes.retain(|change| change.is_possible(&original.settings));
         let own_plan = Plan::of(&original, *options.until.get_or_insert(scenario.end));
+        let mut sites = Vec::new();
+        for plan in own_plan.for_sites() {
+            let name = plan.crash.map(|crash| crash.site.to_string()).unwrap_or_default();
+            sites.push(Series::new(name, None, plan));
+        }
 
-        let site = sites.iter().copied().find(|site| Some(site.position()) == options.site);
-        let base = site.map_or_else(|| own_plan.clone(), |site| own_plan.for_site(&site));
-        let from = if site.is_some() { None } else { options.from };
+        let selected = sites.iter().find(|series| series.site() == options.site);
+        let base = selected.map_or(own_plan, |series| series.plan.clone());
+        let from = if selected.is_some() { None } else { options.from };
+        options.site = selected.and_then(Series::site);
+
         let name = options.original_name(&base.settings());
-
-        let mut series = vec![Series::new(name, None, site, base.clone())];
+        let mut series = vec![Series::new(name, None, base.clone())];
         for change in &options.changes {
             let plan = base.with(*change, from);
             if let Some(obstacle) = Obstacle::of(&plan.script) {
                 return Err(obstacle);
             }
-            series.push(Series::new(change.to_string(), Some(*change), site, plan));
+            series.push(Series::new(change.to_string(), Some(*change), plan));
         }
-        for site in sites.iter() {
-            series.push(Series::new(site.to_string(), None, Some(*site), own_plan.for_site(site)));
-        }
+        series.append(&mut sites);
         Ok(Self { original, options, series })
     }
 
@@ -77,7 +77,7 @@ impl Study {
         &self.series[..=self.options.changes.len()]
     }
 
-    /// The crash of each site.
+    /// The crash of each site that has a member.
     #[must_use]
     pub fn sites(&self) -> &[Series] {
         &self.series[self.variants().len()..]
@@ -101,7 +101,7 @@ impl Study {
         (played, self.series.len() * self.options.seeds as usize)
     }
 
-    /// The fragment that opens this study in the page, with the original just before its fault. None if the page or
+    /// The fragment that opens this study in the page, with the original just before its last step. None if the page or
     /// a link cannot hold it.
     #[must_use]
     pub fn fragment(&self) -> Option<String> {
@@ -109,7 +109,7 @@ impl Study {
             return None;
         }
 
-        let moment = Time(self.series[0].plan.fault.at.0 - 1);
+        let moment = Time(self.series[0].plan.last_step.0 - 1);
         let mut run = Run::new(&self.original);
         while run.step(&self.original, moment).is_some() {
             if run.world().record().number > scenario::limits::MAX_RECORDS {
@@ -123,8 +123,14 @@ impl Study {
 }
 
 impl Series {
-    const fn new(name: String, change: Option<Change>, site: Option<Site>, plan: Plan) -> Self {
-        Self { name, change, site, plan, trials: Vec::new() }
+    const fn new(name: String, change: Option<Change>, plan: Plan) -> Self {
+        Self { name, change, plan, trials: Vec::new() }
+    }
+
+    /// The position of the site whose crash replaces the user's actions.
+    #[must_use]
+    pub fn site(&self) -> Option<usize> {
+        self.plan.crash.map(|crash| crash.site.position())
     }
 
     /// The number of trials with this outcome.

@@ -8,7 +8,7 @@ use super::trial::{Outcome, Trial};
 pub struct Distribution {
     /// The values in ascending order, each with the position of its trial.
     pub points: Vec<(u64, usize)>,
-    /// The number of trials that count. For the failover, stuck ones count as infinite and have no point.
+    /// The number of trials that count. For outages, stuck ones count as infinite and have no point.
     pub total: usize,
 }
 
@@ -16,12 +16,22 @@ impl Distribution {
     /// The distribution over these trials.
     #[must_use]
     pub fn of(trials: &[Trial], measure: Measure) -> Self {
+        Self::new(trials, &|trial| trial.value(measure), measure == Measure::Failover)
+    }
+
+    /// The distribution of the sum of each trial's outages.
+    #[must_use]
+    pub fn of_downtime(trials: &[Trial]) -> Self {
+        Self::new(trials, &Trial::downtime, true)
+    }
+
+    fn new(trials: &[Trial], value: &dyn Fn(&Trial) -> Option<u64>, counts_stuck: bool) -> Self {
         let mut points = Vec::new();
         let mut infinite = 0;
         for (position, trial) in trials.iter().enumerate() {
-            if let Some(value) = trial.value(measure) {
+            if let Some(value) = value(trial) {
                 points.push((value, position));
-            } else if measure == Measure::Failover && trial.outcome == Outcome::Stuck {
+            } else if counts_stuck && trial.outcome == Outcome::Stuck {
                 infinite += 1;
             }
         }
@@ -35,6 +45,13 @@ impl Distribution {
     pub fn percentile(&self, percent: usize) -> Option<u64> {
         let (value, _) = self.points.get(percentile_rank(self.total, percent))?;
         Some(*value)
+    }
+
+    /// The position of the trial that has this value.
+    #[must_use]
+    pub fn trial_at(&self, percent: usize) -> Option<usize> {
+        let (_, position) = self.points.get(percentile_rank(self.total, percent))?;
+        Some(*position)
     }
 }
 

@@ -7,20 +7,22 @@ use sim::{Span, Time};
 /// The result of one trial.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Trial {
-    /// The fate of writes after the fault.
+    /// The state of writes at the end.
     pub outcome: Outcome,
-    /// The time from the fault to the first acknowledgement of a later probe, or else to the end of the wait.
+    /// The outages, in order.
+    pub outages: Vec<Outage>,
+    /// The longest outage, or the longest wait of a step's write if that is longer. If stuck, the open outage.
     pub wait: Period,
-    /// The probe before the fault, if it was answered by then.
+    /// The planned time of the step that this wait follows.
+    pub step: Option<u64>,
+    /// The last acknowledged routine write before the wait.
     pub write_before: Option<Period>,
-    /// The last probe, if it was answered.
+    /// The first one after it.
     pub write_after: Option<Period>,
-    /// The number of the server that led when the fault came.
-    pub old_leader: Option<u8>,
-    /// The number of the server that acknowledged first.
+    /// The number of the server that ended the wait.
     pub leader: Option<u8>,
-    /// True if the same leader worked throughout the wait.
-    pub keeps_leader: bool,
+    /// The positions of the plan's actions that had no effect.
+    pub without_effect: Vec<usize>,
     /// The number of times that a working leader was deposed.
     pub needless_elections: u32,
     /// The first of those times.
@@ -33,14 +35,34 @@ pub struct Trial {
     pub link: Option<String>,
 }
 
-/// The fate of writes after the fault.
+/// The time from a failed write until that write or a later one is acknowledged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outage {
+    /// The observed time.
+    pub period: Period,
+    /// True if the trial ended first.
+    pub is_open: bool,
+    /// The planned time of the last step, if that came at most one election timeout earlier.
+    pub step: Option<u64>,
+}
+
+impl Outage {
+    /// The mark on the timeline.
+    #[must_use]
+    pub const fn bracket(&self) -> Bracket {
+        let kind = if self.is_open { BracketKind::Stuck } else { BracketKind::Failover };
+        Bracket { kind, period: self.period }
+    }
+}
+
+/// The state of writes at the end of a trial.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
-    /// A write was acknowledged.
+    /// Every outage has ended.
     Resumed,
-    /// No write was acknowledged in time.
+    /// The last outage has not ended.
     Stuck,
-    /// The trial does not measure the fault.
+    /// The trial measures no outage.
     Skipped(Skip),
 }
 
@@ -56,15 +78,15 @@ impl Outcome {
     }
 }
 
-/// The reason why a trial does not measure the fault.
+/// The reason why a trial measures no outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Skip {
-    /// The cluster had no leader when the fault came.
-    NoLeader,
-    /// The fault names servers, and the leader was not the original's.
+    /// No write was ever acknowledged.
+    NoWrite,
+    /// A site crashed under another leader than the planned one.
     OtherLeader,
-    /// The fault could not happen.
-    Impossible,
+    /// An action names a server that the variant lacks.
+    MissingServer,
     /// The trial reached a limit of a run.
     TooLong,
 }
@@ -91,10 +113,19 @@ impl Period {
 }
 
 impl Trial {
-    /// True if the trial does not measure the fault.
+    /// True if the trial measures no outage.
     #[must_use]
     pub const fn is_skipped(&self) -> bool {
         matches!(self.outcome, Outcome::Skipped(_))
+    }
+
+    /// The sum of all outages; none if the trial is stuck or skipped.
+    #[must_use]
+    pub fn downtime(&self) -> Option<u64> {
+        if self.outcome != Outcome::Resumed {
+            return None;
+        }
+        Some(self.outages.iter().map(|outage| outage.period.length().0).sum())
     }
 
     /// The value of a measure, if the trial has one.
@@ -143,7 +174,7 @@ pub struct Bracket {
 /// The meaning of a measured period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BracketKind {
-    /// The wait from the fault to an acknowledgement.
+    /// A wait that ends with an acknowledgement.
     Failover,
     /// A wait without an acknowledgement.
     Stuck,

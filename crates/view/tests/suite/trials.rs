@@ -78,7 +78,7 @@ fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
     }
     let own = store.visit();
     let before = study(&mut store);
-    assert!(before.report.answer.starts_with("If the leader freezes"));
+    assert!(before.report.answer.starts_with("The longest outage follows “pause"));
 
     send(&mut store, before.open(PlotPoint { curve: 1, rank: 3 }));
     assert!(!store.has_work(), "a trial would push the user's runs out of the recent ones");
@@ -128,4 +128,26 @@ fn manual_mode_gets_a_reason_until_it_is_undone() {
     assert!(Page::of(&mut store, false).trials.unwrap().obstacle.unwrap().contains("manual mode"));
     send(&mut store, Msg::Undo);
     assert_eq!(study(&mut store).report.variants.len(), 2);
+}
+
+#[test]
+fn each_row_opens_a_run_that_shows_its_number() {
+    let text = "raft-scenario 1\nat 0us timeout S1\nat 1s transfer S2\nat 2s crash S2\n";
+    let text = text.replace(' ', "%20").replace('\n', "%0A");
+    let mut store = open_and_tick(&format!("scenario/{text};compare;seeds.8"));
+    let report = study(&mut store).report;
+    let names: Vec<_> = report.steps.iter().map(|row| &row.name).collect();
+    assert_eq!(names, ["crash S2 at 2s", "transfer S2 at 1s"]);
+
+    let steps = report.steps.iter().map(|row| (row.worst, &row.cells[2]));
+    let variant = &report.variants[0];
+    for (example, cell) in
+        steps.chain([1, 2].map(|it| (variant.examples[it].unwrap(), &variant.cells[it])))
+    {
+        send(&mut store, TrialsMsg::Open(example, Measure::Failover));
+        let (period, _) =
+            Page::of(&mut store, false).panel_details.measured.clone().expect("a bracket");
+        assert_eq!(&view::internal::failover::rounded_time(period.length().0), cell);
+        assert_eq!(period.to, store.timeline().now().0);
+    }
 }

@@ -11,7 +11,7 @@ use scenario::say;
 use std::rc::Rc;
 use view::frame::CompareView;
 use view::internal::drawing::PlotDrawing;
-use view::internal::failover::{Measure, Note, Row, measure_name};
+use view::internal::failover::{Example, Measure, Note, Row, StepRow, measure_name, step_columns};
 use view::internal::{StudyView, TrialProgress, TrialsMsg, TrialsView};
 use view::words::Language;
 use web_sys::Element;
@@ -111,6 +111,8 @@ impl StudyPanel<'_> {
                 <p class="hint">{ report.plot.title }</p>
                 <Plot study={study.clone()} {language} dispatch={dispatch.clone()} />
                 { self.table() }
+                if !report.sites.is_empty() { <p class="hint">{ &report.site_caption }</p> }
+                if !report.steps.is_empty() { { self.steps() } }
                 <div>{ for report.notes.iter().map(|it| self.note(it)) }</div>
                 <p class="hint">{ &report.footer }</p>
                 <details class="hint">
@@ -141,7 +143,7 @@ impl StudyPanel<'_> {
     fn table(&self) -> Html {
         let report = &self.study.report;
         let variants = report.variants.iter().enumerate().map(|(it, row)| self.variant(it, row));
-        let sites = report.sites.iter().enumerate().map(|(it, row)| self.site(it, row));
+        let sites = report.sites.iter().map(|row| self.site(row));
         html! {
             <table>
                 <thead>
@@ -154,7 +156,7 @@ impl StudyPanel<'_> {
                 if !report.sites.is_empty() {
                     <tbody>
                         <tr>
-                            <th scope="rowgroup" colspan="5">{ say!(self.language, "trials-column-site") }</th>
+                            <th scope="rowgroup" colspan="6">{ say!(self.language, "trials-column-site") }</th>
                         </tr>
                         { for sites }
                     </tbody>
@@ -179,14 +181,42 @@ impl StudyPanel<'_> {
                 }
             </>
         };
-        table_row(name, row)
+        self.row(name, row)
     }
 
-    /// A site's row. Its button plots that site's crash, and then the run's own fault again.
-    fn site(&self, position: usize, row: &Row) -> Html {
-        let is_plotted = self.study.site == Some(position);
-        let msg = TrialsMsg::FailSite(if is_plotted { None } else { Some(position) });
-        table_row(choice("link", row.name.clone(), is_plotted, msg, self.dispatch), row)
+    /// A site's row. Its button plots that site's crash, and then the run's own steps again.
+    fn site(&self, row: &Row) -> Html {
+        let is_plotted = self.study.site == row.site;
+        let msg = TrialsMsg::FailSite(if is_plotted { None } else { row.site });
+        self.row(choice("link", row.name.clone(), is_plotted, msg, self.dispatch), row)
+    }
+
+    fn row(&self, name: Html, row: &Row) -> Html {
+        let cells = row.cells.iter().zip(row.examples).map(|(text, example)| match example {
+            Some(example) => self.opener(text, example),
+            None => text.into(),
+        });
+        table_row(name, cells.collect())
+    }
+
+    fn steps(&self) -> Html {
+        let heads = step_columns(self.language).map(|head| html! { <th scope="col">{ head }</th> });
+        html! {
+            <table class="trials-steps">
+                <thead><tr>{ for heads }</tr></thead>
+                <tbody>{ for self.study.report.steps.iter().map(|row| self.step(row)) }</tbody>
+            </table>
+        }
+    }
+
+    fn step(&self, row: &StepRow) -> Html {
+        table_row(self.opener(&row.name, row.worst), row.cells.iter().map(Html::from).collect())
+    }
+
+    /// A button that opens a trial.
+    fn opener(&self, label: &str, example: Example) -> Html {
+        let onclick = on_click(self.dispatch, TrialsMsg::Open(example, Measure::Failover));
+        html! { <button class="link" {onclick}>{ label.to_owned() }</button> }
     }
 
     fn note(&self, note: &Note) -> Html {
@@ -196,18 +226,18 @@ impl StudyPanel<'_> {
                 { &note.text }
                 if let Some(example) = note.example {
                     { " " }
-                    { button("link", label, TrialsMsg::Open(example, Measure::Failover), self.dispatch) }
+                    { self.opener(label, example) }
                 }
             </p>
         }
     }
 }
 
-fn table_row(name: Html, row: &Row) -> Html {
+fn table_row(name: Html, cells: Vec<Html>) -> Html {
     html! {
         <tr>
             <th scope="row">{ name }</th>
-            { for row.cells.iter().map(|cell| html! { <td>{ cell }</td> }) }
+            { for cells.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
         </tr>
     }
 }

@@ -6,7 +6,10 @@ use crate::failover::{Measure, Series};
 /// The first line.
 #[must_use]
 pub fn csv_header() -> String {
-    format!("name,seed,outcome,faultAt,{},leader,link\n", Measure::ALL.map(Measure::id).join(","))
+    format!(
+        "name,seed,outcome,faultAt,{},leader,link,downtime\n",
+        Measure::ALL.map(Measure::id).join(",")
+    )
 }
 
 /// The line of one trial. `home` is the address of the playground, and may be empty.
@@ -30,6 +33,7 @@ pub fn csv_row(series: &Series, position: usize, home: &str) -> String {
 
     fields.push(trial.leader.map(|number| format!("S{number}")).unwrap_or_default());
     fields.push(trial.fragment().map(|it| quoted(&format!("{home}#{it}"))).unwrap_or_default());
+    fields.push(trial.downtime().map(milliseconds).unwrap_or_default());
     fields.join(",") + "\n"
 }
 

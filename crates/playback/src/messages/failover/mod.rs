@@ -1,13 +1,16 @@
-//! A study of failover times as sentences, tables and CSV.
+//! A study of outages as sentences, tables and CSV.
 
+mod conditions;
 mod csv;
 mod notes;
 mod numbers;
 mod report;
 mod sentence;
+mod steps;
 
 pub use csv::{csv_header, csv_row};
-pub use notes::{Example, Note};
+pub use notes::{Example, Note, skip_reason};
 pub use numbers::{bracket_label, exact_time, grouped, rounded_time};
 pub use report::{Curve, Plot, Report, Row, measure_name};
-pub use sentence::obstacle_reason;
+pub use sentence::{obstacle_reason, step_phrase};
+pub use steps::{StepRow, step_columns};

@@ -1,12 +1,16 @@
 //! The notes below a study's tables: what its numbers leave out, and the trials that they do not show.
 
 use super::numbers::{grouped, long_time, rounded_time};
-use super::sentence::{lacks_majority, written};
+use super::sentence::lacks_majority;
 use crate::failover::{Outcome, Plan, Series, Skip, Study};
+use raft::NodeSet;
 use scenario::internal::typography::colon;
-use scenario::{Language, Profile, say};
+use scenario::{Language, say};
 use sim::internal::ActKind;
-use sim::{Act, Property, Time};
+use sim::{LinkAct, Property, Time};
+
+/// The number of lines without effect that get a note, in each series.
+const MAX_LINES_WITHOUT_EFFECT: usize = 4;
 
 /// A sentence about a study.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,6 +30,16 @@ pub struct Example {
     pub trial: usize,
     /// The time; none for the end of the wait.
     pub at: Option<Time>,
+    /// The position of the outage to show in the place of the longest wait.
+    pub outage: Option<usize>,
+}
+
+impl Example {
+    /// The longest wait of a trial.
+    #[must_use]
+    pub const fn of(series: usize, trial: usize) -> Self {
+        Self { series, trial, at: None, outage: None }
+    }
 }
 
 /// One series of a study, with the name by which a note starts.
@@ -43,7 +57,10 @@ impl Subject<'_> {
             Some(name) => [name, colon(self.language), text].concat(),
             None => text.to_owned(),
         };
-        Note { text, example: Some(Example { series: self.position, trial, at: at.map(Time) }) }
+        Note {
+            text,
+            example: Some(Example { at: at.map(Time), ..Example::of(self.position, trial) }),
+        }
     }
 
     pub(super) fn violations(&self) -> Option<Note> {
@@ -65,7 +82,6 @@ impl Subject<'_> {
     /// The notes about stuck and skipped trials.
     pub(super) fn unmeasured(&self) -> Vec<Note> {
         let Self { series, language, .. } = *self;
-        let wait = rounded_time(series.plan.longest_wait().0);
         let mut seen = Vec::new();
         let mut notes = Vec::new();
 
@@ -81,22 +97,92 @@ impl Subject<'_> {
                 Outcome::Stuck if lacks_majority(series) => {
                     say!(language, "trials-stuck-no-majority", count = count)
                 }
-                Outcome::Stuck => say!(language, "trials-stuck", count = count, time = wait),
-                Outcome::Skipped(Skip::NoLeader) => {
-                    say!(language, "trials-skip-no-leader", count = count)
+                // The answer has told the original's.
+                Outcome::Stuck if self.position == 0 => continue,
+                Outcome::Stuck => {
+                    say!(
+                        language,
+                        "trials-stuck",
+                        count = count,
+                        time = rounded_time(trial.duration)
+                    )
                 }
-                Outcome::Skipped(Skip::OtherLeader) => {
-                    let leader = series.plan.fault.leader;
-                    say!(language, "trials-skip-other-leader", count = count, leader = leader)
-                }
-                Outcome::Skipped(Skip::Impossible) => {
-                    say!(language, "trials-skip-impossible", count = count)
-                }
-                Outcome::Skipped(Skip::TooLong) => {
-                    say!(language, "trials-skip-limit", count = count)
+                Outcome::Skipped(skip) => {
+                    say!(
+                        language,
+                        "trials-skipped",
+                        count = count,
+                        reason = skip_reason(skip, language)
+                    )
                 }
             };
             notes.push(self.note(&text, position, None));
+        }
+        notes
+    }
+
+    /// The notes about the scenario's lines that had no effect in measured trials.
+    pub(super) fn lines_without_effect(&self) -> Vec<Note> {
+        let Series { plan, trials, .. } = self.series;
+        let mut affected: Vec<_> = trials.iter().enumerate().collect();
+        affected.retain(|(_, trial)| !trial.is_skipped() && !trial.without_effect.is_empty());
+        if affected.is_empty() {
+            return Vec::new();
+        }
+
+        let mut notes = Vec::new();
+        for moment in plan.script.acts.chunk_by(|one, next| one.at == next.at) {
+            let time = moment[0].at;
+            for (line, actions) in plan.lines_at(time) {
+                let mut examples = affected.clone();
+                examples.retain(|(_, trial)| {
+                    actions.clone().all(|it| trial.without_effect.contains(&it))
+                });
+                let Some(&(first, _)) = examples.first() else { continue };
+
+                if notes.len() == MAX_LINES_WITHOUT_EFFECT {
+                    let text = say!(self.language, "trials-no-effect-more");
+                    notes.push(self.note(text, first, Some(time.0)));
+                    return notes;
+                }
+                let text = say!(
+                    self.language,
+                    "trials-no-effect",
+                    acts = line,
+                    time = time,
+                    count = grouped(examples.len()),
+                    all = grouped(trials.len())
+                );
+                notes.push(self.note(&text, first, Some(time.0)));
+            }
+        }
+        notes
+    }
+
+    /// The ways in which another number of servers changes the meaning of the original's actions.
+    pub(super) fn differences(&self, original: &Plan) -> Vec<Note> {
+        let plan = &self.series.plan;
+        let servers = plan.script.settings.all();
+        let mut notes = Vec::new();
+        if let Some(leader) = plan.first_leader
+            && !servers.contains(leader)
+        {
+            let text = say!(self.language, "trials-other-first-leader", leader = leader);
+            notes.push(self.note(&text, 0, None));
+        }
+
+        let added = servers.without(original.script.settings.all());
+        for timed in &plan.script.acts {
+            let ActKind::Link(LinkAct::Partition(groups)) = ActKind::of(&timed.act) else {
+                continue;
+            };
+            let omitted = groups.iter().copied().fold(added, NodeSet::without);
+            if !omitted.is_empty() {
+                let text =
+                    say!(self.language, "trials-omitted", time = timed.at, servers = omitted);
+                notes.push(self.note(&text, 0, None));
+                break;
+            }
         }
         notes
     }
@@ -132,89 +218,13 @@ pub(super) fn duration(study: &Study, language: Language) -> Option<String> {
     })
 }
 
-/// The conditions under which the numbers hold.
-pub(super) fn conditions(study: &Study, language: Language) -> Vec<String> {
-    let plan = &study.series[0].plan;
-    let mut texts = Vec::new();
-    if plan.adds_fault {
-        texts.push(say!(language, "trials-added-fault", time = rounded_time(plan.fault.at.0)));
+/// The reason why a trial was skipped, as a clause.
+#[must_use]
+pub fn skip_reason(skip: Skip, language: Language) -> &'static str {
+    match skip {
+        Skip::NoWrite => say!(language, "trials-skip-no-write"),
+        Skip::OtherLeader => say!(language, "trials-skip-other-leader"),
+        Skip::MissingServer => say!(language, "trials-skip-missing"),
+        Skip::TooLong => say!(language, "trials-skip-limit"),
     }
-    texts.extend(other_actions(plan, language));
-    if let Some(from) = study.options.from.filter(|from| *from > plan.fault.at) {
-        texts.push(say!(language, "trials-late-change", from = from, fault = plan.fault.at));
-    }
-    if (2..100).contains(&study.options.seeds) {
-        texts.push(say!(language, "trials-few").to_owned());
-    }
-
-    for series in study.variants() {
-        for text in model_warnings(series, language) {
-            if !texts.contains(&text) {
-                texts.push(text);
-            }
-        }
-    }
-    texts
-}
-
-/// The sentence about the actions besides the fault. A later one comes first, because it may be what ends the wait.
-fn other_actions(plan: &Plan, language: Language) -> Option<String> {
-    let mut others: Vec<_> = plan.script.acts.iter().collect();
-    others.retain(|timed| {
-        let is_measured = timed.at == plan.fault.at && plan.fault.acts.contains(&timed.act);
-        let is_timeout =
-            matches!(ActKind::of(&timed.act), ActKind::Server(sim::ServerAct::ElectionTimeout(_)));
-        let is_setting = matches!(ActKind::of(&timed.act), ActKind::Setting(_));
-        let is_set_up = (is_timeout || is_setting) && timed.at < plan.fault.at;
-        !is_measured && !is_set_up && timed.act.asks().is_none()
-    });
-
-    let at = others.iter().find(|timed| timed.at > plan.fault.at).or(others.last())?.at;
-    let acts: Vec<&Act> = others.iter().filter(|it| it.at == at).map(|it| &it.act).collect();
-    Some(say!(language, "trials-other-actions", acts = written(plan, &acts, language), time = at))
-}
-
-/// The ways in which a real cluster would differ.
-fn model_warnings(series: &Series, language: Language) -> Vec<String> {
-    let plan = &series.plan;
-    let settings = plan.settings();
-    let mut texts = Vec::new();
-    if let Some(profile) = Profile::scaled_in(&settings) {
-        let real = profile.real().unwrap_or(profile).id;
-        texts.push(say!(
-            language,
-            "trials-scaled",
-            profile = profile.id,
-            slower = profile.slower,
-            real = real
-        ));
-    }
-    if settings.election_timeout.least == settings.election_timeout.most {
-        texts.push(say!(language, "trials-fixed-timeout", timeout = settings.election_timeout));
-    }
-
-    if 2 * settings.heartbeat.0 > settings.election_timeout.least.0 {
-        let timeout = settings.election_timeout;
-        texts.push(say!(
-            language,
-            "trials-slow-heartbeat",
-            heartbeat = settings.heartbeat,
-            timeout = timeout
-        ));
-    }
-    if settings.sites.is_empty() && settings.link.latency == sim::Settings::default().link.latency {
-        texts.push(say!(language, "trials-usual-latency", latency = settings.link.latency));
-    }
-
-    let cuts_links = plan.fault.acts.iter().any(|act| matches!(ActKind::of(act), ActKind::Link(_)));
-    if settings.raft.check_quorum && cuts_links && series.trials.iter().any(|it| !it.keeps_leader) {
-        texts.push(say!(language, "trials-etcd-step-down").to_owned());
-    }
-    texts
-}
-
-/// The warning about a disk fault. It belongs to the answer, because a real cluster may do the opposite.
-pub(super) fn disk_warning(plan: &Plan, language: Language) -> Option<String> {
-    let hits_disk = plan.fault.acts.iter().any(|act| matches!(ActKind::of(act), ActKind::Disk(_)));
-    hits_disk.then(|| say!(language, "trials-etcd-disk").to_owned())
 }

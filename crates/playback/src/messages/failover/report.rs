@@ -1,8 +1,10 @@
 //! Everything that the page, the CLI and a picture say about a study.
 
-use super::notes::{self, Note, Subject};
+use super::conditions;
+use super::notes::{self, Example, Note, Subject};
 use super::numbers::{grouped, rounded_time};
 use super::sentence;
+use super::steps::{self, StepRow};
 use crate::failover::{Distribution, Measure, Outcome, Series, Study};
 use crate::messages::change::change_names;
 use scenario::internal::typography::join;
@@ -14,7 +16,7 @@ const NONE: &str = "–";
 /// A study in words, as far as it has been played.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// The fault of the original, and its effect on writes.
+    /// The original's stuck trials, or else its longest outage.
     pub answer: String,
     /// The original's numbers of stuck and skipped trials.
     pub counts: String,
@@ -25,11 +27,15 @@ pub struct Report {
     /// The subject in which the variants differ.
     pub subject: &'static str,
     /// The heads of the cells of a row.
-    pub columns: [&'static str; 4],
+    pub columns: [&'static str; 5],
     /// The original, and each variant with a difference.
     pub variants: Vec<Row>,
     /// The crash of each site.
     pub sites: Vec<Row>,
+    /// The members of the cluster in which the sites crash.
+    pub site_caption: String,
+    /// The steps with the original's worst outages.
+    pub steps: Vec<StepRow>,
     /// The curves of the variants.
     pub plot: Plot,
     /// The stuck and skipped trials, the needless elections, and the conditions of this study.
@@ -43,8 +49,13 @@ pub struct Report {
 pub struct Row {
     /// The name, without the table's subject.
     pub name: String,
-    /// The share of trials that resumed, the median and the 99th percentile of the failover, and the write latency.
-    pub cells: [String; 4],
+    /// The share of trials that resumed, the median and the 99th percentile of the longest outage, the median
+    /// downtime, and the write latency.
+    pub cells: [String; 5],
+    /// For each cell, the trial that shows its value, if one does.
+    pub examples: [Option<Example>; 5],
+    /// The position of the site that crashes.
+    pub site: Option<usize>,
     /// The needless elections, with the observed time.
     pub needless: String,
 }
@@ -77,8 +88,9 @@ impl Report {
     pub fn of(study: &Study, language: Language) -> Self {
         let original = &study.series[0];
         let names = Names::of(study, language);
-        let rows = study.series.iter().zip(&names.short);
-        let mut variants: Vec<Row> = rows.map(|(it, name)| Row::of(it, name, language)).collect();
+        let rows = names.short.iter().enumerate();
+        let mut variants: Vec<Row> =
+            rows.map(|(it, name)| Row::of(study, it, name, language)).collect();
         let sites = variants.split_off(study.variants().len());
 
         let mut violations = Vec::new();
@@ -92,15 +104,16 @@ impl Report {
             let subject = Subject { position, series, name, language };
             violations.extend(subject.violations());
             notes.extend(subject.unmeasured());
+            notes.extend(subject.differences(&original.plan));
+            notes.extend(subject.lines_without_effect());
             notes.extend(subject.needless_elections());
         }
-        for text in notes::conditions(study, language) {
+        for text in conditions::conditions(study, language) {
             notes.push(Note { text, example: None });
         }
 
         let mut answer = vec![sentence::answer(original, language)];
-        answer.extend(sentence::awaited_action(original, language));
-        answer.extend(notes::disk_warning(&original.plan, language));
+        answer.extend(conditions::disk_warning(&original.plan, language));
         let mut footer = Vec::from_iter(notes::duration(study, language));
         footer.push(say!(language, "trials-client").to_owned());
         Self {
@@ -113,10 +126,13 @@ impl Report {
                 say!(language, "trials-column-resume"),
                 say!(language, "trials-column-median"),
                 "99%",
+                say!(language, "trials-column-total"),
                 say!(language, "trials-column-latency"),
             ],
             variants,
             sites,
+            site_caption: conditions::site_caption(study, language),
+            steps: steps::rows(original, language),
             plot: Plot::of(study, &names, language),
             notes,
             footer: join(footer),
@@ -169,7 +185,8 @@ impl Names {
 }
 
 impl Row {
-    fn of(series: &Series, name: &str, language: Language) -> Self {
+    fn of(study: &Study, position: usize, name: &str, language: Language) -> Self {
+        let series = &study.series[position];
         let all = series.trials.len();
         let resumed = series.count(Outcome::Resumed);
         let skipped = series.skipped();
@@ -191,20 +208,33 @@ impl Row {
         };
 
         let failover = Distribution::of(&series.trials, Measure::Failover);
-        let [median, slow] = [50, 99].map(|percent| match failover.percentile(percent) {
-            Some(time) => rounded_time(time),
-            None if failover.total == 0 => NONE.to_owned(),
-            None => say!(language, "trials-cell-stuck").to_owned(),
+        let [median, slow] = [50, 99].map(|percent| percentile(&failover, percent, language));
+        let total = percentile(&Distribution::of_downtime(&series.trials), 50, language);
+
+        let stuck = series.trials.iter().position(|trial| trial.outcome == Outcome::Stuck);
+        let [median_trial, slow_trial] = [50, 99].map(|percent| {
+            let trial = failover.trial_at(percent).or(stuck)?;
+            Some(Example::of(position, trial))
         });
         Self {
             name: name.to_owned(),
-            cells: [share, median, slow, latencies(series)],
+            cells: [share, median, slow, total, latencies(series)],
+            examples: [None, median_trial, slow_trial, None, None],
+            site: series.site(),
             needless: notes::needless_rate(series, language),
         }
     }
 }
 
-/// The median write latency before and after the fault: `14 → 53 ms`.
+fn percentile(times: &Distribution, percent: usize, language: Language) -> String {
+    match times.percentile(percent) {
+        Some(time) => rounded_time(time),
+        None if times.total == 0 => NONE.to_owned(),
+        None => say!(language, "trials-cell-stuck").to_owned(),
+    }
+}
+
+/// The median write latency before and after the longest outage: `14 → 53 ms`.
 fn latencies(series: &Series) -> String {
     let medians = [Measure::LatencyBefore, Measure::LatencyAfter]
         .map(|measure| Distribution::of(&series.trials, measure).percentile(50));

@@ -1,12 +1,16 @@
 //! The sentence that answers a study.
 
 use super::numbers::{grouped, rounded_time};
-use crate::failover::{Distribution, Measure, Obstacle, Outcome, Plan, Series};
-use scenario::internal::typography::comma;
+use crate::failover::{
+    CLIENT_TIMEOUT, Distribution, Measure, Obstacle, Outcome, Plan, Series, Trial,
+};
+use scenario::internal::typography::join;
 use scenario::{Language, say};
+use sim::Time;
 use sim::internal::quorum::{Count, Group};
-use sim::internal::{ActKind, ServerVerb, SiteAct};
-use sim::{Act, LEADER, ServerAct, Site};
+
+/// The number of a step's lines that a sentence or a table quotes.
+pub(super) const QUOTED_LINES: usize = 3;
 
 /// The reason why a run gets no trials, with the way out.
 #[must_use]
@@ -19,63 +23,94 @@ pub fn obstacle_reason(obstacle: Obstacle, language: Language) -> &'static str {
     }
 }
 
-/// The fault of a series, and its effect on writes.
+/// The worst that a series shows: its stuck trials, or else its longest outage.
 pub(super) fn answer(series: &Series, language: Language) -> String {
-    let fault = fault_clause(series, language);
-    let times = Distribution::of(&series.trials, Measure::Failover);
-    if times.total == 0 {
-        return say!(language, "trials-unmeasured").to_owned();
+    if let Some(sentence) = stuck(series, language) {
+        return sentence;
     }
 
-    let Some(median) = times.percentile(50).map(rounded_time) else {
-        let wait = rounded_time(series.plan.longest_wait().0);
-        return if lacks_majority(series) {
-            say!(language, "trials-no-majority", fault = fault)
-        } else if times.points.is_empty() {
-            say!(language, "trials-never", fault = fault, time = wait)
-        } else {
-            say!(language, "trials-seldom", fault = fault, time = wait)
-        };
+    let times = Distribution::of(&series.trials, Measure::Failover);
+    let Some(median) = times.trial_at(50).map(|position| &series.trials[position]) else {
+        return say!(language, "trials-unmeasured").to_owned();
+    };
+    if median.outages.is_empty() {
+        return rare_outages(series, language);
+    }
+
+    let is_outage = median.outages.iter().any(|outage| outage.period == median.wait);
+    let start = match median.step {
+        Some(step) if !is_outage => {
+            say!(language, "trials-longest-wait", step = step_phrase(&series.plan, step, language))
+        }
+        step => longest_outage(&series.plan, step, language),
+    };
+    join([start, resumption(&times, series, language)])
+}
+
+fn stuck(series: &Series, language: Language) -> Option<String> {
+    let stuck: Vec<&Trial> =
+        series.trials.iter().filter(|it| it.outcome == Outcome::Stuck).collect();
+    let time = rounded_time(stuck.iter().map(|trial| trial.duration).min()?);
+    let count = grouped(stuck.len());
+    let all = grouped(series.trials.len() - series.skipped());
+
+    // The table of steps tells several causes apart.
+    let common_step = stuck[0].step.filter(|step| stuck.iter().all(|it| it.step == Some(*step)));
+    let Some(step) = common_step else {
+        return Some(say!(language, "trials-never", count = count, all = all, time = time));
+    };
+    let step = step_phrase(&series.plan, step, language);
+    Some(say!(language, "trials-never-after", step = step, count = count, all = all, time = time))
+}
+
+/// The answer if the typical trial has no outage.
+fn rare_outages(series: &Series, language: Language) -> String {
+    let outages = series.trials.iter().flat_map(|trial| &trial.outages);
+    let Some(longest) = outages.max_by_key(|outage| outage.period.length()) else {
+        return say!(language, "trials-no-outage", time = rounded_time(CLIENT_TIMEOUT.0));
     };
 
-    if series.trials.iter().all(|trial| trial.keeps_leader || trial.is_skipped()) {
-        return say!(language, "trials-same-leader", fault = fault, median = median);
-    }
+    let share = say!(
+        language,
+        "trials-rare",
+        count = grouped(series.trials.iter().filter(|trial| !trial.outages.is_empty()).count()),
+        all = grouped(series.trials.len() - series.skipped()),
+        time = rounded_time(longest.period.length().0)
+    );
+    join([longest_outage(&series.plan, longest.step, language), share])
+}
 
-    // With fewer runs, the 99th percentile covers less than 99% of them.
-    let percent = if times.total < 100 { 100 } else { 99 };
-    match times.percentile(percent).map(rounded_time) {
-        Some(time) if times.total < series.trials.len() => say!(
-            language,
-            "trials-resume-measured",
-            fault = fault,
-            median = median,
-            time = time,
-            percent = percent
-        ),
-        Some(time) => say!(
-            language,
-            "trials-resume",
-            fault = fault,
-            median = median,
-            time = time,
-            percent = percent
-        ),
-        None => say!(language, "trials-resume-mostly", fault = fault, median = median),
+fn longest_outage(plan: &Plan, step: Option<u64>, language: Language) -> String {
+    match step {
+        Some(step) => say!(language, "trials-longest", step = step_phrase(plan, step, language)),
+        None => say!(language, "trials-longest-alone").to_owned(),
     }
 }
 
-/// The sentence about the scenario's last action within the median failover, which may be what ends it.
-pub(super) fn awaited_action(series: &Series, language: Language) -> Option<String> {
-    let plan = &series.plan;
-    let median = Distribution::of(&series.trials, Measure::Failover).percentile(50)?;
-    let actions = plan.script.acts.iter().filter(|timed| timed.act.asks().is_none());
-    let at =
-        actions.clone().rfind(|timed| (1..median).contains(&timed.at.since(plan.fault.at).0))?.at;
+/// The sentence about the typical and the slow trials, of which none is stuck.
+fn resumption(times: &Distribution, series: &Series, language: Language) -> String {
+    // With fewer runs, the 99th percentile covers less than 99% of them.
+    let percent = if times.total < 100 { 100 } else { 99 };
+    let median = rounded_time(times.percentile(50).unwrap_or_default());
+    let time = rounded_time(times.percentile(percent).unwrap_or_default());
 
-    let acts: Vec<&Act> = actions.filter(|timed| timed.at == at).map(|timed| &timed.act).collect();
-    let time = rounded_time(at.since(plan.fault.at).0);
-    Some(say!(language, "trials-includes", acts = written(plan, &acts, language), time = time))
+    if series.skipped() > 0 {
+        say!(language, "trials-resume-measured", median = median, time = time, percent = percent)
+    } else {
+        say!(language, "trials-resume", median = median, time = time, percent = percent)
+    }
+}
+
+/// The step with this planned time, in a sentence: `“crash S2” at 25s`.
+#[must_use]
+pub fn step_phrase(plan: &Plan, step: u64, language: Language) -> String {
+    let time = Time(step);
+    let acts = plan.step_text(time, QUOTED_LINES);
+    if plan.adds_fault && time == plan.last_step {
+        say!(language, "trials-step-added", acts = acts, time = time)
+    } else {
+        say!(language, "trials-step", acts = acts, time = time)
+    }
 }
 
 /// The numbers of stuck and skipped trials.
@@ -91,61 +126,9 @@ pub(super) fn counts(series: &Series, language: Language) -> String {
 
 /// True if the series is about a site without which no majority is left, and no trial contradicts that.
 pub(super) fn lacks_majority(series: &Series) -> bool {
-    let Some(site) = series.site else { return false };
-    let all = series.plan.script.settings.all();
-    let have = all.without(site.servers()).len();
-    let survivors = Count { have, of: all.len(), group: Group::Servers };
+    let Some(crash) = series.plan.crash else { return false };
+    let voters = crash.members.voters;
+    let have = voters.without(crash.site.servers()).len();
+    let survivors = Count { have, of: voters.len(), group: Group::Servers };
     !survivors.is_majority() && series.count(Outcome::Resumed) == 0
-}
-
-/// `If virginia crashes while it has the leader`.
-fn fault_clause(series: &Series, language: Language) -> String {
-    let plan = &series.plan;
-    let fault = &plan.fault;
-    let mut sites = plan.script.settings.sites.iter();
-    if let Some(site) = sites.find(|site| ServerVerb::Crash.acts(site.servers()) == fault.acts) {
-        return if site.servers().contains(fault.leader) {
-            say!(language, "trials-if-site", site = site)
-        } else {
-            say!(language, "trials-if-other-site", site = site, leader = fault.leader)
-        };
-    }
-
-    // Between sites, the result depends on where the leader is.
-    let has_sites = !plan.script.settings.sites.is_empty();
-    if let [act] = &fault.acts[..]
-        && !has_sites
-        && act.server().is_some_and(|server| server == LEADER || server == fault.leader)
-    {
-        if matches!(ActKind::of(act), ActKind::Server(ServerAct::Crash(_))) {
-            return say!(language, "trials-if-crash").to_owned();
-        }
-        if matches!(ActKind::of(act), ActKind::Server(ServerAct::Pause(_))) {
-            return say!(language, "trials-if-pause").to_owned();
-        }
-    }
-
-    let acts = written(plan, &fault.acts.iter().collect::<Vec<_>>(), language);
-    let mut measured = series.trials.iter().filter(|trial| !trial.is_skipped());
-    let has_one_leader = measured.all(|trial| trial.old_leader == Some(fault.leader.number()));
-    if has_one_leader && (fault.names_servers() || has_sites) {
-        say!(language, "trials-after-under", acts = acts, leader = fault.leader)
-    } else {
-        say!(language, "trials-after", acts = acts)
-    }
-}
-
-/// Simultaneous actions as a scenario writes them.
-pub(super) fn written(plan: &Plan, mut acts: &[&Act], language: Language) -> String {
-    let sites: Vec<Site> = plan.script.settings.sites.iter().copied().collect();
-    let mut texts = Vec::new();
-    while let Some(first) = acts.first() {
-        let (text, count) = match SiteAct::fold(acts, &sites).filter(|fold| fold.is_whole) {
-            Some(fold) => (fold.act.to_string(), fold.count),
-            None => (scenario::written(first), 1),
-        };
-        texts.push(text);
-        acts = &acts[count..];
-    }
-    texts.join(comma(language))
 }

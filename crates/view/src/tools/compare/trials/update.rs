@@ -6,7 +6,7 @@ use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::store::{Request, Store};
 use playback::Playback;
-use playback::internal::failover::{Example, Measure, Options, Study, csv_header, csv_row};
+use playback::internal::failover::{Example, Measure, Options, Outage, Study, csv_header, csv_row};
 use scenario::link::{self, LinkError};
 use scenario::{Change, Run};
 use sim::Time;
@@ -117,9 +117,10 @@ fn open_trial(store: &mut Store, example: Example, measure: Measure) {
     store.open_run(Run::Link(Box::new(link)));
     store.compare.trials.origin = Some(origin);
 
-    let bracket = trial.bracket(measure);
+    let outage = example.outage.and_then(|position| trial.outages.get(position));
+    let bracket = outage.map(Outage::bracket).or(trial.bracket(measure));
     let time = match measure {
-        Measure::Failover => None,
+        Measure::Failover => outage.map(|it| it.period.to),
         Measure::LatencyBefore | Measure::LatencyAfter => bracket.map(|it| it.period.to),
         Measure::NeedlessElections => trial.first_needless_election,
     };

@@ -115,7 +115,7 @@ impl StudyView {
     pub fn open(&self, point: PlotPoint) -> TrialsMsg {
         let plot = &self.report.plot;
         let (_, trial) = plot.curves[point.curve].values.points[point.rank];
-        TrialsMsg::Open(Example { series: point.curve, trial, at: None }, plot.measure)
+        TrialsMsg::Open(Example::of(point.curve, trial), plot.measure)
     }
 }
 
@@ -127,6 +127,13 @@ fn open_point(store: &Store, study: &Study, report: &Report) -> Option<PlotPoint
         let text = series.trials.get(position).and_then(|trial| trial.link.as_ref());
         text.is_some_and(|text| link::decode(text).is_ok_and(|link| link.script == *script))
     })?;
+
+    // A row of the steps can open another outage than the plotted one.
+    let plotted = study.series[curve].trials[position].bracket(Measure::Failover);
+    let shown = store.compare.trials.bracket;
+    if report.plot.measure == Measure::Failover && shown.is_some() && shown != plotted {
+        return None;
+    }
 
     let points = &report.plot.curves[curve].values.points;
     let rank = points.iter().position(|(_, trial)| *trial == position)?;

@@ -1,0 +1,180 @@
+//! The client of a trial. It stands beside the leader, and learns of a new one at once.
+//!
+//! Each write resets the followers' election timers: one every 10 ms makes etcd's failover 52 ms longer. So the client
+//! writes when something changes, and otherwise only together with a heartbeat.
+
+use raft::{NodeId, RequestId};
+use sim::{
+    Act, ClientAct, Digest, Outcome, RequestLife, RequestStatus, Response, Span, Target, Time,
+    World,
+};
+
+/// The pause after a successful routine write.
+const PAUSE: Span = Span::ms(1_000);
+/// The number of those writes above which the pause grows, so that a long run stays within its limit of actions.
+const MAX_ROUTINE_WRITES: u64 = 2_000;
+
+/// The reason for a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Trigger {
+    /// A step of the scenario.
+    Step,
+    /// A random fault, or a change of the leader.
+    Change,
+    /// The passing of time.
+    Routine,
+}
+
+/// One write, also if it found no leader.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Write {
+    pub(super) at: Time,
+    pub(super) trigger: Trigger,
+    pub(super) acknowledgement: Option<Acknowledgement>,
+    is_pending: bool,
+}
+
+/// The reply to a successful write, with the moment that a link to it needs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Acknowledgement {
+    pub(super) at: Time,
+    pub(super) server: NodeId,
+    pub(super) record: u64,
+    pub(super) digest: Digest,
+}
+
+pub(super) struct Client {
+    pub(super) writes: Vec<Write>,
+    /// The request of each write that reached a server, with the position of that write.
+    requests: Vec<(RequestId, usize)>,
+    /// The next write, unless the client waits for a reply or a leader.
+    next: Option<(Time, Trigger)>,
+    leader: Option<NodeId>,
+    /// The time of one of that leader's heartbeats.
+    heartbeat_at: Time,
+    pause: Span,
+    /// The number of the world's ended requests that were read.
+    seen: usize,
+}
+
+impl Client {
+    /// The client of a trial that is observed until `end`.
+    pub(super) fn new(world: &World, end: Time) -> Self {
+        let mut client = Self {
+            writes: Vec::new(),
+            requests: Vec::new(),
+            next: None,
+            leader: None,
+            heartbeat_at: Time::ZERO,
+            pause: PAUSE.max(Span(end.0 / MAX_ROUTINE_WRITES)),
+            seen: 0,
+        };
+        client.follow_leader(world);
+        client
+    }
+
+    pub(super) fn next_write_at(&self) -> Time {
+        self.next.map_or(Time::NEVER, |(at, _)| at)
+    }
+
+    /// True if the last write was an acknowledged routine one, and nothing has changed since.
+    pub(super) fn is_idle(&self) -> bool {
+        matches!(self.next, Some((_, Trigger::Routine)))
+            && self.writes.last().is_some_and(Write::is_routine_success)
+    }
+
+    /// Schedules the write that follows a step. It replaces any other of that moment.
+    pub(super) const fn on_step(&mut self, at: Time) {
+        self.next = Some((at, Trigger::Step));
+    }
+
+    /// Begins the scheduled write, and returns its action.
+    pub(super) fn begin_write(&mut self) -> Act {
+        let (at, trigger) = self.next.take().expect("a scheduled write");
+        self.writes.push(Write { at, trigger, acknowledgement: None, is_pending: false });
+
+        let value = self.requests.len() + 1;
+        ClientAct::Put("probe".to_owned(), value.to_string(), Target::Leader).into()
+    }
+
+    /// Notes that the world's last record has sent that write.
+    pub(super) fn on_sent(&mut self, world: &World) {
+        if let Some(id) = world.record().followed.request {
+            let position = self.writes.len() - 1;
+            self.requests.push((id, position));
+            self.writes[position].is_pending = true;
+        }
+    }
+
+    /// Takes in the world's last record.
+    pub(super) fn update(&mut self, world: &World) {
+        let record = world.record();
+        if record.did.is_some() {
+            self.next = Some((world.now(), Trigger::Change));
+        }
+        if record.followed.change.is_some() {
+            self.follow_leader(world);
+        }
+
+        if world.ended() > self.seen {
+            for request in world.ended_from(self.seen) {
+                self.on_reply(request, world);
+            }
+            self.seen = world.ended();
+            self.schedule_routine_write(world);
+        }
+    }
+
+    fn follow_leader(&mut self, world: &World) {
+        if world.leader() != self.leader {
+            self.leader = world.leader();
+            self.heartbeat_at = world.now();
+            self.next = Some((world.now(), Trigger::Change));
+        }
+    }
+
+    fn on_reply(&mut self, request: &RequestLife, world: &World) {
+        // The scenario's client settings can make the simulator retry a write under another number.
+        let id = request.again.unwrap_or(request.id);
+        let Ok(place) = self.requests.binary_search_by_key(&id, |(id, _)| *id) else { return };
+        let write = &mut self.writes[self.requests[place].1];
+
+        write.is_pending = false;
+        if is_acknowledged(request) {
+            write.acknowledgement.get_or_insert(Acknowledgement {
+                at: world.now(),
+                server: request.server,
+                record: world.record().number,
+                digest: world.digest(),
+            });
+        }
+    }
+
+    /// Schedules a write with a later heartbeat, unless the client has another to send or to wait for.
+    pub(super) fn schedule_routine_write(&mut self, world: &World) {
+        let Some(last) = self.writes.last() else { return };
+        if self.next.is_some() || last.is_pending || self.leader.is_none() {
+            return;
+        }
+
+        let pause = if last.is_routine_success() { self.pause } else { Span(1) };
+        let earliest = world.now().max(last.at + pause);
+        let interval = world.settings().heartbeat.0.max(1);
+        let beats = earliest.since(self.heartbeat_at).0.div_ceil(interval);
+        self.next = Some((self.heartbeat_at + Span(beats * interval), Trigger::Routine));
+    }
+}
+
+impl Write {
+    pub(super) fn is_routine_success(&self) -> bool {
+        self.trigger == Trigger::Routine && self.acknowledgement.is_some()
+    }
+}
+
+fn is_acknowledged(request: &RequestLife) -> bool {
+    matches!(
+        &request.life,
+        RequestStatus::Settled { outcome: Outcome::Acknowledged { response, .. }, .. }
+            if *response != Response::NoSession
+    )
+}

@@ -1,0 +1,101 @@
+//! The conditions under which a study's numbers hold, and the ways in which a real cluster would differ.
+
+use super::numbers::rounded_time;
+use crate::failover::{Plan, Series, Study};
+use scenario::{Language, Profile, say};
+use sim::internal::ActKind;
+
+/// The conditions under which the numbers hold.
+pub(super) fn conditions(study: &Study, language: Language) -> Vec<String> {
+    let plan = &study.series[0].plan;
+    let mut texts = Vec::new();
+    if plan.adds_fault {
+        texts.push(say!(language, "trials-added-fault", time = rounded_time(plan.last_step.0)));
+    }
+    if let Some(crash) = plan.crash {
+        texts.push(say!(language, "trials-site-plotted", site = crash.site, leader = crash.leader));
+    }
+    if !study.sites().is_empty() && plan.sets_links_later() {
+        texts.push(say!(language, "trials-site-links").to_owned());
+    }
+    if let Some(from) = study.options.from.filter(|from| *from > plan.last_step) {
+        texts.push(say!(language, "trials-late-change", from = from, fault = plan.last_step));
+    }
+    if (2..100).contains(&study.options.seeds) {
+        texts.push(say!(language, "trials-few").to_owned());
+    }
+
+    for series in study.variants() {
+        for text in model_warnings(series, language) {
+            if !texts.contains(&text) {
+                texts.push(text);
+            }
+        }
+    }
+    texts
+}
+
+/// The cluster in which the sites crash; empty without sites.
+pub(super) fn site_caption(study: &Study, language: Language) -> String {
+    let Some(crash) = study.sites().first().and_then(|series| series.plan.crash) else {
+        return String::new();
+    };
+
+    let voters = crash.members.voters;
+    let learners = crash.members.learners;
+    if learners.is_empty() {
+        say!(language, "trials-site-voters", voters = voters)
+    } else {
+        say!(language, "trials-site-learners", voters = voters, learners = learners)
+    }
+}
+
+/// The ways in which a real cluster would differ.
+fn model_warnings(series: &Series, language: Language) -> Vec<String> {
+    let plan = &series.plan;
+    let settings = plan.settings();
+    let mut texts = Vec::new();
+    if let Some(profile) = Profile::scaled_in(&settings) {
+        let real = profile.real().unwrap_or(profile).id;
+        texts.push(say!(
+            language,
+            "trials-scaled",
+            profile = profile.id,
+            slower = profile.slower,
+            real = real
+        ));
+    }
+    if settings.election_timeout.least == settings.election_timeout.most {
+        texts.push(say!(language, "trials-fixed-timeout", timeout = settings.election_timeout));
+    }
+
+    if 2 * settings.heartbeat.0 > settings.election_timeout.least.0 {
+        let timeout = settings.election_timeout;
+        texts.push(say!(
+            language,
+            "trials-slow-heartbeat",
+            heartbeat = settings.heartbeat,
+            timeout = timeout
+        ));
+    }
+    if settings.sites.is_empty() && settings.link.latency == sim::Settings::default().link.latency {
+        texts.push(say!(language, "trials-usual-latency", latency = settings.link.latency));
+    }
+
+    let cuts_links =
+        plan.script.acts.iter().any(|it| matches!(ActKind::of(&it.act), ActKind::Link(_)));
+    if settings.raft.check_quorum
+        && cuts_links
+        && series.trials.iter().any(|it| !it.outages.is_empty())
+    {
+        texts.push(say!(language, "trials-etcd-step-down").to_owned());
+    }
+    texts
+}
+
+/// The warning about a disk fault. It belongs to the answer, because a real cluster may do the opposite.
+pub(super) fn disk_warning(plan: &Plan, language: Language) -> Option<String> {
+    let hits_disk =
+        plan.script.acts.iter().any(|it| matches!(ActKind::of(&it.act), ActKind::Disk(_)));
+    hits_disk.then(|| say!(language, "trials-etcd-disk").to_owned())
+}
