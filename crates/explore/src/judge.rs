@@ -227,7 +227,7 @@ pub(crate) fn stall_shown_at(script: &Script) -> Time {
 /// The time at which all servers must agree.
 pub(crate) fn quiet_end(script: &Script) -> Time {
     let last = script.acts.last().map_or(Time::ms(300), |timed| timed.at.max(Time::ms(300)));
-    last + Span(TIMEOUTS * script.settings.election_timeout.most.0)
+    last + Span(TIMEOUTS * script.settings.longest_timeout().0)
 }
 
 /// True if a cluster with this script must agree in the end. A server that was removed, or whose

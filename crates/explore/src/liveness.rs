@@ -99,7 +99,7 @@ impl LivenessWatch {
 
     fn without_leader(&mut self, world: &World, calm_from: Time) -> Option<Liveness> {
         self.stable = None;
-        let timeout = world.settings().election_timeout.most;
+        let timeout = world.settings().longest_timeout();
         if world.next().is_some() {
             if world.now() <= calm_from + Span(TIMEOUTS * timeout.0) {
                 return None;
@@ -129,7 +129,7 @@ impl LivenessWatch {
         let has_dropped_write =
             self.dropped.is_some_and(|(of, index)| of == term && leader.commit_index() < index);
         if has_committed(leader, world) && !has_dropped_write {
-            let is_settled = now > *since + settings.election_timeout.most + settings.heartbeat;
+            let is_settled = now > *since + settings.longest_timeout() + settings.heartbeat;
             return if is_settled { Some(Liveness::Live) } else { None };
         }
 
@@ -203,7 +203,7 @@ fn calm_from(world: &World) -> Time {
     let timers = running(world).filter_map(|it| it.running()?.runs(Timer::Heartbeat));
     let ends = arrivals.chain(timers.map(|(_, end)| end));
     let elections = running(world).filter_map(|it| it.running()?.runs(Timer::Election));
-    let timeout = world.settings().election_timeout.most;
+    let timeout = world.settings().longest_timeout();
     let overlong = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
     ends.chain(overlong).fold(world.now().max(sim::internal::links_clear_at(world)), Time::max)
 }

@@ -46,6 +46,7 @@ fn settings(level: Level, seed: u64, dice: &mut Dice) -> Settings {
         raft.snapshot_chunk = dice.one_of(&[8, 16_384]);
         raft.catch_up_rounds = dice.one_of(&[0, 0, 3]);
         settings.clients.sessions = dice.one_of(&[0, 5]);
+        settings = common::with_real_mechanisms(settings, seed);
     }
     if level == Level::Broken {
         let switches: Vec<_> = Rule::ALL.iter().filter(|rule| rule.can_be_off()).collect();

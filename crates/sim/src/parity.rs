@@ -39,7 +39,16 @@ const UNVARIED: u64 = 260;
 const UNFORCED: u64 = 262;
 /// The last run without edits.
 const UNEDITED: u64 = 266;
-const RUNS: u64 = 272;
+/// The last run without the mechanisms of real systems. Those after it start with all of them, and end with none.
+const IDEALIZED: u64 = 272;
+const RUNS: u64 = 278;
+const REAL_MECHANISMS: [(&str, Amount); 5] = [
+    ("disk tail", Amount::Share(100_000)),
+    ("disk tail-length", Amount::Span(Span::ms(120))),
+    ("disk blocking", Amount::Switch(true)),
+    ("raft polling", Amount::Switch(true)),
+    ("raft fast-step-down", Amount::Switch(true)),
+];
 const VARIANTS: [&str; 3] = ["raft early-step-down", "raft ignore-stale", "raft early-vote"];
 const ACTS: u64 = 100;
 
@@ -75,6 +84,14 @@ fn script(seed: u64) -> Script {
         }
         let act = if seed <= WRITTEN {
             Some(act(run.world(), count, draw))
+        } else if seed > IDEALIZED {
+            match count
+                .checked_sub(80)
+                .and_then(|position| real_mechanisms().nth(position as usize))
+            {
+                Some((setting, _)) => crate::internal::set(setting.name, setting.unsaid),
+                None => any_act(run.world(), count, draw),
+            }
         } else if UNEDITED < seed && count % 2 == 0 {
             any_edit(run.world(), draw(0)).map(Edit::act)
         } else if UNFORCED < seed && (count % 20 == 14 || count % 20 == 15) {
@@ -117,6 +134,9 @@ fn settings(seed: u64) -> Settings {
         },
         disk_sync: SpanRange { least: Span::ZERO, most: Span::ms(nth(&[3, 0, 40], 2)) },
         clients: ClientSettings::default(),
+        disk_tail_ppm: 0,
+        disk_tail: Span::ms(200),
+        disk_blocking: false,
         group_wait: Span::ZERO,
         batch_wait: Span::ZERO,
         sites: Sites::default(),
@@ -128,6 +148,8 @@ fn settings(seed: u64) -> Settings {
         early_step_down: false,
         ignore_stale: false,
         early_vote: false,
+        polling: false,
+        fast_step_down: false,
         start: InitialLogs::default(),
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
@@ -174,6 +196,12 @@ fn drawn_settings() -> impl Iterator<Item = &'static Setting> + Clone {
     Setting::ALL.iter().filter(|setting| setting.number <= 35)
 }
 
+fn real_mechanisms() -> impl Iterator<Item = (&'static Setting, Amount)> {
+    REAL_MECHANISMS.into_iter().filter_map(|(name, amount)| {
+        Some((Setting::ALL.iter().find(|setting| setting.name == name)?, amount))
+    })
+}
+
 /// Settings of which about every third is not as usual.
 fn any_settings(seed: u64) -> Settings {
     let draw = |what| Draws::new(seed).word(Purpose::Act, what, ACTS);
@@ -184,6 +212,14 @@ fn any_settings(seed: u64) -> Settings {
             setting.set(&mut settings, any_amount(setting.bounds, draw(64 + number)));
         }
     }
+    if seed > IDEALIZED {
+        settings.raft.check_quorum = true;
+        for (setting, amount) in real_mechanisms() {
+            setting.set(&mut settings, amount);
+        }
+        return settings;
+    }
+
     settings.raft.paxos = (OF_RAFT + 1..=OF_PAXOS).contains(&seed);
     settings.repairs_losses = OF_PAXOS < seed;
     settings.manual = AUTOMATIC < seed;

@@ -166,8 +166,13 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         heartbeat: _,
         link: _,
         disk_sync: _,
+        disk_tail_ppm: _,
+        disk_tail: _,
+        disk_blocking: _,
         group_wait: _,
         batch_wait: _,
+        polling: _,
+        fast_step_down: _,
         repairs_losses: _,
         revision: _,
         manual: _,
@@ -210,6 +215,7 @@ const fn obstacle_of_fault(fault: ServerFault) -> Option<Obstacle> {
         ServerFault::CorruptDisk(_) => Some(Obstacle::CorruptDisk),
         ServerFault::Down
         | ServerFault::Frozen
+        | ServerFault::Blocked
         | ServerFault::SlowDisk
         | ServerFault::StalledDisk
         | ServerFault::FullDisk

@@ -50,6 +50,12 @@ const MODES: &[Mode] = &[
         actions: &[],
         causes: &["ignore-stale"],
     },
+    Mode {
+        name: "real mechanisms",
+        settings: "raft polling on\nraft fast-step-down on\ndisk blocking on\ndisk tail 10%\ndisk tail-length 60ms",
+        actions: &[],
+        causes: &[],
+    },
     Mode { name: USER_SERVER, settings: "", actions: &[], causes: &["user server", "program"] },
     Mode { name: "Paxos", settings: "raft paxos on", actions: &[], causes: &["Paxos"] },
     Mode {

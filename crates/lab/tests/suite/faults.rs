@@ -11,9 +11,10 @@ use view::store::Store;
 use view::words::Language;
 
 /// The actions that cause a fault of S2, and the word that names it.
-const SERVER_FAULTS: [(&str, &str); 10] = [
+const SERVER_FAULTS: [(&str, &str); 11] = [
     ("crash S2", "down"),
     ("pause S2", "frozen"),
+    ("set disk blocking on; at 500ms set disk sync 600ms; at 500ms put y 1", "blocked"),
     ("disk S2 slow", "slow"),
     ("disk S2 stalled", "stalled"),
     ("disk S2 full", "full"),

@@ -241,6 +241,6 @@ fn settings_at(script: &Script, time: Time) -> Settings {
 
 /// The longer of the election timeouts at this time and at the end of the script.
 fn longest_timeout(script: &Script, time: Time) -> Span {
-    let last = settings_at(script, Time::NEVER).election_timeout.most;
-    settings_at(script, time).election_timeout.most.max(last)
+    let last = settings_at(script, Time::NEVER).longest_timeout();
+    settings_at(script, time).longest_timeout().max(last)
 }

@@ -48,8 +48,9 @@ pub enum Condition {
     Apart { leader: NodeId, servers: NodeSet },
     /// A leader reaches a majority.
     Leads { leader: NodeId, term: Term, up: Count },
-    /// The voters that are down, those that are frozen, and the sites whose servers are all down.
-    Absent { down: NodeSet, frozen: NodeSet, sites: Vec<Site> },
+    /// The voters that are down, those that are frozen, of those the ones that only a sync blocks, and
+    /// the sites whose servers are all down.
+    Absent { down: NodeSet, frozen: NodeSet, blocked: NodeSet, sites: Vec<Site> },
     /// The leader's own site has a majority.
     LocalMajority(Site),
     /// The leader's nearest majority needs a site that is this round trip away.

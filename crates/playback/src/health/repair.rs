@@ -3,8 +3,9 @@
 use super::condition::Condition;
 use super::survey::Survey;
 use raft::NodeId;
+use sim::internal::quorum::servers_where;
 use sim::internal::{ServerVerb, recoveries};
-use sim::{Act, DiskAct, DiskState, LinkAct, MessageAct, MessageId, ServerAct, Site};
+use sim::{Act, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Server, ServerAct, Site};
 
 /// An action that could help.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +40,9 @@ impl Repair {
             sites.retain(|site| site.servers().without(survey.absent()).is_empty());
             let servers =
                 survey.absent().iter().flat_map(|id| [Self::Unfreeze(id), Self::Restart(id)]);
-            sites.into_iter().map(Self::RestartSite).chain(servers).find(is_possible)
+            let blocked = servers_where(world, Server::is_frozen).and(survey.absent());
+            let disks = blocked.iter().map(Self::Disk);
+            sites.into_iter().map(Self::RestartSite).chain(servers).chain(disks).find(is_possible)
         };
         let recover = || {
             let survivor = survey.best_survivor()?;

@@ -283,7 +283,8 @@ impl<'a> Survey<'a> {
 
         let mut sites = self.world.settings().sites.among(self.world.all());
         sites.retain(|site| site.servers().without(down).is_empty());
-        Condition::Absent { down, frozen, sites }
+        let blocked = frozen.without(servers_where(self.world, Server::is_paused));
+        Condition::Absent { down, frozen, blocked, sites }
     }
 
     /// The site for which the leader's writes wait.

@@ -20,6 +20,7 @@ pub fn fault_label(fault: ServerFault, language: Language) -> Option<String> {
     Some(match fault {
         ServerFault::Down => return None,
         ServerFault::Frozen => say!(language, "frozen").to_owned(),
+        ServerFault::Blocked => say!(language, "blocked").to_owned(),
         ServerFault::CorruptDisk(index) => say!(language, "corrupt-at", index = index),
         ServerFault::SlowDisk => say!(language, "mark.disk-slow").to_owned(),
         ServerFault::StalledDisk => say!(language, "mark.disk-stalled").to_owned(),
@@ -173,6 +174,7 @@ fn server_phrase(id: NodeId, fault: ServerFault, language: Language) -> String {
     match fault {
         ServerFault::Down => say!(language, "fault-down", server = id),
         ServerFault::Frozen => say!(language, "fault-frozen", server = id),
+        ServerFault::Blocked => say!(language, "fault-blocked", server = id),
         ServerFault::CorruptDisk(_) => say!(language, "fault-corrupt", server = id),
         ServerFault::SlowDisk => disk_phrase(id, DiskState::Slow, language),
         ServerFault::StalledDisk => disk_phrase(id, DiskState::Stalled, language),
@@ -236,7 +238,8 @@ fn server_remedy_label(id: NodeId, fault: ServerFault, language: Language) -> St
     match fault {
         ServerFault::Down => Repair::Restart(id).label(language),
         ServerFault::Frozen => Repair::Unfreeze(id).label(language),
-        ServerFault::CorruptDisk(_)
+        ServerFault::Blocked
+        | ServerFault::CorruptDisk(_)
         | ServerFault::SlowDisk
         | ServerFault::StalledDisk
         | ServerFault::FullDisk

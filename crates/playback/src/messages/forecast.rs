@@ -360,7 +360,7 @@ fn implies(condition: &Condition, fault: Fault) -> bool {
     match (condition, fault) {
         (
             Condition::Absent { down, frozen, .. },
-            Fault::Server(id, ServerFault::Down | ServerFault::Frozen),
+            Fault::Server(id, ServerFault::Down | ServerFault::Frozen | ServerFault::Blocked),
         ) => down.or(*frozen).contains(id),
         (Condition::Absent { down, frozen, .. }, Fault::Site(site, _)) => {
             site.servers().without(down.or(*frozen)).is_empty()

@@ -96,7 +96,13 @@ impl Condition {
                     count = share(*up, language)
                 )
             }
-            Self::Absent { down, frozen, sites } => absent(*down, *frozen, sites, language),
+            Self::Absent { down, frozen, blocked, sites } => {
+                let others = absent(*down, frozen.without(*blocked), sites, language);
+                if blocked.is_empty() {
+                    return others;
+                }
+                join([others, say!(language, "health-blocked", servers = list(blocked))])
+            }
             Self::LocalMajority(site) => say!(language, "health-local-majority", site = site),
             Self::RemoteMajority(site, round_trip) => {
                 say!(language, "health-remote-majority", site = site, time = round_trip)

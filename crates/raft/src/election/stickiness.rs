@@ -9,7 +9,7 @@ use crate::log::Entries;
 use crate::node::Node;
 use crate::node::role::Role;
 use crate::rule::Fired;
-use crate::types::{NodeId, Term};
+use crate::types::{LocalTime, NodeId, Term};
 
 impl Node {
     /// Denies a request for a vote or pre-vote while there is a leader, or with leases for one election timeout after
@@ -70,13 +70,17 @@ impl Node {
         true
     }
 
-    /// The leader, if this server heard from it within the minimum election timeout, or is the
-    /// leader itself.
+    /// The leader, if this server heard from it recently, or is the leader itself.
     fn recent_leader(&self) -> Option<NodeId> {
         if matches!(self.role, Role::Leader(_)) {
             return Some(self.id);
         }
         let (leader, at) = self.last_contact?;
-        self.now.is_within(self.config.election_timeout, at).then_some(leader)
+        if self.is_recent_contact(at, self.now) { Some(leader) } else { None }
+    }
+
+    /// True within the minimum election timeout. With polling, only the election timer ends a contact.
+    pub(crate) fn is_recent_contact(&self, at: LocalTime, now: LocalTime) -> bool {
+        self.variants.polling || now.is_within(self.config.election_timeout, at)
     }
 }

@@ -3,7 +3,7 @@
 use crate::node::Node;
 use crate::node::progress::Progress;
 use crate::node::role::{Following, Role};
-use crate::types::{Index, LocalTime, NodeId};
+use crate::types::{Index, LocalSpan, LocalTime, NodeId};
 
 /// A view of a server's private state.
 #[derive(Clone, Copy, Debug)]
@@ -47,12 +47,19 @@ impl<'a> Inspect<'a> {
         self.0.config.check_quorum || !self.0.round().is_none()
     }
 
-    /// The leader that it has heard from within the minimum election timeout.
+    /// The leader that it has heard from recently enough to deny votes.
     #[must_use]
     pub fn recent_leader(self, now: LocalTime) -> Option<NodeId> {
         let (leader, at) = self.0.last_contact?;
-        let is_recent = now >= self.0.now && now.is_within(self.0.config.election_timeout, at);
+        let is_recent = now >= self.0.now && self.0.is_recent_contact(at, now);
         if is_recent { Some(leader) } else { None }
+    }
+
+    /// The time since a majority had last responded to this leader, as of its last quorum check.
+    #[must_use]
+    pub fn quorum_age(self) -> LocalSpan {
+        let Role::Leader(leader) = &self.0.role else { return LocalSpan(0) };
+        LocalSpan(leader.quorum_seen_at.map_or(0, |at| self.0.now.0.saturating_sub(at.0)))
     }
 
     /// True if it started within the minimum election timeout, and so may have forgotten a lease.

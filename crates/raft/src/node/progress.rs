@@ -3,7 +3,7 @@
 //! Invariant: `match_index` counts only entries that the follower has acknowledged in this term.
 
 use crate::storage::Snapshot;
-use crate::types::{Index, LogPosition, NodeId, Round};
+use crate::types::{Index, LocalTime, LogPosition, NodeId, Round};
 use alloc::sync::Arc;
 
 /// A leader's knowledge of one follower.
@@ -29,6 +29,8 @@ pub struct Progress {
     pub(crate) sent_commit: Index,
     /// The last round of heartbeats that it answered.
     pub(crate) round: Round,
+    /// The time of its last response, which only `fast_step_down` records.
+    pub(crate) responded_at: Option<LocalTime>,
     /// The snapshot that is being sent to it.
     pub(crate) outgoing: Option<OutgoingSnapshot>,
 }
@@ -67,6 +69,7 @@ impl Progress {
             max_in_flight: u32::MAX,
             sent_commit,
             round: Round::NONE,
+            responded_at: None,
             outgoing: None,
         }
     }

@@ -197,6 +197,8 @@ pub struct Leader {
     pub(crate) reads: Reads,
     /// The servers that answered since the last quorum check.
     pub(crate) recent_active: NodeSet,
+    /// With `fast_step_down`, the time from which that check counts instead.
+    pub(crate) quorum_seen_at: Option<LocalTime>,
     /// The clients that wait for their entries to be applied.
     pub(crate) proposals: Proposals,
     /// The index of its first own entry.

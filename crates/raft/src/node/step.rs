@@ -255,6 +255,7 @@ impl Node {
 
         if !was_checking && config.check_quorum {
             leader.recent_active = NodeSet::EMPTY;
+            leader.quorum_seen_at = None;
             out.effect(Effect::Reset(Timer::Election));
         } else if was_checking && !config.check_quorum && leader.transfer.is_none() {
             out.effect(Effect::Stop(Timer::Election));

@@ -1,4 +1,4 @@
-//! Departures from Raft that implementations have made. Each does harm, and all are off by default.
+//! Departures from Raft that implementations have made. All are off by default, and the first three do harm.
 
 /// The departures of one server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -9,4 +9,9 @@ pub struct Variants {
     pub ignore_stale: bool,
     /// True if a restarted server votes at once, although a lease may rely on it (thesis §6.4.1).
     pub early_vote: bool,
+    /// True if a follower protects its leader until its own election timer fires, as in hashicorp/raft.
+    pub polling: bool,
+    /// True if check-quorum counts from the last contact with a majority, as in hashicorp/raft. The caller shortens a
+    /// leader's election timer by the age of that contact.
+    pub fast_step_down: bool,
 }

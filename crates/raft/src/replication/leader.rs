@@ -136,9 +136,12 @@ impl Node {
         if term < self.current_term() {
             return None;
         }
+
+        let responded_at = if self.variants.fast_step_down { Some(self.now) } else { None };
         let (sender, leader) = self.split_leader()?;
         leader.recent_active.insert(from);
         let peer = leader.peers.iter_mut().find(|peer| peer.id == from)?;
+        peer.responded_at = responded_at;
         Some((sender, peer))
     }
 

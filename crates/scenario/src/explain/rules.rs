@@ -166,16 +166,25 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
     {
         return Some(crate::say!(language, "steps-down-early"));
     }
+
+    let has_other_timeout = record.followed.passed_over.contains(rule);
+    if rule == Rule::LosesQuorum && has_other_timeout {
+        return Some(crate::say!(language, "steps-down-fast"));
+    }
     if let Fired::HeardFromLeader { leader, .. } = fired {
         let is_leader = record.followed.server == Some(*leader);
         let request = record.followed.message.as_ref().map(|it| &it.body);
         match (is_leader, matches!(request, Some(Body::PreVoteRequest { .. }))) {
             (true, true) => return Some(crate::say!(language, "sticky-leader-pre-vote")),
             (true, false) => return Some(crate::say!(language, "sticky-leader")),
+            (false, _) if has_other_timeout => {
+                return Some(crate::say!(language, "sticky-polling"));
+            }
             (false, true) => return Some(crate::say!(language, "sticky-pre-vote")),
             (false, false) => {}
         }
     }
+
     let operation = || record.act().and_then(sim::Act::asks).map(|(_, it)| it.wish());
     if rule == Rule::ConfirmsLeadership
         && matches!(operation(), Some(ClientOperation::Read(_, ReadBy::Lease)))

@@ -302,6 +302,11 @@ pub fn why_not_act(act: &Act, refusal: &Refusal, language: Language) -> String {
     {
         return crate::say!(language, "recovery-user-server").into();
     }
+    if let (ActKind::Server(sim::ServerAct::Resume(_)), Refusal::Frozen(server)) =
+        (ActKind::of(act), refusal)
+    {
+        return crate::say!(language, "fault-blocked", server = server);
+    }
     why_not(refusal, language)
 }
 

@@ -52,13 +52,13 @@ pub fn blind_spots(text: &str, language: Language) -> Vec<(u32, String)> {
 /// The time at which a cluster with long timeouts gets a leader, if it has none at the end.
 fn late_election(scenario: &Scenario) -> Option<Time> {
     let is_long = |timeout: Span| 2 * timeout.0 > Scenario::AFTERMATH.0;
-    if !is_long(scenario.script.settings.election_timeout.most) && !changes_settings(scenario) {
+    if !is_long(scenario.script.settings.longest_timeout()) && !changes_settings(scenario) {
         return None;
     }
 
     let mut play = Play::new(&scenario.script, MAX_RECORDS);
     while play.step(scenario.end).is_some() {}
-    let timeout = play.world().settings().election_timeout.most;
+    let timeout = play.world().settings().longest_timeout();
     let mut leader = WorkingLeader::new(play.world());
     if !is_long(timeout) || leader.current().is_some() {
         return None;

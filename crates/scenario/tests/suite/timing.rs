@@ -50,11 +50,12 @@ fn a_delay_that_outlasts_its_cause_violates_nothing() {
         "election timeout 9s..10s\nat 1s set election timeout 150ms..300ms",
         "at 0ms jump S1 9s back\nat 0ms jump S2 9s back\nat 0ms jump S3 9s back",
         "at 0ms crash S3\nat 1s crash leader\nat 1s jump S1 9s back\nat 1s jump S2 9s back\nat 1s restart S3",
+        "disk blocking on\ndisk tail 100%\ndisk tail-length 9s\nat 1s set disk tail 0%",
         "network bandwidth 3\nat 1s set network bandwidth 0",
         "network latency 6.1s..6.1s\nat 1s set network latency 10ms..20ms",
     ];
     let counts = runs.map(|lines| violating_runs(&format!("servers 3\n{lines}"), 12));
-    assert_eq!(counts, [0; 7]);
+    assert_eq!(counts, [0; 8]);
 }
 
 #[test]

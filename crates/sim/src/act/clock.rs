@@ -1,9 +1,10 @@
 //! Actions on clocks, and on the timers that run by them.
 
 use super::message::sensible;
-use super::server::{TIMERS, server};
+use super::server::server;
 use super::verb::{Kind, Operand, Prior, Value, Verb, Which, verbs, words_of};
 use crate::cluster::consequences::Consequences;
+use crate::cluster::freeze::TIMERS;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::server::clock::Clock;

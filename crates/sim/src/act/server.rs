@@ -8,7 +8,7 @@ use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::network::message::Fate;
 use crate::server::cached::CachedMachine;
-use crate::server::state::{Frozen, Running, Server, Status};
+use crate::server::state::{Running, Server, Status};
 use alloc::vec::Vec;
 use raft::{Index, Input, Node, NodeId, Role, StableHash, Timer};
 
@@ -69,9 +69,13 @@ impl ServerAct {
                 Status::Up(_) => Err(Refusal::Up(*id)),
                 Status::Refuses(_) | Status::Down => Ok(()),
             },
-            Self::Pause(id) => awake(cluster, *id).map(|_| ()),
-            Self::Resume(id) => match running(cluster, *id)?.frozen {
-                Some(_) => Ok(()),
+            Self::Pause(id) => {
+                running(cluster, *id)?;
+                if server(cluster, *id)?.is_paused() { Err(Refusal::Frozen(*id)) } else { Ok(()) }
+            }
+            Self::Resume(id) => match &running(cluster, *id)?.frozen {
+                Some(frozen) if frozen.is_paused => Ok(()),
+                Some(_) => Err(Refusal::Frozen(*id)),
                 None => Err(Refusal::NotFrozen(*id)),
             },
             Self::ElectionTimeout(id) => require_timer(cluster, *id, Timer::Election),
@@ -123,8 +127,8 @@ impl ServerAct {
             }
             Self::Restart(id) => restart(cluster, *id, consequences),
             Self::Wipe(id) => wipe(cluster, *id, consequences),
-            Self::Pause(id) => pause(cluster, *id),
-            Self::Resume(id) => resume(cluster, *id, consequences),
+            Self::Pause(id) => cluster.pause(*id),
+            Self::Resume(id) => cluster.resume(*id, consequences),
             Self::ElectionTimeout(id) => cluster.fire_timer(*id, Timer::Election, consequences),
             Self::HeartbeatTimeout(id) => cluster.fire_timer(*id, Timer::Heartbeat, consequences),
             Self::Compact(id) => cluster.step_server(*id, Input::Compact, consequences),
@@ -157,41 +161,6 @@ fn require_timer(cluster: &Cluster, id: NodeId, timer: Timer) -> Result<(), Refu
     match awake(cluster, id)?.runs(timer) {
         Some(_) => Ok(()),
         None => Err(Refusal::NoSuchTimer(id, timer)),
-    }
-}
-
-/// Both timers of a server.
-pub(super) const TIMERS: [Timer; 2] = [Timer::Election, Timer::Heartbeat];
-
-fn pause(cluster: &mut Cluster, id: NodeId) {
-    let at = cluster.now;
-    let Some(running) = cluster.running_mut(id) else { return };
-    running.frozen = Some(Frozen { at, waiting: Vec::new() });
-    for timer in &TIMERS {
-        cluster.queue.stop(id, Alarm::Timer(*timer));
-    }
-}
-
-/// Resumes a frozen server. Completed writes and clients come first, then the waiting messages,
-/// each as an event of its own. A timer that expired meanwhile follows them, unless one of them
-/// resets it.
-fn resume(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
-    let now = cluster.now;
-    let config = cluster.config(id);
-    let Some(running) = cluster.running_mut(id) else { return };
-    let Some(frozen) = running.frozen.take() else { return };
-
-    cluster.step_server(id, Input::Settings(config), consequences);
-    for input in frozen.waiting {
-        cluster.step_server(id, input, consequences);
-    }
-
-    cluster.queue.release(id, now);
-    for timer in TIMERS {
-        let countdown = cluster.running_mut(id).and_then(|running| *running.timer(timer));
-        if let Some(countdown) = countdown {
-            cluster.queue.set(id, Alarm::Timer(timer), countdown.ends_at.max(now));
-        }
     }
 }
 

@@ -58,7 +58,7 @@ impl AgreementWatch {
         leader: &Server,
         quiet_since: Time,
     ) -> Option<(NodeId, Index)> {
-        let Span(longest_timeout) = cluster.settings.election_timeout.most;
+        let Span(longest_timeout) = cluster.settings.longest_timeout();
         let timeouts = MAX_STALLED_TIMEOUTS * cluster.settings.liveness_factor();
         let limit = Span(longest_timeout.saturating_mul(timeouts));
         if cluster.now.since(quiet_since) <= limit

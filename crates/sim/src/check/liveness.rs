@@ -65,7 +65,7 @@ impl LeaderWatch {
     /// Checks for a leader. Called at each expired election timer, which happens repeatedly without
     /// a leader.
     pub(crate) fn check(&mut self, cluster: &ClusterView<'_>) -> Option<Property> {
-        let Span(longest_timeout) = cluster.settings.election_timeout.most;
+        let Span(longest_timeout) = cluster.settings.longest_timeout();
         let timeouts = MAX_LEADERLESS_TIMEOUTS * cluster.settings.liveness_factor();
         let is_overdue = cluster.now.since(self.since).0 > longest_timeout.saturating_mul(timeouts);
         if !is_overdue || self.is_reported || !cluster.settings.is_timely() {

@@ -32,7 +32,7 @@ impl Cluster {
     fn has_late_timer(&self, server: &Server) -> bool {
         let Some(running) = server.running() else { return false };
         let limits = [
-            (Timer::Election, self.settings.election_timeout.most),
+            (Timer::Election, self.settings.longest_timeout()),
             (Timer::Heartbeat, self.settings.heartbeat),
         ];
         limits.into_iter().any(|(timer, limit)| {

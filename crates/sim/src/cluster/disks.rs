@@ -12,6 +12,9 @@ use crate::server::state::Summary;
 use crate::time::Span;
 use raft::{Input, NodeId, Write, WriteId};
 
+/// The offset of the keys that decide which syncs are long. It lies above all servers' numbers.
+const TAIL_KEYS: u64 = 1 << 8;
+
 impl Cluster {
     /// Checks a server's write, and queues it on its disk.
     pub(super) fn persist(
@@ -54,15 +57,24 @@ impl Cluster {
 
     /// Draws the duration of the current sync, and queues its end.
     fn schedule_sync(&mut self, id: NodeId) {
-        let Some(server) = self.server(id) else { return };
+        let Some(slot) = self.slot(id) else { return };
+        let Self { settings, draws, servers, .. } = self;
+        let Some(server) = servers.get_mut(slot) else { return };
         let server_key = u64::from(id.number());
-        let disk = &server.disk;
-        let Span(duration) =
-            self.draws.within(Purpose::DiskSync, server_key, disk.syncs(), self.settings.disk_sync);
-        let slowdown = if disk.state() == DiskState::Slow { DiskState::SLOWER } else { 1 };
+        let count = server.disk.syncs();
 
-        let start = self.now.max(disk.batch_deadline());
-        self.queue.set(id, Alarm::Sync, start + Span(duration * slowdown));
+        let Span(mut duration) =
+            draws.within(Purpose::DiskSync, server_key, count, settings.disk_sync);
+        if server.disk.state() == DiskState::Slow {
+            duration *= DiskState::SLOWER;
+        }
+        if draws.happens(Purpose::DiskSync, TAIL_KEYS + server_key, count, settings.disk_tail_ppm) {
+            duration += settings.disk_tail.0;
+        }
+        server.is_sync_long = duration > settings.heartbeat.0;
+
+        let start = self.now.max(server.disk.batch_deadline());
+        self.queue.set(id, Alarm::Sync, start + Span(duration));
     }
 
     /// Changes the condition of a disk. A sync that was stalled starts again.
@@ -104,6 +116,7 @@ impl Cluster {
         if let Some(server) = self.servers.get_mut(slot) {
             server.disk.end_sync();
         }
+        self.unblock(id, consequences);
 
         // Only a write that replaces entries can remove a committed one from a majority.
         if replaces_entries {

@@ -5,6 +5,7 @@
 use crate::cluster::capture::capture;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Stamped;
+use crate::cluster::exceptions::variant_marker;
 use crate::cluster::output::StepOutput;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
@@ -67,7 +68,9 @@ impl Cluster {
                     capture(steps, &server.node, now, Some(&input));
                 }
                 server.node.step(now, input, output);
-                if let Some(rule) = explanation_marker {
+                if let Some(rule) =
+                    explanation_marker.or(variant_marker(&self.settings, &output.rules))
+                {
                     debug_assert!(!rule.can_be_off(), "it would be taken for a disabled rule");
                     output.passed_over = output.passed_over.or(raft::internal::set_of(rule));
                 }

@@ -1,11 +1,13 @@
-//! Markers for two responses whose fired rules alone would give a false explanation: a duplicated vote, which is
-//! not counted, and a rejection by a follower that has lost entries, which the leader takes for a stale one.
+//! Markers for steps whose fired rules alone would give a false explanation: a duplicated vote, which is not
+//! counted; a rejection by a follower that has lost entries, which the leader takes for a stale one; and a rule
+//! whose timeout a setting has replaced.
 //!
 //! The fired rules are part of a run's digest, so they cannot change. The marker is therefore a rule in
 //! `Consequences::passed_over`, which is not hashed. `Record::is_about_lost_entries` reads the second kind.
 
 use crate::cluster::state::Cluster;
-use raft::{Body, Index, Message, Role, Rule, Verdict};
+use crate::settings::values::Settings;
+use raft::{Body, Fired, Index, Message, Role, Rule, Verdict};
 
 impl Cluster {
     /// The marker for a message that is about to be delivered, judged before its receiver's step. It is a rule
@@ -48,5 +50,17 @@ impl Cluster {
 
         // The leader's `matchIndex` rests on an acknowledgement that no longer holds.
         Some(Rule::CountsAcknowledgement)
+    }
+}
+
+/// The marker for a fired rule that had another timeout than its sentence names.
+pub(super) fn variant_marker(settings: &Settings, fired: &[Fired]) -> Option<Rule> {
+    let has_fired = |rule| fired.iter().any(|it| it.rule() == rule);
+    if settings.polling && has_fired(Rule::HeardFromLeader) {
+        Some(Rule::HeardFromLeader)
+    } else if settings.fast_step_down && has_fired(Rule::LosesQuorum) {
+        Some(Rule::LosesQuorum)
+    } else {
+        None
     }
 }

@@ -13,6 +13,7 @@ pub(crate) mod editing;
 pub(crate) mod effects;
 mod exceptions;
 pub(crate) mod faults;
+pub(crate) mod freeze;
 pub(crate) mod initial;
 mod invariants;
 pub(crate) mod manual;

@@ -36,6 +36,8 @@ pub(crate) struct Cluster {
     pub(crate) now: Time,
     /// The number of the record that is being written.
     pub(crate) record_number: u64,
+    /// The last record in which a sync blocked or unblocked a server.
+    pub(crate) blocking_changed_in: Option<u64>,
     pub(crate) queue: Queue,
     pub(crate) servers: Vec<Server>,
     pub(crate) partition: Partition,
@@ -82,6 +84,7 @@ impl Cluster {
             draws: Draws::new(seed),
             now: Time::ZERO,
             record_number: 0,
+            blocking_changed_in: None,
             queue: Queue::new(settings.servers),
             servers,
             partition: Partition::default(),

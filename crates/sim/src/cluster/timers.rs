@@ -5,10 +5,12 @@
 use crate::cluster::consequences::Consequences;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
-use crate::draw::Purpose;
+use crate::draw::{Draws, Purpose};
 use crate::server::state::{Countdown, Status};
-use crate::time::Time;
-use raft::{Input, NodeId, Timer};
+use crate::settings::values::Settings;
+use crate::time::{Span, SpanRange, Time};
+use raft::internal::Inspect;
+use raft::{Input, Node, NodeId, Role, Timer};
 
 impl Cluster {
     pub(super) fn reset_timer(&mut self, id: NodeId, timer: Timer) {
@@ -20,10 +22,7 @@ impl Cluster {
             Timer::Heartbeat => self.settings.heartbeat,
             Timer::Election => {
                 server.elections_drawn += 1;
-                let server_key = u64::from(id.number());
-                let count = server.elections_drawn;
-                let range = self.settings.election_timeout;
-                self.draws.within(Purpose::ElectionTimeout, server_key, count, range)
+                election_timeout(&server.node, server.elections_drawn, &self.settings, &self.draws)
             }
         };
 
@@ -56,5 +55,39 @@ impl Cluster {
         if running.timer(timer).take().is_some() {
             self.queue.stop(id, Alarm::Timer(timer));
         }
+    }
+}
+
+/// The duration of a server's election timer, which is reset for the `count`th time.
+fn election_timeout(node: &Node, count: u64, settings: &Settings, draws: &Draws) -> Span {
+    let server_key = u64::from(node.id().number());
+    let range = settings.election_timeout;
+
+    if let Some(timeout) = settings.step_down_timeout()
+        && matches!(node.role(), Role::Leader(_))
+    {
+        return Span(timeout.0.saturating_sub(Inspect(node).quorum_age().0));
+    }
+    if settings.polling && matches!(node.role(), Role::Follower(it) if it.leader().is_some()) {
+        let own_draws = Draws::new(draws.word(Purpose::ElectionTimeout, server_key, count));
+        return Span(range.least.0 + time_to_next_poll(range, &own_draws).0);
+    }
+    draws.within(Purpose::ElectionTimeout, server_key, count, range)
+}
+
+/// The rest of a polling interval that is already running. A follower notices silence at its first poll after the
+/// shortest timeout.
+///
+/// That moment falls more often into a long interval than into a short one, which rejection sampling reproduces.
+/// At least half of the attempts succeed.
+fn time_to_next_poll(intervals: SpanRange, draws: &Draws) -> Span {
+    let any_rest = SpanRange { least: Span::ZERO, ..intervals };
+    let mut attempt = 0;
+    loop {
+        let rest = draws.within(Purpose::ElectionTimeout, 0, attempt, any_rest);
+        if rest <= draws.within(Purpose::ElectionTimeout, 1, attempt, intervals) {
+            return rest;
+        }
+        attempt += 1;
     }
 }

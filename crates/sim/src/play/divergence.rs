@@ -197,7 +197,7 @@ impl DivergenceSearch {
 
     /// A decision that the other run does not make within an election timeout is a difference.
     fn find_missing(&mut self) {
-        let Span(timeout) = self.runs[0].world().settings().election_timeout.most;
+        let Span(timeout) = self.runs[0].world().settings().longest_timeout();
         for side in [0, 1] {
             let now = self.runs[1 - side].world().now();
             let is_late = |record: &&Record| record.time + Span(timeout) < now;

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
 
 impl ServerFault {
-    /// The action that ends it; none for damage that cannot be undone.
+    /// The action that ends it; none for damage that cannot be undone, and for a sync that must end by itself.
     #[must_use]
     pub fn repair(self, server: NodeId) -> Option<Act> {
         match self {
@@ -26,7 +26,11 @@ impl ServerFault {
                 Some(DiskAct::Becomes(server, DiskState::Fine).into())
             }
             Self::ClockRate(_) => Some(ClockAct::Rate(server, Clock::USUAL).into()),
-            Self::CorruptDisk(_) | Self::TornWrite | Self::WipedDisk | Self::ClockJump(_) => None,
+            Self::Blocked
+            | Self::CorruptDisk(_)
+            | Self::TornWrite
+            | Self::WipedDisk
+            | Self::ClockJump(_) => None,
         }
     }
 }

@@ -40,7 +40,9 @@ impl WorkingLeader {
 
         // Most records are heartbeats, which change nothing of this.
         let is_action = matches!(record.action, Action::Act(_)) || record.did.is_some();
-        let changes_server = record.followed.change.is_some() || record.followed.fault.is_some();
+        let changes_server = record.followed.change.is_some()
+            || record.followed.fault.is_some()
+            || world.cluster.blocking_changed_in == Some(record.number);
         if is_action || changes_server || self.configuration != old_configuration {
             self.current = find(world);
         }

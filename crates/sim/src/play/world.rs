@@ -103,6 +103,9 @@ impl World {
             }
         };
         *refused = result.err();
+        if self.cluster.settings.disk_blocking {
+            self.cluster.block_servers();
+        }
 
         self.violations
             .extend(consequences.violations.iter().map(|violation| (*number, *violation)));

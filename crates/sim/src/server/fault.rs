@@ -13,6 +13,8 @@ pub enum ServerFault {
     Down,
     /// The server takes no steps, and its messages wait.
     Frozen,
+    /// The server is frozen by its own sync, until that ends.
+    Blocked,
     /// The entry at this index of the disk is corrupt.
     CorruptDisk(Index),
     /// The disk is slow.
@@ -36,10 +38,13 @@ impl ServerFault {
     #[must_use]
     pub fn of(server: &Server) -> Vec<Self> {
         let mut faults = Vec::new();
-        if server.is_frozen() {
+        if server.is_paused() {
             faults.push(Self::Frozen);
         } else if server.running().is_none() {
             faults.push(Self::Down);
+        }
+        if server.is_blocked() {
+            faults.push(Self::Blocked);
         }
 
         let DiskFaults { state, corrupt, is_torn } = server.disk().faults();
@@ -73,7 +78,7 @@ impl ServerFault {
     #[must_use]
     pub const fn stops_server(self) -> bool {
         match self {
-            Self::Down | Self::Frozen => true,
+            Self::Down | Self::Frozen | Self::Blocked => true,
             Self::CorruptDisk(_)
             | Self::SlowDisk
             | Self::StalledDisk
@@ -92,6 +97,7 @@ impl ServerFault {
             Self::StalledDisk | Self::FullDisk => true,
             Self::Down
             | Self::Frozen
+            | Self::Blocked
             | Self::CorruptDisk(_)
             | Self::SlowDisk
             | Self::TornWrite
@@ -106,6 +112,7 @@ impl ServerFault {
         match self {
             Self::Down
             | Self::Frozen
+            | Self::Blocked
             | Self::SlowDisk
             | Self::StalledDisk
             | Self::FullDisk
@@ -121,6 +128,7 @@ impl ServerFault {
             Self::CorruptDisk(_) | Self::WipedDisk => true,
             Self::Down
             | Self::Frozen
+            | Self::Blocked
             | Self::SlowDisk
             | Self::StalledDisk
             | Self::FullDisk

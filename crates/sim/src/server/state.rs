@@ -23,6 +23,8 @@ pub struct Server {
     pub(crate) tally: Tally,
     /// The number of election timeouts drawn for it.
     pub(crate) elections_drawn: u64,
+    /// True if its latest sync was drawn longer than a heartbeat interval.
+    pub(crate) is_sync_long: bool,
     /// The state machine of the stopped server.
     pub(crate) cached_machine: Option<CachedMachine>,
     /// The memory with which a crashed user server restarts.
@@ -68,6 +70,10 @@ pub struct Running {
 pub struct Frozen {
     /// Since when.
     pub at: Time,
+    /// True if an action has paused it.
+    pub(crate) is_paused: bool,
+    /// The record since which a long sync blocks it.
+    pub(crate) blocked_in: Option<u64>,
     /// The inputs from its disk and its clients, in order.
     pub(crate) waiting: Vec<Input>,
 }
@@ -131,6 +137,7 @@ impl Server {
             status: Status::Up(Running::default()),
             tally: Tally::default(),
             elections_drawn: 0,
+            is_sync_long: false,
             cached_machine: None,
             restarts_with: None,
             commit_at_crash: Index::ZERO,
@@ -180,6 +187,22 @@ impl Server {
     #[must_use]
     pub fn is_frozen(&self) -> bool {
         self.running().is_some_and(|running| running.frozen.is_some())
+    }
+
+    /// True if it is frozen until an action resumes it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_paused(&self) -> bool {
+        self.running().and_then(Running::frozen).is_some_and(|frozen| frozen.is_paused)
+    }
+
+    /// True if it is frozen until its sync ends.
+    pub(crate) fn is_blocked(&self) -> bool {
+        self.blocked_in().is_some()
+    }
+
+    pub(crate) fn blocked_in(&self) -> Option<u64> {
+        self.running()?.frozen()?.blocked_in
     }
 
     /// The role, or that the server is down.

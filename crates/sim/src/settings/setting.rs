@@ -188,6 +188,9 @@ impl Setting {
         21 "network overtaken" Network Live Share = 0 => link.overtaken_ppm;
         22 "network bandwidth" Network Live Number(0, MAX_BYTES) = 0 => link.bandwidth;
         6 "disk sync" Disk Live Range(Span::ZERO, LONGEST) = SpanRange::ms(1, 3) => disk_sync;
+        44 "disk tail" Disk Live Share = 0 => disk_tail_ppm;
+        45 "disk tail-length" Disk Live Span(Span::ZERO, LONGEST) = Span::ms(200) => disk_tail;
+        46 "disk blocking" Disk Live Switch = false => disk_blocking;
         33 "disk group-wait" Disk Live Span(Span::ZERO, LONGEST) = Span::ZERO => group_wait;
         7 "raft fast-backtracking" Log Live Switch = true => raft.fast_backtracking;
         40 "raft leader-noop" Log Live Switch = true => leader_noop;
@@ -205,6 +208,8 @@ impl Setting {
         11 "raft pre-vote" Mechanisms Live Switch = false => raft.pre_vote;
         12 "raft check-quorum" Mechanisms Live Switch = false => raft.check_quorum;
         13 "raft stickiness" Mechanisms Live Switch = false => raft.stickiness;
+        47 "raft polling" Mechanisms Live Switch = false => polling;
+        48 "raft fast-step-down" Mechanisms Live Switch = false => fast_step_down;
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
         27 "raft clock-drift" Mechanisms Live Share = 10_000 => raft.clock_drift_ppm;
         28 "raft catch-up-rounds" Mechanisms Live Number(0, 1_000) = 0 => raft.catch_up_rounds;
@@ -403,10 +408,15 @@ mod tests {
                     bandwidth: _,
                 },
             disk_sync: _,
+            disk_tail_ppm: _,
+            disk_tail: _,
+            disk_blocking: _,
             group_wait: _,
             batch_wait: _,
             clients: ClientSettings { sessions: _, timeout: _, retries: _ },
             sites: _,
+            polling: _,
+            fast_step_down: _,
             repairs_losses: _,
             revision: _,
             manual: _,
@@ -440,7 +450,7 @@ mod tests {
                     catch_up_rounds: _,
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 42, "twenty-two of the world and twenty of Raft");
+        assert_eq!(Setting::ALL.len(), 47, "twenty-five of the world and twenty-two of Raft");
     }
 
     #[test]

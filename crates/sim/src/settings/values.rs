@@ -21,6 +21,12 @@ pub struct Settings {
     pub link: Link,
     /// The duration of a disk sync.
     pub disk_sync: SpanRange,
+    /// The share of syncs that take longer, in millionths.
+    pub disk_tail_ppm: u32,
+    /// The additional duration of those.
+    pub disk_tail: Span,
+    /// True if a sync that is stalled, or longer than a heartbeat interval, freezes its server, as in etcd.
+    pub disk_blocking: bool,
     /// The time for which a disk waits for more writes before a sync (group commit).
     pub group_wait: Span,
     /// The time for which a server gathers clients' requests into one batch.
@@ -46,6 +52,10 @@ pub struct Settings {
     pub ignore_stale: bool,
     /// True if a restarted server votes at once, although a lease may rely on it.
     pub early_vote: bool,
+    /// True if a follower checks for silence only once per election timeout, and protects its leader until then.
+    pub polling: bool,
+    /// True if check-quorum deposes a leader after half the shortest election timeout without a majority.
+    pub fast_step_down: bool,
     /// The logs and terms with which the servers start.
     pub start: InitialLogs,
     /// The sites. If there are any, they have exactly the initial servers.
@@ -74,6 +84,9 @@ impl Default for Settings {
             heartbeat: Span::ms(50),
             link: Link::default(),
             disk_sync: SpanRange::ms(1, 3),
+            disk_tail_ppm: 0,
+            disk_tail: Span::ms(200),
+            disk_blocking: false,
             group_wait: Span::ZERO,
             batch_wait: Span::ZERO,
             clients: ClientSettings::default(),
@@ -85,6 +98,8 @@ impl Default for Settings {
             early_step_down: false,
             ignore_stale: false,
             early_vote: false,
+            polling: false,
+            fast_step_down: false,
             start: InitialLogs::default(),
             sites: Sites::default(),
             own: None,
@@ -98,8 +113,11 @@ impl Settings {
         node.repair_losses(self.repairs_losses);
         node.use_noop(self.leader_noop);
         node.track_every_vote(0 < self.revision);
-        let Self { early_step_down, ignore_stale, early_vote, .. } = *self;
-        use_variants(node, Variants { early_step_down, ignore_stale, early_vote });
+        let Self { early_step_down, ignore_stale, early_vote, polling, fast_step_down, .. } = *self;
+        use_variants(
+            node,
+            Variants { early_step_down, ignore_stale, early_vote, polling, fast_step_down },
+        );
     }
 
     /// All servers.
@@ -112,6 +130,23 @@ impl Settings {
     #[must_use]
     pub fn longest_round_trip(&self) -> Span {
         Span(2 * self.link.latency.most.0 + self.sites.longest_round_trip().0)
+    }
+
+    /// The longest time for which an election timer can run.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn longest_timeout(&self) -> Span {
+        let SpanRange { least, most } = self.election_timeout;
+        if self.polling { Span(least.0 + most.0) } else { most }
+    }
+
+    /// The time without a majority after which a leader steps down, if that is not an election timeout.
+    pub(crate) const fn step_down_timeout(&self) -> Option<Span> {
+        if self.fast_step_down && self.raft.check_quorum {
+            Some(Span(self.election_timeout.least.0 / 2))
+        } else {
+            None
+        }
     }
 
     /// The longest time from a request to its reply, with a disk write on each side (§5.6).
@@ -139,12 +174,19 @@ impl Settings {
             election_timeout,
             heartbeat,
             link,
+            disk_tail_ppm,
+            // These are in the longest timeout and the step-down timeout.
+            polling: _,
+            fast_step_down: _,
+            // A blocked server restarts the time limits.
+            disk_blocking: _,
             // These are in the broadcast time.
             disk_sync: _,
             group_wait: _,
             sites: _,
             // These add nothing to it.
             servers: _,
+            disk_tail: _,
             batch_wait: _,
             clients: _,
             raft: _,
@@ -159,13 +201,15 @@ impl Settings {
             own: _,
         } = self;
 
-        let is_reliable = link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0;
+        let is_reliable =
+            link.loss_ppm == 0 && link.tail_ppm == 0 && link.bandwidth == 0 && *disk_tail_ppm == 0;
         let Span(broadcast) = self.broadcast_time();
 
         let SpanRange { least: Span(shortest), most: Span(longest) } = *election_timeout;
         let can_avoid_split_votes = shortest < longest && shortest + broadcast <= longest;
         let can_finish_election = 2 * broadcast < shortest;
-        let can_keep_leader = heartbeat.0 + broadcast < shortest;
+        let Span(tolerated_silence) = self.step_down_timeout().unwrap_or(Span(shortest));
+        let can_keep_leader = heartbeat.0 + broadcast < tolerated_silence;
         is_reliable && can_avoid_split_votes && can_finish_election && can_keep_leader
     }
 

@@ -311,3 +311,19 @@ pub(crate) fn any_sites(servers: u8, dice: &mut Dice) -> sim::Sites {
     let round_trip = |one: usize, other: usize| Span::ms(round_trips[one][other]);
     sim::Sites::new(&groups[..count], round_trip).unwrap_or_default()
 }
+
+/// Gives every third seed some mechanisms of real systems. It has its own dice, so that it shifts no other draw.
+pub(crate) fn with_real_mechanisms(settings: Settings, seed: u64) -> Settings {
+    if seed % 3 != 2 {
+        return settings;
+    }
+    let dice = &mut Dice(!seed);
+    Settings {
+        polling: dice.below(3) > 0,
+        fast_step_down: dice.below(3) > 0,
+        disk_blocking: dice.below(3) > 0,
+        disk_tail_ppm: dice.one_of(&[0, 20_000, 100_000]),
+        disk_tail: Span::ms(dice.one_of(&[30, 80, 400])),
+        ..settings
+    }
+}

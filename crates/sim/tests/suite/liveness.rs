@@ -29,6 +29,7 @@ impl Trial {
             settings.raft.off = settings.raft.off.with(Rule::LostItsIdentity);
         }
 
+        let settings = crate::common::with_real_mechanisms(settings, seed);
         let script = Script { settings, seed, acts: Vec::new() };
         Self { run: Run::new(&script), script }
     }
@@ -70,6 +71,11 @@ impl Trial {
     fn repair(&mut self) {
         self.act_after(1, sim::TroubleAct::Calm());
         self.act_after(1, LinkAct::Heal());
+        self.act_after(0, set::<Act>("disk tail", Amount::Share(0)).expect("a setting"));
+        self.act_after(
+            0,
+            set::<Act>("raft fast-step-down", Amount::Switch(false)).expect("a setting"),
+        );
         for id in self.world().all().iter() {
             self.act_after(1, DiskAct::Becomes(id, DiskState::Fine));
             self.act_after(1, ServerAct::Resume(id));

@@ -120,7 +120,11 @@ fn logs(world: &World) -> String {
 /// Plays a random run, and compares both verdicts after every record. Returns the last.
 fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
     let dice = &mut Dice(seed);
-    let mut script = Script { settings: settings(dice), seed, acts: Vec::new() };
+    let mut script = Script {
+        settings: crate::common::with_real_mechanisms(settings(dice), seed),
+        seed,
+        acts: Vec::new(),
+    };
     if has_edits {
         script.settings.raft.paxos = false;
     }

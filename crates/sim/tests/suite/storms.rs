@@ -1,7 +1,7 @@
 //! A thousand seeds of random faults, then quiet: what must never happen does not, and what should
 //! happen at times does.
 
-use crate::common::{Dice, do_something, report};
+use crate::common::{Dice, do_something, report, with_real_mechanisms};
 use raft::{Config, Entry, Fired, Index, Log, NodeSet, Rule, VoteResult};
 use sim::{
     Act, Amount, Applied, Asked, ClientOperation, ClientSettings, Command, LinkAct, MessageKind,
@@ -181,7 +181,8 @@ struct Storm {
 
 fn storm(seed: u64) -> Tally {
     let dice = &mut Dice(seed);
-    let script = Script { settings: settings(dice), seed, acts: vec![] };
+    let script =
+        Script { settings: with_real_mechanisms(settings(dice), seed), seed, acts: vec![] };
     let (run, committed) = (Run::new(&script), vec![]);
     let mut storm = Storm { run, script, committed, tally: Tally::default() };
     let pause = dice.one_of(&[10_000, 50_000, 300_000]);
@@ -260,9 +261,17 @@ impl Storm {
         // leader.
         let clings = Setting::ALL.iter().find(|it| it.name == "raft stickiness");
         let clings = (clings.expect("stickiness"), Amount::Switch(true));
-        for act in
-            [TroubleAct::Calm().into(), LinkAct::Heal().into(), SettingAct::Set(clings).into()]
-        {
+        let usual_syncs = sim::internal::set("disk tail", Amount::Share(0)).expect("a setting");
+        // Half a timeout is too short for the losses that remain.
+        let usual_step_down =
+            sim::internal::set("raft fast-step-down", Amount::Switch(false)).expect("a setting");
+        for act in [
+            TroubleAct::Calm().into(),
+            LinkAct::Heal().into(),
+            SettingAct::Set(clings).into(),
+            usual_syncs,
+            usual_step_down,
+        ] {
             if self.run.world().allows(&act).is_ok() {
                 self.act(act);
             }
@@ -283,7 +292,7 @@ impl Storm {
     }
 
     fn converge(&mut self) {
-        let timeout = self.script.settings.election_timeout.most;
+        let timeout = self.script.settings.longest_timeout();
         // The network is quiet once nobody asks again.
         let ClientSettings { timeout: patience, retries, .. } = self.script.settings.clients;
         self.go_on(self.run.world().now() + Span(patience.0 * u64::from(retries)));

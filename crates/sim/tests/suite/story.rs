@@ -134,6 +134,7 @@ pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Time
     if seed % 5 == 3 {
         settings.sites = crate::common::any_sites(settings.servers, dice);
     }
+    settings = crate::common::with_real_mechanisms(settings, seed);
     adjust(&mut settings);
 
     let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });

@@ -455,7 +455,7 @@ impl Situation {
         };
         Self {
             server: server.map(|server| (server.node().id(), server.standing())),
-            frozen: server.is_some_and(Server::is_frozen),
+            frozen: server.is_some_and(Server::is_paused),
             message,
             menu,
             composing: Composer::of(store),

@@ -103,7 +103,7 @@ impl ServerMarks {
     /// The disk and the clock each have room for one mark, which their worst fault takes.
     fn add_mark(&mut self, fault: ServerFault) {
         let (place, mark) = match fault {
-            ServerFault::Down | ServerFault::Frozen => return,
+            ServerFault::Down | ServerFault::Frozen | ServerFault::Blocked => return,
             ServerFault::CorruptDisk(_) => (&mut self.disk, Mark::DiskCorrupt),
             ServerFault::SlowDisk => (&mut self.disk, Mark::DiskSlow),
             ServerFault::StalledDisk => (&mut self.disk, Mark::DiskStalled),

@@ -77,7 +77,7 @@ impl Store {
     /// Moves the end past the consequence of the reader's action, and plays there.
     fn play_on(&mut self) {
         let now = self.play.now();
-        let timeout = self.timeline().world().settings().election_timeout.most;
+        let timeout = self.timeline().world().settings().longest_timeout();
         let Some(Embedded { embed, acted_at, fitted, .. }) = &mut self.embedded else { return };
         *acted_at = Some(now);
         embed.loops = false;

@@ -32,7 +32,7 @@ const MAX_EVENTS: u32 = 80_000;
 
 /// The longest election timeout, and at least the default one: a shorter one leaves the network as slow.
 pub(super) fn time_unit(settings: &Settings) -> Span {
-    settings.election_timeout.most.max(Span::ms(300))
+    settings.longest_timeout().max(Span::ms(300))
 }
 
 /// The time that the last probes get after the horizon. A slow link delays a write without failing it.

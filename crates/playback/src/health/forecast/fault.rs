@@ -5,7 +5,8 @@ use crate::health::sites::failed_sites;
 use raft::{NodeId, NodeSet, Rule};
 use sim::internal::{NetworkFault, ServerFault, recoveries, set, stay_down};
 use sim::{
-    Act, Amount, Mutability, Section, Setting, SettingAct, Settings, Site, Span, SpanRange, World,
+    Act, Amount, DiskState, Mutability, Section, Setting, SettingAct, Settings, Site, Span,
+    SpanRange, World,
 };
 
 /// The number of round trips between sites below which an election timeout is suspect, and the number that a
@@ -75,10 +76,12 @@ impl Fault {
         for server in world.servers() {
             let id = server.node().id();
             for fault in ServerFault::of(server) {
-                if !failed
+                let is_of_site = failed
                     .iter()
-                    .any(|(site, shared)| *shared == fault && site.servers().contains(id))
-                {
+                    .any(|(site, shared)| *shared == fault && site.servers().contains(id));
+                let is_symptom =
+                    fault == ServerFault::Blocked && server.disk().state() != DiskState::Fine;
+                if !is_of_site && !is_symptom {
                     faults.push(Self::Server(id, fault));
                 }
             }
@@ -93,7 +96,8 @@ impl Fault {
             Self::Network(_) | Self::Server(..) | Self::Site(..) => true,
             Self::FixedTimeout(_) | Self::ShortTimeout(_) | Self::Rule(_) => false,
             Self::Setting(setting, amount) => {
-                setting.section == Section::Disk && setting.is_worse(amount)
+                let is_mechanism = matches!(amount, Amount::Switch(_));
+                setting.section == Section::Disk && !is_mechanism && setting.is_worse(amount)
             }
         }
     }

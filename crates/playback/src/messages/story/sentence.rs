@@ -229,6 +229,7 @@ impl Narrator<'_> {
                 other = index.to_string();
                 key!("story-installed")
             }
+            Step::Blocked => key!("story-blocked"),
             Step::Stopped(_) => key!("story-stopped"),
         };
 

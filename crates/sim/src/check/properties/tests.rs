@@ -31,6 +31,7 @@ fn server(number: u8, terms: &[u64]) -> Server {
         status: Status::Up(Running::default()),
         tally: crate::server::tally::Tally::default(),
         elections_drawn: 0,
+        is_sync_long: false,
         cached_machine: None,
         restarts_with: None,
     }

@@ -81,6 +81,7 @@ impl Observer {
         report.after_commits();
         report.answers();
         report.exception();
+        report.blocked_servers();
         violation::report_all(&mut report);
     }
 }

@@ -196,6 +196,16 @@ impl Report<'_> {
             self.step(server, Step::Stopped(Arc::new(self.record.clone())));
         }
     }
+
+    pub(super) fn blocked_servers(&mut self) {
+        let record = Some(self.record.number);
+        if self.world.cluster.blocking_changed_in != record {
+            return;
+        }
+        for server in self.world.servers().iter().filter(|server| server.blocked_in() == record) {
+            self.step(server.node.id(), Step::Blocked);
+        }
+    }
 }
 
 /// A candidate's configuration, if it reaches a majority of voters that can store a vote.

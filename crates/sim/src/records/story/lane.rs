@@ -33,11 +33,12 @@ pub(super) enum Lane {
     CommittedByRecovery,
     SavedSnapshot,
     InstalledSnapshot,
+    Blocked,
     Decision,
 }
 
 impl Lane {
-    pub(super) const ALL: [Self; 24] = [
+    pub(super) const ALL: [Self; 25] = [
         Self::TurningPoint,
         Self::Campaign,
         Self::LostElection,
@@ -61,6 +62,7 @@ impl Lane {
         Self::CommittedByRecovery,
         Self::SavedSnapshot,
         Self::InstalledSnapshot,
+        Self::Blocked,
         Self::Decision,
     ];
 
@@ -77,6 +79,7 @@ impl Lane {
     fn of_step(step: &Step) -> Option<Self> {
         match step {
             Step::Won(_) | Step::Stopped(_) => Some(Self::TurningPoint),
+            Step::Blocked => Some(Self::Blocked),
             Step::Campaigned => Some(Self::Campaign),
             Step::LostElection => Some(Self::LostElection),
             Step::LostPreVote => Some(Self::LostPreVote),

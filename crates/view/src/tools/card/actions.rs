@@ -26,7 +26,7 @@ impl MenuBuilder<'_> {
             (Timer::Election, say!(language, "card-time-out"))
         };
         let freeze_or_resume =
-            if server.is_frozen() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
+            if server.is_paused() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
 
         let mut actions = crash_or_restart.items;
         actions.push(self.item(label.to_owned(), "t", ServerAct::timeout(id, timer)));

@@ -179,7 +179,7 @@ impl MenuBuilder<'_> {
                 self.destructive_row("C", ServerAct::CrashTorn(id)),
             ]
         };
-        rows.push(if server.is_frozen() {
+        rows.push(if server.is_paused() {
             self.row("z", ServerAct::Resume(id))
         } else {
             self.row("z", ServerAct::Pause(id))

@@ -135,7 +135,9 @@ fn server_status(server: &Server) -> (NodeId, RoleKind, Term) {
 /// The server's symptom and its faults; none if it is healthy.
 fn fault(world: &World, server: &Server, language: Language) -> Option<String> {
     // The symptom of a frozen server says that it is.
-    let faults = ServerFault::of(server).into_iter().filter(|fault| *fault != ServerFault::Frozen);
+    let faults = ServerFault::of(server)
+        .into_iter()
+        .filter(|fault| !matches!(fault, ServerFault::Frozen | ServerFault::Blocked));
     let labels: Vec<String> = faults.filter_map(|fault| fault_label(fault, language)).collect();
     let symptom = symptom(world, server, language);
     if labels.is_empty() {
@@ -162,6 +164,9 @@ fn symptom(world: &World, server: &Server, language: Language) -> Option<String>
 
     if server.standing() == RoleKind::Down {
         return Some(say!(language, "ill.down").to_owned());
+    }
+    if server.is_frozen() && !server.is_paused() {
+        return Some(say!(language, "blocked").to_owned());
     }
     if let Some(count) = waiting_for(world, server) {
         return Some(say!(language, "ill.frozen", count = count));

@@ -65,6 +65,12 @@ pub(crate) fn random_cluster(seed: u64) -> String {
         }
     }
 
+    match seed % 7 {
+        2 => lines += "raft polling on; raft fast-step-down on; ",
+        4 => lines += "disk blocking on; ",
+        6 => lines += "disk blocking on; disk tail 10%; disk tail-length 60ms; ",
+        _ => {}
+    }
     if seed % 5 == 3 {
         let rest: Vec<String> = (3..=servers).map(|number| format!("S{number}")).collect();
         let round_trip = [2, 20, 60][rng.random_range(0..3)];

@@ -82,6 +82,7 @@ impl StepFocus {
             | Step::SavedSnapshot(_)
             | Step::InstalledSnapshot(_)
             | Step::Decided(..)
+            | Step::Blocked
             | Step::Stopped(_) => {}
         }
     }

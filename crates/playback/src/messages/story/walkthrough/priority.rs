@@ -20,7 +20,7 @@ pub(super) enum Priority {
     /// The way to one of those: the write, the action before it, and the last action and election.
     Cause,
     TurningPoint,
-    /// A leader steps down by itself, or a vote is split.
+    /// A leader steps down by itself, a vote is split, or a sync blocks a server.
     Leadership,
     Request,
     /// A leader steps down for a higher term, which usually follows from an election.
@@ -61,6 +61,7 @@ impl Priority {
                 Self::Loss
             }
             Step::Won(_) | Step::Stopped(_) => Self::TurningPoint,
+            Step::Blocked => Self::Leadership,
             Step::SteppedDown(_) => Self::Deposition,
             Step::Decided(fired, _)
                 if matches!(fired.rule(), Rule::LosesQuorum | Rule::RemovedLeaderStepsDown) =>
