@@ -129,6 +129,8 @@ test('a cluster is made like a real system, with its figures and what cannot be 
   const profile = (name) => page.locator('.profiles button', { hasText: name });
   await profile('TiKV').click();
   assert.equal(await profile('TiKV').getAttribute('aria-pressed'), 'true');
+  assert.equal(await badge(page), 'standard Raft · TiKV, real times');
+  await page.getByRole('switch', { name: 'Real times' }).click();
   assert.equal(await badge(page), 'standard Raft · TiKV, scaled times');
   assert.match(await page.locator('.profiles').textContent(), /40 times as long/);
   await page.locator('.profiles summary').click();

@@ -13,7 +13,7 @@ use std::process::Command;
 const KILLS: u64 = 30;
 const SEEDS: usize = 1_000;
 const SCENARIO: &str =
-    "raft-scenario 1\nprofile etcd-real\nservers 3\nnetwork latency 100us..400us\n";
+    "raft-scenario 1\nprofile etcd-3.6\nservers 3\nnetwork latency 100us..400us\n";
 
 fn main() {
     let Some(etcd) = program("ETCD", "etcd") else { return };

@@ -47,6 +47,9 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
     } else if args.svg {
         print(&picture::internal::plot_file(&report, Theme::Light, language))?;
     } else {
+        for limit in &report.limits {
+            note!("note: {limit}");
+        }
         for note in report.violations.iter().chain(&report.notes) {
             note!("note: {}", note.text);
         }

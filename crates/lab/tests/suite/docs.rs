@@ -123,13 +123,11 @@ fn the_figures_in_the_readme_equal_their_source() {
         row(source, first)[column].replace(',', "").parse().unwrap()
     };
     let seconds = |first: &str, column: usize| format!("{:.1} s", cell(first, column) / 1e3);
+    let etcd = row(include_str!("../../../../docs/deployment.md"), "etcd 3.4");
+    let median = |column: usize| etcd[column].split(' ').next().unwrap();
     let first_screen = "first screen, 1.6 Mbit/s, 150 ms";
     let expected = [
-        format!(
-            "{:.2} s simulated, {:.2} s in a real etcd",
-            cell("simulator, to the new leader", 3) / 1e3,
-            cell("etcd, to the new leader", 3) / 1e3
-        ),
+        format!("{} s simulated, {} s in a real etcd", median(4), median(3)),
         format!("shown after {}", seconds("a lesson's article, 1.6 Mbit/s, 150 ms", 1)),
         format!(
             "first paint after {}, interactive after {}",

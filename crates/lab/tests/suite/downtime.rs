@@ -62,7 +62,8 @@ fn random_procedure(seed: u64) -> String {
 
     steps.sort_by_key(|(ms, _)| *ms);
     let steps: String = steps.iter().map(|(ms, line)| format!("; at {ms}ms {line}")).collect();
-    format!("profile etcd-real; servers {servers}; seed {seed}{steps}")
+    let profile = ["etcd-real", "etcd-3.6", "hashicorp-1.7; election timeout 1s..2s"][draw(3)];
+    format!("profile {profile}; servers {servers}; seed {seed}{steps}")
 }
 
 /// The times at which each acknowledged request was sent and answered.

@@ -206,7 +206,7 @@ fn the_text_hides_nothing_that_changes_the_meaning_of_its_numbers() {
             "at 500ms crash S1 S2 S3; at 2s restart S1",
             "follows “crash S1; crash S2; crash S3” at 500ms",
         ),
-        ("at 500ms disk leader stalled", "A real etcd deposes it"),
+        ("at 500ms disk leader stalled", "A long sync blocks an etcd server"),
         ("profile consul", "are scaled"),
         ("heartbeat 150ms", "one lost heartbeat can start an election"),
         ("profile etcd-real", "the default 10ms..20ms one way"),

@@ -20,6 +20,7 @@ mod outages;
 mod own;
 mod prints;
 mod procedures;
+mod profiles;
 mod properties;
 mod readings;
 mod show;

@@ -36,6 +36,12 @@ fn each_procedure_has_its_longest_outage_after_the_step_to_blame() {
         (THREE, "at 4s crash S1 S2 S3; at 30s restart S1 S2 S3", Some(27_300.0), "crash S1"),
         (FIVE, "at 4s crash S1; at 8s crash S2; at 12s crash S3; end 20s", None, "crash S3"),
         (FIVE, "at 4s link S1<->all network loss 100%", Some(1_220.0), "link"),
+        (
+            "profile etcd-3.6; network latency 500us..1ms; disk sync 5ms..40ms; at 0us timeout S1",
+            "at 5s disk S1 stalled; at 6s put x 1; end 15s",
+            Some(1_230.0),
+            "disk S1 stalled",
+        ),
         (FIVE, "at 4s pause S1; at 4.9s crash S5", Some(1_340.0), "pause S1"),
         (
             SITES,

@@ -5,8 +5,8 @@
 
 use raft::{NodeId, RequestId};
 use sim::{
-    Act, ClientAct, Digest, Outcome, RequestLife, RequestStatus, Response, Span, Target, Time,
-    World,
+    Act, ClientAct, Digest, DiskState, Outcome, RequestLife, RequestStatus, Response, Span, Target,
+    Time, World,
 };
 
 /// The pause after a successful routine write.
@@ -45,6 +45,8 @@ pub(super) struct Acknowledgement {
 
 pub(super) struct Client {
     pub(super) writes: Vec<Write>,
+    /// True if a server whose disk was stalled or full has acknowledged one of them.
+    pub(super) has_bypassed_disk: bool,
     /// The request of each write that reached a server, with the position of that write.
     requests: Vec<(RequestId, usize)>,
     /// The next write, unless the client waits for a reply or a leader.
@@ -62,6 +64,7 @@ impl Client {
     pub(super) fn new(world: &World, end: Time) -> Self {
         let mut client = Self {
             writes: Vec::new(),
+            has_bypassed_disk: false,
             requests: Vec::new(),
             next: None,
             leader: None,
@@ -141,6 +144,10 @@ impl Client {
 
         write.is_pending = false;
         if is_acknowledged(request) {
+            self.has_bypassed_disk |= world.server(request.server).is_some_and(|server| {
+                let disk = server.disk();
+                matches!(disk.state(), DiskState::Stalled | DiskState::Full) && disk.waiting() > 0
+            });
             write.acknowledgement.get_or_insert(Acknowledgement {
                 at: world.now(),
                 server: request.server,

@@ -1,8 +1,8 @@
-//! The count of needless elections: those that depose a working leader.
+//! Changes of leadership at the wrong time: needless elections, which depose a working leader, and late step-downs.
 
-use raft::{NodeId, Role};
+use raft::{NodeId, Role, Rule};
 use sim::internal::WorkingLeader;
-use sim::internal::quorum::{Count, reached_by, runs};
+use sim::internal::quorum::{Count, reached_by, runs, servers_where};
 use sim::{Time, World};
 
 pub(super) struct NeedlessElections {
@@ -49,4 +49,23 @@ fn is_leaving(world: &World, id: NodeId) -> bool {
     let Some(node) = world.server(id).map(sim::Server::node) else { return false };
     let is_handing_over = matches!(node.role(), Role::Leader(leader) if leader.transfer.is_some());
     is_handing_over || !node.configuration().0.voters.contains(id)
+}
+
+/// True if check-quorum has just deposed a leader whose heartbeats still reached a majority, which therefore could
+/// not replace it earlier.
+pub(super) fn is_awaited_step_down(world: &World) -> bool {
+    let consequences = &world.record().followed;
+    let Some(change) = consequences.change else { return false };
+    if !consequences.rules.iter().any(|fired| fired.rule() == Rule::LosesQuorum) {
+        return false;
+    }
+
+    let mut loyal = servers_where(world, |server| {
+        let node = server.node();
+        runs(server)
+            && node.leader() == Some(change.server)
+            && world.connects(change.server, node.id())
+    });
+    loyal.insert(change.server);
+    Count::of(world, &world.configuration().0, loyal).is_majority()
 }

@@ -1,7 +1,7 @@
 //! Plays one trial, and writes its script as it goes.
 
 use super::client::{Acknowledgement, Client};
-use super::needless::NeedlessElections;
+use super::needless::{NeedlessElections, is_awaited_step_down};
 use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, starts_with_leader};
 use super::trial::{Outage, Outcome, Skip, Trial};
@@ -47,6 +47,7 @@ struct Runner<'a> {
     client: Client,
     needless: NeedlessElections,
     violation: Option<(u64, u8)>,
+    has_waited_for_step_down: bool,
     skip: Option<Skip>,
 }
 
@@ -83,6 +84,7 @@ impl<'a> Runner<'a> {
             client: Client::new(run.world(), plan.observed_until()),
             needless: NeedlessElections::new(run.world()),
             violation: None,
+            has_waited_for_step_down: false,
             skip: None,
             script,
             run,
@@ -228,6 +230,7 @@ impl<'a> Runner<'a> {
         let world = self.run.world();
         self.needless.update(world);
         self.client.update(world);
+        self.has_waited_for_step_down |= is_awaited_step_down(world);
         for (request, outcome) in &world.record().followed.settled {
             self.progress.on_reply(*request, outcome);
         }
@@ -269,6 +272,8 @@ impl<'a> Runner<'a> {
             write_after,
             leader: longest.ended_by.map(|it| it.server.number()),
             without_effect: core::mem::take(&mut self.progress.without_effect),
+            has_waited_for_step_down: self.has_waited_for_step_down,
+            has_bypassed_disk: self.client.has_bypassed_disk,
             needless_elections: self.needless.count,
             first_needless_election: self.needless.first.map(|time| time.0),
             violation: self.violation,

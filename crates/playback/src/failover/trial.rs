@@ -23,6 +23,10 @@ pub struct Trial {
     pub leader: Option<u8>,
     /// The positions of the plan's actions that had no effect.
     pub without_effect: Vec<usize>,
+    /// True if a leader without a quorum kept a majority from an election until it stepped down.
+    pub has_waited_for_step_down: bool,
+    /// True if a leader acknowledged a write while its own disk took none.
+    pub has_bypassed_disk: bool,
     /// The number of times that a working leader was deposed.
     pub needless_elections: u32,
     /// The first of those times.

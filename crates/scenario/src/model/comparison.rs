@@ -67,7 +67,7 @@ impl Change {
         settings.sites.is_empty() || self.setting().is_none_or(|setting| setting.name != "servers")
     }
 
-    /// A warning for each scaled profile whose timers one of the two runs has.
+    /// A warning for each scaled profile whose timers one of the two runs has, and for one that is too fast.
     #[doc(hidden)]
     #[must_use]
     pub fn scale_warnings(&self, settings: &Settings, language: Language) -> Vec<String> {
@@ -79,7 +79,13 @@ impl Change {
         let mut profiles: Vec<&Profile> =
             [settings, &changed].into_iter().filter_map(Profile::scaled_in).collect();
         profiles.dedup();
-        profiles.iter().map(|profile| profile.scale_warning(language)).collect()
+        let mut warnings: Vec<String> =
+            profiles.iter().map(|it| it.scale_warning(language)).collect();
+
+        let too_fast =
+            [settings, &changed].into_iter().find_map(|it| Profile::too_fast_warning(it, language));
+        warnings.extend(too_fast.map(String::from));
+        warnings
     }
 
     /// The same words for the run that does not have it: `raft pre-vote off`.

@@ -1,5 +1,7 @@
 //! Profiles of real systems, as far as the settings here can express them. Each has a form with the real
 //! times and counts, and one that is scaled for watching, with the same ratios. Each value has its source.
+//!
+//! A released profile never changes, because scenarios name it. A correction is a new profile.
 
 use crate::language::Language;
 use crate::syntax::setting;
@@ -31,13 +33,15 @@ pub struct Figure {
     pub source: &'static str,
 }
 
-/// Defines the scaled profiles, and after them the real ones. A value after `=>` is that of the real profile.
+/// Defines the scaled profiles, their forms with `-real`, and the later profiles after the `;`. A value after `=>` is
+/// that of the form with `-real`.
 macro_rules! profiles {
     (
         $paper:literal { $($own:tt)+ }
         $($id:literal slower $slower:literal {
             $($setting:literal = $value:literal $(=> $unscaled:literal)?, $real:literal, $source:literal;)+
         })+
+        ; $($versioned:literal { $($figures:tt)+ })+
     ) => {
         &[
             Profile { id: $paper, slower: 1, figures: figures!($($own)+) },
@@ -47,6 +51,7 @@ macro_rules! profiles {
                 slower: 1,
                 figures: figures!($($setting = last!($value $($unscaled)?), $real, $source;)+),
             },)+
+            $(Profile { id: $versioned, slower: 1, figures: figures!($($figures)+) },)+
         ]
     };
 }
@@ -66,8 +71,12 @@ macro_rules! last {
     };
 }
 
-/// The end of the name of a profile with real times.
-const REAL: &str = "-real";
+/// The profiles of each system, from the scaled one to the most faithful.
+const SYSTEMS: [&[&str]; 3] = [
+    &["etcd", "etcd-real", "etcd-3.6"],
+    &["consul", "consul-real", "hashicorp-1.7"],
+    &["tikv", "tikv-real"],
+];
 
 impl Profile {
     /// All of them.
@@ -132,6 +141,49 @@ impl Profile {
             "raft batch-bytes" = "1048576", "1 MiB",
                 "tikv/tikv @8e964719 store/config.rs:545";
         }
+        ;
+        "etcd-3.6" {
+            "election timeout" = "1s..1.9s", "1000ms..1900ms, ten ticks and up to nine more",
+                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:672; etcd-io/raft @cdfbeed raft.go:2054";
+            "heartbeat" = "100ms", "100ms",
+                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:671";
+            "raft pre-vote" = "on", "on",
+                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:695";
+            "raft check-quorum" = "on", "on",
+                "etcd-io/etcd v3.6.14 @fc04cf70 bootstrap.go:530";
+            "raft stickiness" = "on", "on",
+                "etcd-io/raft @cdfbeed raft.go:1103";
+            "raft batch-bytes" = "1048576", "1 MiB",
+                "etcd-io/etcd v3.6.14 @fc04cf70 raft.go:37";
+            "raft snapshot-every" = "10000", "10000 entries",
+                "etcd-io/etcd v3.6.14 @fc04cf70 server.go:80";
+            "raft snapshot-tail" = "5000", "5000 entries",
+                "etcd-io/etcd v3.6.14 @fc04cf70 server.go:87";
+            "disk blocking" = "on", "one loop syncs, ticks and sends; its timing is not measured",
+                "etcd-io/etcd @07bebc43 server/etcdserver/raft.go, raftNode.start";
+        }
+        "hashicorp-1.7" {
+            "election timeout" = "5s..10s", "5000ms..10000ms, five times the library's",
+                "hashicorp/raft @1837036 config.go:329; hashicorp/consul agent/consul/config.go";
+            "heartbeat" = "100ms", "100ms at most: an idle leader replicates every 50 to 100 ms",
+                "hashicorp/raft @1837036 replication.go, CommitTimeout";
+            "raft pre-vote" = "on", "on, since hashicorp/raft 1.7.0",
+                "hashicorp/raft @1837036 raft.go:297";
+            "raft check-quorum" = "on", "on",
+                "hashicorp/raft @1837036 raft.go:1037";
+            "raft stickiness" = "on", "on",
+                "hashicorp/raft @1837036 raft.go:1673";
+            "raft batch" = "64", "64 entries",
+                "hashicorp/raft @1837036 config.go";
+            "raft snapshot-every" = "16384", "16384 entries",
+                "hashicorp/consul agent/consul/config.go";
+            "raft snapshot-tail" = "10240", "10240 entries",
+                "hashicorp/raft @1837036 config.go";
+            "raft polling" = "on", "contact does not restart the timer",
+                "hashicorp/raft @1837036 raft.go, runFollower";
+            "raft fast-step-down" = "on", "after 2500ms, the leader lease timeout",
+                "hashicorp/raft @1837036 raft.go:1037";
+        }
     };
 
     /// The one of this name.
@@ -140,37 +192,81 @@ impl Profile {
         Self::ALL.iter().find(|profile| profile.id == id)
     }
 
+    fn of_same_system(&self) -> impl Iterator<Item = &'static Self> + use<> {
+        let ids = SYSTEMS.into_iter().find(|ids| ids.contains(&self.id));
+        ids.unwrap_or_default().iter().filter_map(|id| Self::named(id))
+    }
+
     /// The profile of the same system with scaled times, which is this one unless it has the real ones.
     #[doc(hidden)]
     #[must_use]
     pub fn scaled(&'static self) -> &'static Self {
-        self.id.strip_suffix(REAL).and_then(Self::named).unwrap_or(self)
+        self.of_same_system().next().unwrap_or(self)
     }
 
-    /// The profile of the same system with its real times; none for the paper's.
+    /// The most faithful profile of the same system; none for the paper's.
     #[doc(hidden)]
     #[must_use]
-    pub fn real(&'static self) -> Option<&'static Self> {
-        Self::ALL.iter().find(|other| other.id.strip_suffix(REAL) == Some(self.scaled().id))
+    pub fn real(&self) -> Option<&'static Self> {
+        self.of_same_system().last()
     }
 
-    /// The scaled profile whose timers a cluster has, whatever its other settings are.
+    /// The profiles that are offered to users. The others have a corrected successor.
+    #[doc(hidden)]
+    pub fn offered() -> impl Iterator<Item = &'static Self> {
+        Self::ALL.iter().filter(|it| it.scaled() == *it || it.real() == Some(it))
+    }
+
+    /// The first profile from which a cluster's settings could derive. A run does not store its profile, and users
+    /// tune its timers and switches, so its other unusual values tell it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn base_of(settings: &Settings) -> Option<&'static Self> {
+        Self::ALL.iter().find(|profile| {
+            let telling = profile.amounts().filter(|(setting, amount)| {
+                setting.section != Section::Timing
+                    && !matches!(amount, Amount::Switch(_))
+                    && *amount != setting.unsaid
+            });
+            let mut matches = telling.map(|(setting, amount)| setting.get(settings) == amount);
+
+            // One small count of a scaled profile could be a coincidence.
+            if profile.slower > 1 {
+                matches.all(|is_same| is_same)
+            } else {
+                matches.any(|is_same| is_same)
+            }
+        })
+    }
+
+    /// The scaled profile from which a cluster's settings derive, if it still has that one's timers.
     #[doc(hidden)]
     #[must_use]
     pub fn scaled_in(settings: &Settings) -> Option<&'static Self> {
-        Self::ALL.iter().filter(|profile| profile.slower > 1).find(|profile| {
-            let mut timers =
-                profile.amounts().filter(|(setting, _)| setting.section == Section::Timing);
-            timers.all(|(setting, amount)| setting.get(settings) == amount)
-        })
+        let profile = Self::base_of(settings).filter(|profile| profile.slower > 1)?;
+        let mut timers =
+            profile.amounts().filter(|(setting, _)| setting.section == Section::Timing);
+        if timers.all(|(setting, amount)| setting.get(settings) == amount) {
+            Some(profile)
+        } else {
+            None
+        }
     }
 
     /// The warning that the times of a scaled profile are not the real ones, without a full stop.
     #[doc(hidden)]
     #[must_use]
     pub fn scale_warning(&self, language: Language) -> String {
-        let real = [self.id, REAL].concat();
+        let real = self.real().unwrap_or(self).id;
         say!(language, "warn-scaled", profile = self.id, slower = self.slower, real = real)
+    }
+
+    /// The sentence for a cluster that has Consul's settings without its way of detecting a failure.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn too_fast_warning(settings: &Settings, language: Language) -> Option<&'static str> {
+        let is_consul = Self::base_of(settings)?.scaled().id == "consul";
+        if is_consul && !settings.polling { Some(say!(language, "profile-too-fast")) } else { None }
     }
 
     /// The settings.
@@ -207,9 +303,9 @@ impl Profile {
 pub fn etcd_differences(language: Language) -> [&'static str; 8] {
     [
         key!("etcd-step-down"),
-        key!("etcd-stalled-disk"),
         key!("etcd-forwarding"),
         key!("etcd-add-member"),
+        key!("etcd-stalled-disk"),
         key!("etcd-pre-vote"),
         key!("etcd-stickiness"),
         key!("etcd-timers"),

@@ -58,21 +58,21 @@ fn settings() -> String {
 
 fn profiles() -> String {
     let mut rows = Vec::new();
-    for profile in Profile::ALL.iter().filter(|profile| profile.scaled() == *profile) {
-        for (position, figure) in profile.figures.iter().enumerate() {
+    for profile in Profile::offered().filter(|profile| profile.slower == 1) {
+        for figure in profile.figures {
             let line = format!("{} {}", figure.setting, figure.value);
-            let unscaled = profile.real().map(|real| code(real.figures[position].value));
+            let scaled = profile.scaled().figures.iter().find(|it| it.setting == figure.setting);
             let (real, source) = (figure.real.to_owned(), figure.source.to_owned());
             rows.push(vec![
                 code(&format!("profile {}", profile.id)),
                 code(&line),
-                unscaled.unwrap_or_default(),
+                code(scaled.map_or("off", |it| it.value)),
                 real,
                 source,
             ]);
         }
     }
-    table(&["Profile", "Setting", "With `-real`", "In the real system", "Source"], rows)
+    table(&["Profile", "Setting", "Scaled", "In the real system", "Source"], rows)
 }
 
 fn etcd_differences() -> String {

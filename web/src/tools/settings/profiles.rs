@@ -15,7 +15,7 @@ pub(super) fn profiles(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let is_real = chosen.is_some_and(|profile| profile.scaled() != profile);
+    let is_real = chosen.is_none_or(|profile| profile.slower == 1);
     let button = |scaled: &'static Profile| {
         let is_on = chosen.map(Profile::scaled) == Some(scaled);
         let profile = if is_real { scaled.real().unwrap_or(scaled) } else { scaled };
@@ -55,7 +55,7 @@ fn choose(profile: &'static Profile, dispatch: &Dispatch) -> Callback<MouseEvent
 /// The switch between a system's scaled and real times.
 fn real_times(profile: &'static Profile, language: Language, dispatch: &Dispatch) -> Html {
     let Some(real) = profile.real() else { return Html::default() };
-    let is_real = profile == real;
+    let is_real = profile.slower == 1;
     let other = if is_real { profile.scaled() } else { real };
     let name = say!(language, "profile-real");
     html! {
@@ -73,6 +73,9 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
         <div key={profile.id}>
             if profile.slower > 1 {
                 <p>{ say!(language, "profile-slower", slower = profile.slower) }</p>
+            }
+            if system == "consul" && profile.real() != Some(profile) {
+                <p>{ say!(language, "profile-too-fast") }</p>
             }
             <p class="hint">{ language.part("profile", system, 1) }</p>
             if system == "etcd" {

@@ -1,9 +1,8 @@
-//! The conditions under which a study's numbers hold, and the ways in which a real cluster would differ.
+//! The conditions under which a study's numbers hold.
 
 use super::numbers::rounded_time;
-use crate::failover::{Plan, Series, Study};
+use crate::failover::{Series, Study};
 use scenario::{Language, Profile, say};
-use sim::internal::ActKind;
 
 /// The conditions under which the numbers hold.
 pub(super) fn conditions(study: &Study, language: Language) -> Vec<String> {
@@ -26,7 +25,7 @@ pub(super) fn conditions(study: &Study, language: Language) -> Vec<String> {
     }
 
     for series in study.variants() {
-        for text in model_warnings(series, language) {
+        for text in unrealistic_settings(series, language) {
             if !texts.contains(&text) {
                 texts.push(text);
             }
@@ -50,10 +49,9 @@ pub(super) fn site_caption(study: &Study, language: Language) -> String {
     }
 }
 
-/// The ways in which a real cluster would differ.
-fn model_warnings(series: &Series, language: Language) -> Vec<String> {
-    let plan = &series.plan;
-    let settings = plan.settings();
+/// The settings that are unlike those of a real cluster.
+fn unrealistic_settings(series: &Series, language: Language) -> Vec<String> {
+    let settings = series.plan.settings();
     let mut texts = Vec::new();
     if let Some(profile) = Profile::scaled_in(&settings) {
         let real = profile.real().unwrap_or(profile).id;
@@ -81,21 +79,5 @@ fn model_warnings(series: &Series, language: Language) -> Vec<String> {
     if settings.sites.is_empty() && settings.link.latency == sim::Settings::default().link.latency {
         texts.push(say!(language, "trials-usual-latency", latency = settings.link.latency));
     }
-
-    let cuts_links =
-        plan.script.acts.iter().any(|it| matches!(ActKind::of(&it.act), ActKind::Link(_)));
-    if settings.raft.check_quorum
-        && cuts_links
-        && series.trials.iter().any(|it| !it.outages.is_empty())
-    {
-        texts.push(say!(language, "trials-etcd-step-down").to_owned());
-    }
     texts
-}
-
-/// The warning about a disk fault. It belongs to the answer, because a real cluster may do the opposite.
-pub(super) fn disk_warning(plan: &Plan, language: Language) -> Option<String> {
-    let hits_disk =
-        plan.script.acts.iter().any(|it| matches!(ActKind::of(&it.act), ActKind::Disk(_)));
-    hits_disk.then(|| say!(language, "trials-etcd-disk").to_owned())
 }

@@ -2,6 +2,7 @@
 
 mod conditions;
 mod csv;
+mod limits;
 mod notes;
 mod numbers;
 mod report;

@@ -1,6 +1,7 @@
 //! Everything that the page, the CLI and a picture say about a study.
 
 use super::conditions;
+use super::limits::limits;
 use super::notes::{self, Example, Note, Subject};
 use super::numbers::{grouped, rounded_time};
 use super::sentence;
@@ -18,6 +19,8 @@ const NONE: &str = "–";
 pub struct Report {
     /// The original's stuck trials, or else its longest outage.
     pub answer: String,
+    /// The limits of the model with which that answer ends.
+    pub limits: Vec<String>,
     /// The original's numbers of stuck and skipped trials.
     pub counts: String,
     /// True if both are zero.
@@ -113,11 +116,13 @@ impl Report {
         }
 
         let mut answer = vec![sentence::answer(original, language)];
-        answer.extend(conditions::disk_warning(&original.plan, language));
+        let limits = limits(study, &names.whole, language);
+        answer.extend(limits.iter().cloned());
         let mut footer = Vec::from_iter(notes::duration(study, language));
         footer.push(say!(language, "trials-client").to_owned());
         Self {
             answer: join(answer),
+            limits,
             counts: sentence::counts(original, language),
             have_all_resumed: original.count(Outcome::Resumed) == original.trials.len(),
             violations,

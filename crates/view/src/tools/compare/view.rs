@@ -167,7 +167,7 @@ fn choices(
     let mechanisms = rows(Section::Mechanisms).filter(|row| row.bounds == Bounds::Switch);
     let servers =
         Setting::ALL.iter().filter(|row| row.name == "servers" && settings.sites.is_empty());
-    let profiles = Profile::ALL.iter().filter(|profile| !profile.is_of(settings));
+    let profiles = Profile::offered().filter(|profile| !profile.is_of(settings));
     let other = |row| other_value(row, settings);
     let mut choices: Vec<(_, Vec<_>)> = vec![
         (
@@ -225,6 +225,9 @@ impl PairView {
             let name = language.part("profile", profile.id, 0);
             say!(language, "compare-scaled", profile = name, slower = profile.slower)
         });
+        let too_fast =
+            runs.iter().find_map(|(_, it)| Profile::too_fast_warning(it.settings(), language));
+        let scaled = scaled.chain(too_fast.map(str::to_owned));
         Some(Self {
             since,
             first: pair.parting.found().map(|found| first(found, language)),

@@ -1,0 +1,129 @@
+//! The limits of the model that affect a study. They belong to its answer, because a real cluster may do otherwise.
+
+use crate::failover::{Series, Study};
+use scenario::internal::typography::colon;
+use scenario::{Language, Profile, say};
+use sim::internal::ActKind;
+use sim::{Act, DiskAct, DiskState, LinkAct, Script, SettingAct, Settings, Span};
+
+const ALL_PPM: u32 = 1_000_000;
+
+/// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
+pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {
+    let mut told = Vec::new();
+    let mut sentences = Vec::new();
+    for (series, name) in study.variants().iter().zip(names) {
+        for text in of_series(series, language) {
+            if told.contains(&text) {
+                continue;
+            }
+            told.push(text);
+            sentences.push(match series.change {
+                Some(_) => [name, colon(language), text].concat(),
+                None => text.to_owned(),
+            });
+        }
+    }
+    sentences
+}
+
+fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
+    let settings = series.plan.settings();
+    let system = Profile::base_of(&settings).map(|profile| profile.scaled().id);
+    let exposure = Exposure::of(&series.plan.script);
+    let has_outage = series.trials.iter().any(|trial| !trial.outages.is_empty());
+
+    let mut texts = Vec::from_iter(Profile::too_fast_warning(&settings, language));
+    if system == Some("tikv") && has_outage {
+        texts.push(say!(language, "trials-hibernation"));
+    }
+    if exposure.random_loss {
+        texts.push(say!(language, "trials-loss"));
+    }
+
+    // hashicorp/raft sends its heartbeats apart from its syncs, and TiKV was not checked.
+    if exposure.long_sync_without_blocking && matches!(system, None | Some("etcd")) {
+        texts.push(say!(language, "trials-etcd-disk"));
+    } else if system.is_some() && series.trials.iter().any(|trial| trial.has_bypassed_disk) {
+        texts.push(say!(language, "trials-bypassed-disk"));
+    }
+    if exposure.blocking_sync {
+        texts.push(say!(language, "trials-blocking"));
+    }
+    if system == Some("etcd") && series.trials.iter().any(|trial| trial.has_waited_for_step_down) {
+        texts.push(say!(language, "trials-etcd-step-down"));
+    }
+    texts
+}
+
+/// The conditions that a script's cluster meets at some time.
+#[derive(Default)]
+struct Exposure {
+    /// True if a link loses some messages, but not all.
+    random_loss: bool,
+    /// True if a sync can outlast an election timeout while its server goes on.
+    long_sync_without_blocking: bool,
+    blocking_sync: bool,
+}
+
+impl Exposure {
+    fn of(script: &Script) -> Self {
+        let mut exposure = Self::default();
+        let mut settings = script.settings;
+        let mut disks = Vec::new();
+        exposure.add(&settings, DiskState::Fine);
+
+        // A profile that is chosen during a run is several actions, which count only together.
+        for moment in script.acts.chunk_by(|one, next| one.at == next.at) {
+            for timed in moment {
+                exposure.random_loss |= makes_link_lossy(&timed.act);
+                if let ActKind::Setting(SettingAct::Set((setting, amount))) =
+                    ActKind::of(&timed.act)
+                {
+                    setting.set(&mut settings, *amount);
+                } else if let ActKind::Disk(DiskAct::Becomes(id, state)) = ActKind::of(&timed.act) {
+                    disks.retain(|(other, _)| other != id);
+                    disks.push((*id, *state));
+                }
+            }
+
+            exposure.add(&settings, DiskState::Fine);
+            for (_, state) in &disks {
+                exposure.add(&settings, *state);
+            }
+        }
+        exposure
+    }
+
+    fn add(&mut self, settings: &Settings, disk: DiskState) {
+        self.random_loss |= is_lossy(settings);
+
+        let sync = longest_sync(settings, disk);
+        if settings.disk_blocking {
+            self.blocking_sync |= sync > settings.heartbeat;
+        } else {
+            self.long_sync_without_blocking |= sync > settings.election_timeout.least;
+        }
+    }
+}
+
+fn is_lossy(settings: &Settings) -> bool {
+    (1..ALL_PPM).contains(&settings.link.loss_ppm)
+}
+
+fn makes_link_lossy(act: &Act) -> bool {
+    let ActKind::Link(LinkAct::Turn(_, (setting, amount))) = ActKind::of(act) else { return false };
+    let mut settings = Settings::default();
+    setting.set(&mut settings, *amount);
+    is_lossy(&settings)
+}
+
+const fn longest_sync(settings: &Settings, disk: DiskState) -> Span {
+    let usual = settings.disk_sync.most.0;
+    let tail = if settings.disk_tail_ppm > 0 { settings.disk_tail.0 } else { 0 };
+    match disk {
+        DiskState::Fine | DiskState::Full => Span(usual + tail),
+        DiskState::Slow => Span(usual * DiskState::SLOWER + tail),
+        DiskState::Stalled => Span(u64::MAX),
+    }
+}
