@@ -42,6 +42,7 @@ pub(super) fn check(study: &Study, limit: Span, home: &str) -> ExitCode {
     let worst = failures.iter().rev().max_by_key(|(failure, ..)| *failure);
     let Some(&(_, series, position)) = worst else {
         note!("--max-outage {limit}: {all} of {all} runs passed");
+        warn_of_unjudged(study);
         return ExitCode::SUCCESS;
     };
 
@@ -57,6 +58,19 @@ pub(super) fn check(study: &Study, limit: Span, home: &str) -> ExitCode {
         None => note!("this run is too long for a link"),
     }
     ExitCode::FAILURE
+}
+
+/// Warns of the results that a passed check could hide.
+fn warn_of_unjudged(study: &Study) {
+    let mut trials = study.variants().iter().flat_map(|series| &series.trials);
+    if trials.clone().any(|trial| trial.violation.is_some()) {
+        note!(
+            "warning: a property was violated, which --max-outage does not judge; raft-lab check does"
+        );
+    }
+    if trials.any(|trial| !trial.without_effect.is_empty()) {
+        note!("warning: some actions had no effect, so the procedure may not have run as written");
+    }
 }
 
 fn describe(trial: &Trial, series: &Series) -> String {

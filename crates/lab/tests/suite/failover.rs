@@ -152,6 +152,7 @@ fn only_an_election_against_a_working_leader_is_needless() {
         ("raft pre-vote on; raft stickiness on; at 300ms timeout S2; at 800ms pause follower", 0),
         ("at 300ms transfer S2", 0),
         ("at 300ms remove S1", 0),
+        ("raft check-quorum on; at 300ms crash S2 S3 S4; at 300ms wipe S2; at 300ms restart S2", 0),
         ("raft check-quorum on; at 300ms isolate S1", 0),
         ("at 300ms pause S1; at 2s resume S1", 0),
     ] {

@@ -139,6 +139,18 @@ fn the_answer_says_where_the_experiment_is_not_the_written_one() {
             "5 stuck and 0",
             "all skipped",
         ),
+        (
+            "at 0us timeout S1; at 1s add S2 learner; at 2s transfer S2",
+            "servers 3",
+            "“transfer S2” at 2s had no effect",
+            "all skipped",
+        ),
+        (
+            "servers 3; at 0us timeout S1; at 1s crash S1; at 1.1s crash S2",
+            "servers 4",
+            "next step, “crash S2”",
+            "all skipped",
+        ),
         ("profile consul-real", "servers 7", "up to 20s", "up to 1s"),
         ("at 0us crash S1 S2 S3", "servers 4", "no write was ever acknowledged", "as written"),
         (
@@ -150,4 +162,11 @@ fn the_answer_says_where_the_experiment_is_not_the_written_one() {
     ] {
         assert_says(&compare(lines, &["--seeds", "5", "--with", variant]), &[has], &[lacks]);
     }
+}
+
+#[test]
+fn a_step_that_is_to_blame_in_few_runs_is_named_with_their_number() {
+    let lines = "servers 9; at 1s crash leader; at 3s crash leader; at 5s crash leader";
+    assert_says(&compare(lines, &["--seeds", "30"]), &["That holds in"], &[]);
+    assert_says(&compare("at 1s crash leader", &["--seeds", "30"]), &[], &["That holds in"]);
 }

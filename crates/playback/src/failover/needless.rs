@@ -40,9 +40,15 @@ impl NeedlessElections {
 fn could_lead(world: &World, id: NodeId) -> bool {
     let Some(server) = world.server(id) else { return false };
     let (configuration, _) = server.node().configuration();
+
+    // A server with a wiped disk takes no part, unless that rule is off.
+    let mut followers = reached_by(world, id);
+    if !world.settings().raft.off.contains(Rule::LostItsIdentity) {
+        followers = followers.without(servers_where(world, |it| it.disk().durable().replaced));
+    }
     runs(server)
         && configuration.voters.contains(id)
-        && Count::of(world, configuration, reached_by(world, id)).is_majority()
+        && Count::of(world, configuration, followers).is_majority()
 }
 
 fn is_leaving(world: &World, id: NodeId) -> bool {

@@ -5,7 +5,7 @@ use super::needless::{NeedlessElections, is_awaited_step_down};
 use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, starts_with_leader};
 use super::trial::{Outage, Outcome, Skip, Trial};
-use raft::RequestId;
+use raft::{RequestId, Rule};
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
 use sim::internal::ActKind;
@@ -175,8 +175,13 @@ impl<'a> Runner<'a> {
         if self.plan.is_step(timed) {
             self.progress.steps.push(timed.at);
         }
+
+        let consequences = &self.run.world().record().followed;
+        if consequences.rules.iter().any(|fired| fired.rule() == Rule::RefusesTransfer) {
+            self.progress.without_effect.push(self.progress.next);
+        }
         if let ActKind::Member(_) = ActKind::of(&timed.act)
-            && let Some(request) = self.run.world().record().followed.request
+            && let Some(request) = consequences.request
         {
             self.progress.changes.push((request, self.progress.next));
         }

@@ -33,18 +33,23 @@ pub(super) fn answer(series: &Series, language: Language) -> String {
     let Some(median) = times.trial_at(50).map(|position| &series.trials[position]) else {
         return say!(language, "trials-unmeasured").to_owned();
     };
-    if median.outages.is_empty() {
-        return rare_outages(series, language);
+    if median.outages.iter().all(|outage| outage.period != median.wait) {
+        return minor_outages(series, language);
     }
 
-    let is_outage = median.outages.iter().any(|outage| outage.period == median.wait);
-    let start = match median.step {
-        Some(step) if !is_outage => {
-            say!(language, "trials-longest-wait", step = step_phrase(&series.plan, step, language))
-        }
-        step => longest_outage(&series.plan, step, language),
-    };
-    join([start, resumption(&times, series, language)])
+    let mut sentences = vec![longest_outage(&series.plan, median.step, language)];
+    let alike =
+        times.points.iter().filter(|(_, it)| series.trials[*it].step == median.step).count();
+    if 2 * alike <= times.total {
+        sentences.push(say!(
+            language,
+            "trials-varies",
+            count = grouped(alike),
+            all = grouped(times.total)
+        ));
+    }
+    sentences.push(resumption(&times, series, language));
+    join(sentences)
 }
 
 fn stuck(series: &Series, language: Language) -> Option<String> {
@@ -59,12 +64,24 @@ fn stuck(series: &Series, language: Language) -> Option<String> {
     let Some(step) = common_step else {
         return Some(say!(language, "trials-never", count = count, all = all, time = time));
     };
-    let step = step_phrase(&series.plan, step, language);
-    Some(say!(language, "trials-never-after", step = step, count = count, all = all, time = time))
+    let first = step_phrase(&series.plan, step, language);
+    let sentence =
+        say!(language, "trials-never-after", step = first, count = count, all = all, time = time);
+    Some(join([sentence, next_step(&series.plan, Time(step), language).unwrap_or_default()]))
 }
 
-/// The answer if the typical trial has no outage.
-fn rare_outages(series: &Series, language: Language) -> String {
+/// The sentence about a step that left no time for an election after this one, and so may share the blame.
+fn next_step(plan: &Plan, step: Time, language: Language) -> Option<String> {
+    let next =
+        plan.script.acts.iter().find(|timed| timed.at > step && timed.act.asks().is_none())?;
+    if next.at.since(step) > plan.timeout() {
+        return None;
+    }
+    Some(say!(language, "trials-next-step", step = step_phrase(plan, next.at.0, language)))
+}
+
+/// The answer if the typical trial has no outage, or only ones that are shorter than a successful write.
+fn minor_outages(series: &Series, language: Language) -> String {
     let outages = series.trials.iter().flat_map(|trial| &trial.outages);
     let Some(longest) = outages.max_by_key(|outage| outage.period.length()) else {
         return say!(language, "trials-no-outage", time = rounded_time(CLIENT_TIMEOUT.0));
