@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::text::words::parts;
 use raft::{NodeId, RequestId};
 use scenario::say;
-use sim::{ClientOperation, RequestLife, RequestStatus, Violation};
+use sim::{ClientOperation, Outcome, RequestLife, RequestStatus, Violation};
 
 /// The row of the clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,15 +34,19 @@ impl Clients {
         let language = scene.language;
         let [name, caption] = parts(say!(language, "stage-client-lane"));
         let is_all_down = scene.stage.servers.iter().all(|it| it.lane == Lane::Down);
+        let focus = focus::current(store);
+
         // That nobody can be asked may be the answer to a question.
         let idle = if is_all_down && !step.is_asking {
             say!(language, "stage-no-server")
+        } else if focus.is_some_and(|focus| focus.has_unsent_request) {
+            say!(language, "stage-unsent")
         } else {
             say!(language, "stage-no-request")
         };
 
-        let cards = match focus::current(store) {
-            Some(focus) => focused_cards(store, scene, &focus.requests),
+        let cards = match focus {
+            Some(focus) => focused_cards(store, scene, step, &focus.requests),
             None => cards(store, scene, step, violation),
         };
         Self { name, caption, cards, idle }
@@ -105,11 +109,16 @@ fn cards(
     cards
 }
 
-/// The cards of a walkthrough's step: its own requests, or without any, those that still wait.
-fn focused_cards(store: &Store, scene: &Scene, own: &[RequestId]) -> Vec<ClientCard> {
+/// The cards of a walkthrough's step: its own requests, or without any, those that have no reply.
+fn focused_cards(store: &Store, scene: &Scene, step: Step, own: &[RequestId]) -> Vec<ClientCard> {
     let world = store.timeline().world();
     let mut requests: Vec<&RequestLife> = world.pending().collect();
-    if !own.is_empty() {
+    if own.is_empty() {
+        let recent = world.ended_from(world.ended_before(step.start()));
+        requests.extend(recent.filter(|it| {
+            matches!(it.life, RequestStatus::Settled { outcome: Outcome::Unknown, .. })
+        }));
+    } else {
         requests.extend(world.ended_from(0));
         requests.retain(|request| own.binary_search(&request.id).is_ok());
     }
@@ -128,10 +137,20 @@ const fn is_of_data(request: &RequestLife) -> bool {
     !matches!(request.wish, ClientOperation::Change(_) | ClientOperation::Session)
 }
 
+/// True for a command that was committed but changed nothing, such as a failed compare-and-set.
+fn has_failed(request: &RequestLife) -> bool {
+    let RequestStatus::Settled { outcome, .. } = &request.life else { return false };
+    matches!(outcome, Outcome::Acknowledged { response, .. } if response.is_failure())
+}
+
 fn card(store: &Store, server: NodeId, requests: &[&RequestLife]) -> Option<ClientCard> {
     let mut views: Vec<_> = requests.iter().map(|it| client::view(store, it)).collect();
     if views.len() <= 1 {
-        let view = views.pop()?;
+        let mut view = views.pop()?;
+        if view.state == RequestState::Acknowledged && has_failed(requests[0]) {
+            view.state = RequestState::Failed;
+            view.outcome = say!(store.language, "stage-no-effect").to_owned();
+        }
         let state = view.state;
         return Some(ClientCard { server, request: view.text, outcome: view.outcome, state });
     }

@@ -180,3 +180,21 @@ fn a_step_draws_its_own_request_and_no_other() {
     }
     assert!(find(&pages, "The outcome").0.contains("Earlier, at 0.5"));
 }
+
+#[test]
+fn the_client_row_has_the_outcome_that_the_text_tells() {
+    let start = "servers 3; client timeout 300ms; client retries 3; at 0us timeout S1; at 500ms";
+    for (lines, words, outcome) in [
+        (
+            "isolate S1; at 510ms put x 1; at 520ms timeout S2; at 1.5s heal",
+            "One attempt",
+            "acknowledged",
+        ),
+        ("cas lock free bob", "no effect", "no effect"),
+        ("crash S1; at 510ms put x 1 to S1", "not possible", "request not sent"),
+    ] {
+        let pages = pages(&format!("{start} {lines}; end 2s"));
+        let clients = find(&pages, words).1.stage_details.clients.as_ref().expect("a row");
+        assert_eq!(clients.cards.first().map_or(clients.idle, |it| &it.outcome), outcome);
+    }
+}

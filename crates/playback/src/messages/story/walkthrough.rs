@@ -13,7 +13,7 @@ use scenario::internal::typography::join;
 use scenario::limits::LONGEST_TEXT;
 use scenario::say;
 use sim::internal::story::{EventKind, Step};
-use sim::{Branch, History, RoleKind, Time};
+use sim::{Branch, History, RoleKind, Settings, Time};
 
 /// One step of a walkthrough.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,10 +47,7 @@ impl Narrator<'_> {
             let (told, untold) = most_important(here.iter(), Priority::Detail);
             let mut sentences = self.sentences(&told);
             if time == Time::ZERO {
-                sentences.insert(
-                    0,
-                    say!(language, "watch-start", count = branch.script().settings.servers),
-                );
+                sentences.insert(0, self.introduction(&branch.script().settings));
             }
             if time == end {
                 sentences.push(say!(language, "watch-end", outcome = outcome));
@@ -64,7 +61,7 @@ impl Narrator<'_> {
             let repeated = if time == end { earlier } else { &[] };
             let repeated = repeated.iter().filter(|it| it.row.event.step().is_some());
             let without_step = skipped.iter().chain(untold).collect();
-            sentences.extend(self.look_back(repeated, without_step, time));
+            sentences.extend(self.look_back(&told, repeated, without_step, time));
 
             let mut focus = StepFocus::default();
             for row in told {
@@ -85,6 +82,14 @@ impl Narrator<'_> {
         let (told, untold) = most_important(rows.iter(), Priority::Loss);
         let dated = told.into_iter().map(|it| self.dated_sentence(it));
         dated.chain(self.more_losses(untold.len())).collect()
+    }
+
+    fn introduction(&self, settings: &Settings) -> String {
+        let start = say!(self.language, "watch-start", count = settings.servers);
+        if settings.clients.sessions == 0 {
+            return start;
+        }
+        join([&start, say!(self.language, "watch-sessions")])
     }
 
     /// The sentences of simultaneous rows. A lost write comes first, because a step's first sentence is its heading.
@@ -176,10 +181,11 @@ impl Narrator<'_> {
         Some(text)
     }
 
-    /// The sentences about rows that a step's picture does not show, the oldest first: the losses, and the last
-    /// step-down or split vote. Other notable rows without a step are only counted.
+    /// The sentences about rows that a step's picture does not show, the oldest first: the losses, the first
+    /// attempt of its own retry, and the last step-down or split vote. Other notable rows without a step are only counted.
     fn look_back<'r>(
         &self,
+        own: &[&Ranked<'_>],
         repeated: impl Iterator<Item = &'r Ranked<'r>>,
         mut without_step: Vec<&'r Ranked<'r>>,
         now: Time,
@@ -190,6 +196,13 @@ impl Narrator<'_> {
             .iter()
             .rposition(|it| matches!(it.priority, Priority::Leadership | Priority::Deposition));
         if let Some(place) = last_change {
+            told.push(without_step.remove(place));
+        }
+
+        if let Some(first) = own.iter().find_map(|it| it.row.event.retry_of())
+            && let Some(place) =
+                without_step.iter().position(|it| it.row.event.request() == Some(first))
+        {
             told.push(without_step.remove(place));
         }
         sim::ascend(&mut told, |it| it.row.position);

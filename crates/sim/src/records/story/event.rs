@@ -258,7 +258,8 @@ impl Event {
     }
 
     /// The first attempt of the request that the event receives or ends, if that is a retry.
-    pub(super) fn retry_of(&self) -> Option<RequestId> {
+    #[must_use]
+    pub fn retry_of(&self) -> Option<RequestId> {
         let (Step::Received(request) | Step::Answered(request, _)) = self.step()? else {
             return None;
         };

@@ -169,7 +169,7 @@ fn notes(steps: &[StoryStep]) -> Vec<(Time, &str, Vec<Marked>)> {
         if !focus.deleted.is_empty() {
             marks.push(Marked::Indexes);
         }
-        if !focus.requests.is_empty() {
+        if !focus.requests.is_empty() || focus.has_unsent_request {
             marks.push(Marked::Client);
         }
         marks.extend([StageDetail::Store, StageDetail::Reply].map(Marked::Hide));

@@ -19,6 +19,8 @@ pub struct StepFocus {
     pub votes: Vec<(NodeId, NodeId)>,
     /// The requests that are received or answered, or whose entries are marked, in ascending order.
     pub requests: Vec<RequestId>,
+    /// True if a client found no server for its request.
+    pub has_unsent_request: bool,
 }
 
 impl StepFocus {
@@ -45,7 +47,7 @@ impl StepFocus {
                 }
                 self.servers = self.servers.or(narrator.site_servers(row));
             }
-            EventKind::Refused(..) => {}
+            EventKind::Refused(act, _) => self.has_unsent_request |= act.asks().is_some(),
             EventKind::Server(server, _, step) => self.add_step(*server, step, row, narrator),
             EventKind::Violation(violation, _) if violation.property.is_of_time() => {}
             EventKind::Violation(violation, entries) => {
@@ -130,8 +132,12 @@ impl StepFocus {
 
 /// The request that an event is about, or for which its entry was appended.
 fn request_behind<'a>(event: &'a Event, narrator: &Narrator<'a>) -> Option<RequestId> {
-    match event.entry() {
-        Some(entry) => narrator.story.write(entry).appended?.request(),
-        None => event.request(),
+    let Some(entry) = event.entry() else { return event.request() };
+    let mut write = narrator.story.write(entry);
+
+    // The loss of one attempt means nothing to a client whose retry has succeeded.
+    if matches!(event.step(), Some(Step::Overwrote(..) | Step::LostEntry(..))) {
+        write = narrator.story.attempts_with(write).decisive().unwrap_or(write);
     }
+    write.appended?.request()
 }
