@@ -40,7 +40,7 @@ export interface RaftPlaygroundEvents {
     goal: string;
     /** The text of `then`. */
     conclusion: string;
-    /** The one of those two that is shown. */
+    /** The text that is shown: one of those two, or the sentence about a wrong choice. */
     says: string;
     won: boolean;
     /** True if no three further clicks win. */

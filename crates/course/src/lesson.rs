@@ -2,7 +2,7 @@
 
 use crate::Outcome;
 use figure::internal::percent_encode;
-use scenario::{Language, Marked, Scenario, lessons};
+use scenario::{Language, Scenario, lessons};
 use sim::{MessageKind, Time};
 use view::choice::Theme;
 use view::frame::LessonView;
@@ -55,7 +55,7 @@ impl Lesson {
 
     pub(crate) fn own(mut scenario: Scenario) -> Self {
         let task = if scenario.is_operated() { Some(address(&scenario)) } else { None };
-        scenario.teaching.marks.retain(|(_, mark)| !matches!(mark, Marked::Button(_)));
+        scenario.teaching.marks.retain(|(_, mark)| !mark.is_of_task());
         Self { address: address(&scenario), scenario, task }
     }
 

@@ -61,7 +61,7 @@ pub use library::corpus;
 pub use library::lessons;
 pub use library::template::template;
 pub use model::aim::{Aim, server_name};
-pub use model::button::Button;
+pub use model::button::{Button, WrongChoice};
 pub use model::comparison::{Change, Comparison, told_apart};
 pub use model::cost::{Cost, Metric, cost_of_one};
 pub use model::expect::{Claim, Expect, Fact, RequestFate, SourceLine};

@@ -11,3 +11,4 @@ pub(crate) mod print;
 pub(crate) mod reading;
 pub(crate) mod sites;
 pub(crate) mod tidy;
+mod wrong_choices;

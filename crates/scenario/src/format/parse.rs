@@ -10,6 +10,7 @@ use crate::format::lesson_lines::{self, LessonLine, LessonReader};
 use crate::format::outline::Outline;
 use crate::format::reading::{insert_by_line, too_many_error};
 use crate::format::sites::SiteReader;
+use crate::format::wrong_choices::WrongChoiceReader;
 use crate::language::phrase::{Phrase, phrase};
 use crate::model::moment::Moment;
 use crate::model::require::{self, Requirement};
@@ -212,6 +213,8 @@ enum LineKind {
     Lesson(LessonLine),
     Button,
     Do,
+    If,
+    Explain,
 }
 
 /// The words that a line can begin with.
@@ -241,7 +244,12 @@ fn keyword_table() -> Vec<(&'static str, LineKind)> {
     for (word, line) in lesson_lines::DESCRIPTION.into_iter().chain(lesson_lines::TIMED) {
         keywords.push((word, LineKind::Lesson(line)));
     }
-    keywords.extend_from_slice(&[("button", LineKind::Button), ("do", LineKind::Do)]);
+    keywords.extend_from_slice(&[
+        ("button", LineKind::Button),
+        ("do", LineKind::Do),
+        ("if", LineKind::If),
+        ("explain", LineKind::Explain),
+    ]);
     keywords
 }
 
@@ -261,6 +269,7 @@ struct Reader {
     scenario: Scenario,
     lesson: LessonReader,
     buttons: ButtonReader,
+    wrong_choices: WrongChoiceReader,
     initial: InitialReader,
     sites: SiteReader,
     requirements: Vec<Requirement>,
@@ -303,6 +312,7 @@ impl Default for Reader {
             scenario,
             lesson: LessonReader::default(),
             buttons: ButtonReader::default(),
+            wrong_choices: WrongChoiceReader::default(),
             initial: InitialReader::default(),
             sites: SiteReader::default(),
             requirements: Vec::new(),
@@ -359,6 +369,8 @@ impl Reader {
             LineKind::End => self.read_end(words),
             LineKind::Lesson(kind) => self.read_lesson_line(kind, words),
             LineKind::Button => self.read_button(words),
+            LineKind::If => self.read_condition(words),
+            LineKind::Explain => self.wrong_choices.read_sentence(words),
             LineKind::Do => self.read_button_action(&words),
         }
     }
@@ -384,7 +396,9 @@ impl Reader {
         }
 
         self.scenario.teaching = self.lesson.finish(&mut self.mistakes);
-        for error in self.buttons.finish(&mut self.scenario) {
+        let mut errors = self.buttons.finish(&mut self.scenario);
+        errors.extend(self.wrong_choices.finish(&mut self.scenario.teaching));
+        for error in errors {
             insert_by_line(&mut self.mistakes, error);
         }
 

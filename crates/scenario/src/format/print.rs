@@ -166,7 +166,7 @@ fn write_lesson_lines(
     for mark in scenario.teaching.marks_at(moment) {
         if matches!(mark, Marked::Pin(_)) {
             pins.push(mark.to_string());
-        } else if !matches!(mark, Marked::Button(_)) {
+        } else if !mark.is_of_task() {
             marks.push(mark.to_string());
         }
     }
@@ -187,6 +187,7 @@ fn write_lesson_lines(
             writeln!(f, "when {aim}")?;
         }
         write_wrapped(f, "then", &goal.reason)?;
+        write_wrong_choices(f, scenario)?;
     }
     Ok(())
 }
@@ -204,6 +205,18 @@ fn write_buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result
         for act in &button.acts {
             writeln!(f, "{prefix}do {}", written_among(act, &scenario.script.settings.sites))?;
         }
+    }
+    Ok(())
+}
+
+/// The wrong choices, which are comments wherever the buttons are.
+fn write_wrong_choices(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
+    let prefix = if scenario.is_operated() { "" } else { "# " };
+    for choice in scenario.teaching.wrong_choices() {
+        for condition in &choice.conditions {
+            writeln!(f, "{prefix}if {condition}")?;
+        }
+        write_wrapped(f, &format!("{prefix}explain"), &choice.text)?;
     }
     Ok(())
 }

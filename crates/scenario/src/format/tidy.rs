@@ -41,8 +41,10 @@ pub fn tidy(text: &str) -> Result<String, Mistakes> {
 }
 
 /// The keywords of lines whose rest is prose. That may contain `#`, and is left as it is.
-const PROSE_KEYWORDS: [&str; 11] =
-    ["label", "title", "note", "about", "see", "ask", "right", "wrong", "goal", "then", "button"];
+const PROSE_KEYWORDS: [&str; 12] = [
+    "label", "title", "note", "about", "see", "ask", "right", "wrong", "goal", "then", "button",
+    "explain",
+];
 
 /// One line, with its comment.
 fn tidy_line(line: &str) -> String {

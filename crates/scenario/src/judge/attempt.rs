@@ -5,7 +5,7 @@
 
 use crate::judge::progress::progress;
 use crate::language::Language;
-use crate::model::button::Button;
+use crate::model::button::{Button, WrongChoice};
 use crate::model::scenario::Scenario;
 use crate::model::teaching::Goal;
 use crate::syntax::limits::MAX_RECORDS;
@@ -16,6 +16,9 @@ use sim::{Act, Refusal, Run, Script, Span, Time, TimedAction, World};
 /// The number of records at which a turn is cut short, so that a click cannot freeze the page.
 pub(crate) const MAX_TURN_RECORDS: u64 = 20_000;
 
+/// The number of further clicks within which a task must be winnable, or else is at a dead end.
+const CLICKS_AHEAD: usize = 3;
+
 /// A task at its start, or at the end of a turn.
 #[derive(Clone, Debug)]
 pub struct Attempt {
@@ -23,6 +26,8 @@ pub struct Attempt {
     pub goal: Goal,
     /// Its buttons.
     pub buttons: Vec<Button>,
+    /// The outcomes that have a sentence, apart from the goal.
+    pub(crate) wrong_choices: Vec<WrongChoice>,
     /// The positions of the buttons that were clicked.
     pub clicks: Vec<usize>,
     /// The number of clicks after which the goal first held.
@@ -60,6 +65,7 @@ impl Attempt {
 
         Some(Self {
             buttons: scenario.teaching.buttons().cloned().collect(),
+            wrong_choices: scenario.teaching.wrong_choices().cloned().collect(),
             clicks: Vec::new(),
             won_after: None,
             aims_held: alloc::vec![false; goal.aims.len()],
@@ -75,6 +81,24 @@ impl Attempt {
     #[must_use]
     pub const fn world(&self) -> &World {
         self.run.world()
+    }
+
+    /// The first wrong choice whose conditions hold after the last turn; none at the start, and after a win.
+    #[must_use]
+    pub fn wrong_choice(&self) -> Option<&WrongChoice> {
+        if self.clicks.is_empty() || self.won_after.is_some() {
+            return None;
+        }
+        self.wrong_choices.iter().find(|choice| {
+            let mut conditions = choice.conditions.iter();
+            conditions.all(|it| progress(it, self.world(), Language::ENGLISH).is_reached)
+        })
+    }
+
+    /// True if no few further clicks win.
+    #[must_use]
+    pub fn is_dead_end(&self) -> bool {
+        self.sequels(CLICKS_AHEAD).iter().all(|sequel| sequel.won_after.is_none())
     }
 
     /// The reason why the button at this position does nothing now.

@@ -88,6 +88,13 @@ fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
             }
         }
     }
+
+    for line in solutions.unreachable_choices() {
+        let expected = "a turn that ends with these conditions".into();
+        let found = "none before a win; check the if lines, and those of earlier choices".into();
+        let position = verdicts.partition_point(|verdict| verdict.line < line);
+        verdicts.insert(position, Verdict { line, expected, at: scenario.end, found: Some(found) });
+    }
     Some(verdicts)
 }
 

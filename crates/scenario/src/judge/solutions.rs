@@ -59,6 +59,25 @@ impl Solutions {
         None
     }
 
+    /// The lines of the wrong choices whose sentence no clicks show.
+    pub(crate) fn unreachable_choices(&self) -> Vec<u32> {
+        let mut lines: Vec<u32> =
+            self.attempts[0].wrong_choices.iter().map(|it| it.line.0).collect();
+        for shown in self.attempts.iter().filter_map(Attempt::wrong_choice) {
+            lines.retain(|line| *line != shown.line.0);
+        }
+        lines
+    }
+
+    /// The shortest sequence that leads to a dead end without a sentence.
+    #[must_use]
+    pub fn unexplained_dead_end(&self) -> Option<String> {
+        let mut unexplained =
+            self.others().filter(|(_, it)| !it.clicks.is_empty() && it.wrong_choice().is_none());
+        let (clicks, _) = unexplained.find(|(_, attempt)| attempt.is_dead_end())?;
+        Some(clicks)
+    }
+
     /// The first condition that no clicks make true, in words.
     fn obstacle(&self) -> String {
         for (position, aim) in self.attempts[0].goal.aims.iter().enumerate() {
@@ -69,7 +88,7 @@ impl Solutions {
         "its conditions never hold together".into()
     }
 
-    /// The number of wins with the shortest one, and each button that never works.
+    /// The number of wins with the shortest one, a dead end without a sentence, and each button that never works.
     #[must_use]
     pub fn remarks(&self) -> Vec<String> {
         let mut remarks = Vec::new();
@@ -79,6 +98,11 @@ impl Solutions {
                 self.wins().count(),
                 self.attempts.len() - 1
             ));
+            if let Some(clicks) = self.unexplained_dead_end() {
+                remarks.push(format!(
+                    "{clicks} is a dead end without a sentence; add if and explain lines"
+                ));
+            }
         }
 
         for (position, button) in self.attempts[0].buttons.iter().enumerate() {

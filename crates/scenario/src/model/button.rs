@@ -1,6 +1,7 @@
-//! The `button` and `do` lines of a goal, with which a reader operates a figure.
+//! The `button` and `do` lines of a goal, with which a reader operates a figure, and the lines about wrong choices.
 
 use crate::language::text::Text;
+use crate::model::aim::Aim;
 use crate::model::expect::SourceLine;
 use alloc::vec::Vec;
 use sim::Act;
@@ -14,5 +15,17 @@ pub struct Button {
     /// The actions of one click, in order.
     pub acts: Vec<Act>,
     /// The line of its label.
+    pub line: SourceLine,
+}
+
+/// An outcome of a turn that does not reach the goal: its `if` and `explain` lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WrongChoice {
+    /// The conditions, which must all hold at the end of a turn.
+    pub conditions: Vec<Aim>,
+    /// The sentence that is then shown.
+    pub text: Text,
+    /// The line of its first condition.
     pub line: SourceLine,
 }

@@ -1,7 +1,7 @@
 //! The `mark` line of a lesson: what the stage points at while a note is read.
 
 use crate::language::phrase::phrase;
-use crate::model::button::Button;
+use crate::model::button::{Button, WrongChoice};
 use crate::model::pin::Pin;
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
@@ -39,6 +39,8 @@ pub enum Marked {
     Hide(StageDetail),
     /// A `button` line of the goal, with its `do` lines.
     Button(Button),
+    /// The `if` lines of a wrong choice among those buttons, with its `explain` line.
+    WrongChoice(WrongChoice),
 }
 
 /// A part of the stage whose default is guessed from the words of a lesson.
@@ -86,6 +88,13 @@ impl StageDetail {
 }
 
 impl Marked {
+    /// True for the lines of a task, which are stored as marks because [`crate::Goal`] cannot grow.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_of_task(&self) -> bool {
+        matches!(self, Self::Button(_) | Self::WrongChoice(_))
+    }
+
     /// Reads one item of the line.
     pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Self, ParseError> {
         if let Some(put) = put(words) {
@@ -153,6 +162,7 @@ impl fmt::Display for Marked {
             Self::Hide(detail) => write!(f, "no {}", detail.name()),
             Self::Nothing | Self::Pin(None) => f.write_str("none"),
             Self::Pin(Some(pin)) => pin.fmt(f),
+            Self::WrongChoice(choice) => f.write_str(choice.text.read(crate::Language::ENGLISH)),
             Self::Button(button) => f.write_str(button.label.read(crate::Language::ENGLISH)),
         }
     }

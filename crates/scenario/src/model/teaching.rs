@@ -2,7 +2,7 @@
 
 use crate::language::text::Text;
 use crate::model::aim::Aim;
-use crate::model::button::Button;
+use crate::model::button::{Button, WrongChoice};
 use crate::model::comparison::Comparison;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
@@ -100,6 +100,13 @@ impl Teaching {
     pub fn buttons(&self) -> impl Iterator<Item = &Button> {
         self.marks.iter().filter_map(|(_, marked)| {
             if let Marked::Button(button) = marked { Some(button) } else { None }
+        })
+    }
+
+    /// The outcomes of those buttons that have a sentence, apart from the goal.
+    pub fn wrong_choices(&self) -> impl Iterator<Item = &WrongChoice> {
+        self.marks.iter().filter_map(|(_, marked)| {
+            if let Marked::WrongChoice(choice) = marked { Some(choice) } else { None }
         })
     }
 

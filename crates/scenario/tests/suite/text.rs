@@ -539,6 +539,13 @@ fn the_example_of_the_format_is_a_scenario_that_comes_out_as_it_says() {
                     "goal Do it.\nwhen no leader\nbutton Go\n{}",
                     text.replace("ACTION", "heal")
                 ),
+                "if" => {
+                    "goal Do it.\nwhen no leader\nbutton Go\ndo heal\n".to_owned()
+                        + &text.replace("FACT", "no leader\nexplain No.")
+                }
+                "explain" => {
+                    format!("goal Do it.\nwhen no leader\nbutton Go\ndo heal\nif no leader\n{text}")
+                }
                 "then" => format!("goal Do it.\nwhen all logs equal\n{text}"),
                 _ => text,
             };

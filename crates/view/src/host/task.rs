@@ -2,6 +2,7 @@
 
 use crate::state::figure::FigureMsg;
 use crate::state::store::Store;
+use scenario::internal::typography::join;
 use scenario::internal::{Attempt, Obstacle};
 use scenario::{Language, say};
 use serde::Serialize;
@@ -30,12 +31,17 @@ impl TaskRequest {
 
     fn click(&self, store: &Store) -> Result<FigureMsg, String> {
         let position = self.with.parse().unwrap_or(usize::MAX);
-        let Some(attempt) = store.attempt().filter(|it| position < it.buttons.len()) else {
+        let Some(task) = TaskView::of(store).filter(|it| position < it.buttons.len()) else {
             return Err(say!(store.language, "task-no-button").to_owned());
+        };
+        let Some(attempt) = store.clickable_attempt() else {
+            return Err(say!(store.language, "task-playing").to_owned());
         };
 
         match attempt.obstacle(position) {
             None => Ok(FigureMsg::Click(position)),
+            // At a dead end, one button's own reason does not help.
+            Some(_) if task.stuck => Err(task.says),
             Some(Obstacle::Used) => Err(say!(store.language, "task-used").to_owned()),
             Some(Obstacle::Refused(act, why)) => {
                 Err(playback::internal::refusal_of(&act, &why, store.language))
@@ -52,9 +58,9 @@ pub struct TaskView {
     pub goal: String,
     /// The closing sentence; may be empty.
     pub conclusion: String,
-    /// The one of those two that is shown.
+    /// The text that is shown: one of those two, or the sentence about a wrong choice.
     pub says: String,
-    /// True once a winning turn has ended.
+    /// True from the end of a winning turn to the next click.
     pub won: bool,
     /// True if no three further clicks win, so that the reader should start again.
     pub stuck: bool,
@@ -88,30 +94,37 @@ impl TaskView {
 
         let clicks = attempt.clicks.len();
         let playing = clicks > 0 && store.play.now() < attempt.world().now();
-        let finished_turns = clicks - usize::from(playing);
-        let won = attempt.won_after.is_some_and(|needed| needed <= finished_turns);
+        let won = !playing && attempt.won_after.is_some();
+        let stuck = !playing && store.embedded.as_ref().is_some_and(|it| it.is_stuck);
+        let wrong_choice = if playing { None } else { attempt.wrong_choice() };
 
-        // The closing sentence was checked for the winning turn only. A later click could make it false.
-        let is_concluded = won && attempt.won_after == Some(clicks) && !conclusion.is_empty();
+        let says = match wrong_choice.map(|choice| choice.text.read(language)) {
+            Some(text) if stuck => join([text, say!(language, "task-again")]),
+            Some(text) => text.to_owned(),
+            None if stuck => join([say!(language, "task-dead-end"), say!(language, "task-again")]),
+            None if won && !conclusion.is_empty() => conclusion.to_owned(),
+            None => goal.to_owned(),
+        };
         Some(Self {
             goal: goal.to_owned(),
             conclusion: conclusion.to_owned(),
-            says: if is_concluded { conclusion } else { goal }.to_owned(),
+            says,
             won,
-            stuck: !playing && store.embedded.as_ref().is_some_and(|it| it.is_stuck),
+            stuck,
             playing,
             clicks: clicks as u32,
-            buttons: buttons(attempt, language),
+            buttons: buttons(attempt, store.clickable_attempt(), language),
             again: say!(language, "start-again"),
         })
     }
 }
 
-fn buttons(attempt: &Attempt, language: Language) -> Vec<ButtonView> {
+fn buttons(attempt: &Attempt, clickable: Option<&Attempt>, language: Language) -> Vec<ButtonView> {
     let mut buttons = Vec::new();
     for (position, button) in attempt.buttons.iter().enumerate() {
         let label = button.label.read(language).to_owned();
-        buttons.push(ButtonView { label, disabled: attempt.obstacle(position).is_some() });
+        let disabled = clickable.is_none_or(|it| it.obstacle(position).is_some());
+        buttons.push(ButtonView { label, disabled });
     }
     buttons
 }

@@ -21,6 +21,7 @@ use scenario::internal::counts::share;
 use scenario::internal::typography::{colon, join, reading_length, sentence_end};
 use scenario::{Aim, Marked, Note, Pin, Word, say};
 use sim::RoleKind;
+use sim::internal::WorkingLeader;
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -272,6 +273,12 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
         return StateReport::of_facts(&health, language).sentence;
     }
 
+    if let Some((command, servers)) = store.embedded.as_ref().and_then(|it| it.overwritten.as_ref())
+    {
+        let loss = say!(language, "task-overwritten", command = command, servers = servers);
+        return join([leadership(stage, language), loss]);
+    }
+
     let waiting = world.pending().filter_map(|request| {
         let Wait::Copies(count) = Wait::of(world, request) else { return None };
         Some((request, count))
@@ -292,6 +299,9 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
     match candidates.max_by_key(|it| it.term) {
         Some(it) if stage.leader().is_none() => {
             say!(language, "task-votes", server = it.id, votes = it.votes, needed = stage.needed)
+        }
+        Some(_) | None if WorkingLeader::new(world).current().is_none() => {
+            StateReport::of_facts(&health, language).sentence
         }
         Some(_) | None => leadership(stage, language),
     }

@@ -63,6 +63,10 @@ pub(crate) struct Embedded {
     pub(crate) attempt: Option<Box<Attempt>>,
     /// True if no few further clicks win that task.
     pub(crate) is_stuck: bool,
+    /// The task at its start, from which a click after a win goes on.
+    pub(crate) first_attempt: Option<Box<Attempt>>,
+    /// The first write that the current turn overwrites, with the servers that lose it.
+    pub(crate) overwritten: Option<(sim::Command, raft::NodeSet)>,
     /// The time of the reader's last action, if that has moved the end.
     pub(crate) acted_at: Option<Time>,
     /// The span to which the speed was fitted.
@@ -81,6 +85,8 @@ impl Embedded {
             fragment: fragment.to_owned(),
             attempt: None,
             is_stuck: false,
+            first_attempt: None,
+            overwritten: None,
             acted_at: None,
             fitted: None,
             link: String::new(),

@@ -5,13 +5,12 @@ use crate::state::figure::FigureMsg;
 use crate::state::intent::Intent;
 use crate::state::player::Speed;
 use crate::state::store::Store;
+use raft::{Index, NodeSet, Payload};
 use scenario::internal::Attempt;
-use sim::Span;
+use sim::{Asked, Command, Span, World};
 
 /// The number of election timeouts that play after a reader's action: enough for an election with split votes.
 const TIMEOUTS_AFTER_ACTION: u64 = 4;
-/// The number of further clicks within which a task must be winnable, or else Start again is highlighted.
-const CLICKS_AHEAD: usize = 3;
 
 impl Store {
     /// The task of an embed with buttons, at the end of its current turn.
@@ -19,6 +18,18 @@ impl Store {
     #[must_use]
     pub fn attempt(&self) -> Option<&Attempt> {
         self.embedded.as_ref()?.attempt.as_deref()
+    }
+
+    /// The task to which the next click applies. After a win that is its start, and none until the turn has played out.
+    pub(crate) fn clickable_attempt(&self) -> Option<&Attempt> {
+        let attempt = self.attempt()?;
+        if attempt.won_after.is_none() {
+            return Some(attempt);
+        }
+        if self.play.now() < attempt.world().now() {
+            return None;
+        }
+        self.embedded.as_ref()?.first_attempt.as_deref()
     }
 
     /// The number of times that actions were added to this run.
@@ -53,20 +64,26 @@ impl Store {
     pub(super) fn begin_task(&mut self) {
         if let Some((embedded, lesson)) = self.embedded.as_mut().zip(self.play.lesson()) {
             embedded.attempt = Attempt::start(&lesson.scenario).map(Box::new);
+            embedded.first_attempt = embedded.attempt.clone();
             embedded.follow_task();
         }
     }
 
     /// Completes the current turn, and starts that of this button.
     fn click(&mut self, position: usize) {
-        let Some(mut attempt) = self.attempt().cloned() else { return };
+        let Some(mut attempt) = self.clickable_attempt().cloned() else { return };
         let Some(acts) = attempt.click(position) else { return };
+        if self.attempt().is_some_and(|it| it.won_after.is_some()) {
+            self.reopen_figure();
+        }
+
         self.skip_to_end();
+        let overwritten = overwritten(self.timeline().world(), attempt.world());
         self.play.act(acts);
 
         if let Some(embedded) = &mut self.embedded {
-            embedded.is_stuck =
-                attempt.sequels(CLICKS_AHEAD).iter().all(|it| it.won_after.is_none());
+            embedded.is_stuck = attempt.is_dead_end();
+            embedded.overwritten = overwritten;
             embedded.attempt = Some(Box::new(attempt));
             embedded.acted_at = Some(self.play.now());
             embedded.follow_task();
@@ -112,4 +129,25 @@ impl Store {
         self.open_fragment(&fragment);
         self.begin();
     }
+}
+
+/// The first command whose entry has given way to another, with the servers on which it has.
+fn overwritten(before: &World, after: &World) -> Option<(Command, NodeSet)> {
+    let mut found = None;
+    for (old, new) in before.servers().iter().zip(after.servers()) {
+        let node = old.node();
+        for (index, entry) in node.log().iter_from(Index(1)) {
+            if new.node().log().entry(index).is_some_and(|it| it.payload != entry.payload)
+                && let Payload::Command(bytes) = &entry.payload
+                && let Some(command) = Asked::decode(bytes).as_ref().and_then(Asked::command)
+            {
+                let (first, servers) =
+                    found.get_or_insert_with(|| (command.clone(), NodeSet::EMPTY));
+                if first == command {
+                    servers.insert(node.id());
+                }
+            }
+        }
+    }
+    found
 }

@@ -130,13 +130,58 @@ fn the_caption_follows_the_turn_and_a_useless_button_says_why() {
 }
 
 #[test]
-fn a_click_after_the_win_takes_the_closing_sentence_away() {
-    let mut store = embed("", &text("two-leaders"));
-    for button in [1, 0] {
-        press(&mut store, button).unwrap();
-        rest(&mut store);
+fn a_winning_turn_plays_out_and_the_next_click_starts_from_the_beginning() {
+    let mut fresh = embed("", &text("three-and-two"));
+    let mut store = fresh.clone();
+    press(&mut store, 1).unwrap();
+    assert!(press(&mut store, 0).is_err() && !task(&store).won);
+    rest(&mut store);
+    assert!(task(&store).won);
+
+    for store in [&mut store, &mut fresh] {
+        press(store, 0).unwrap();
+        rest(store);
     }
-    assert!(task(&store).won && task(&store).says == task(&store).goal);
+    assert_eq!(store.timeline().world().digest(), fresh.timeline().world().digest());
+    assert!(!task(&store).won && task(&store).says.starts_with("West had three"));
+}
+
+#[test]
+fn a_wrong_choice_says_what_is_true_now() {
+    for (name, words) in
+        [("three-and-two", "quorum"), ("figure-8", "“put x 2” was overwritten on S2 S3 S4")]
+    {
+        let mut store = embed("", &text(name));
+        press(&mut store, 0).unwrap();
+        rest(&mut store);
+        assert!(caption(&mut store).contains(words), "{}", caption(&mut store));
+        assert!(task(&store).says.ends_with("Start again."));
+    }
+}
+
+#[test]
+fn each_dead_end_of_the_course_has_a_sentence_that_survives_printing() {
+    for file in std::fs::read_dir(TASKS).unwrap() {
+        let path = file.unwrap().path();
+        let scenario = scenario::parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
+        let solutions = scenario::internal::Solutions::of(&scenario).unwrap();
+        assert_eq!(solutions.unexplained_dead_end(), None, "{path:?}");
+        assert_eq!(scenario::parse(&scenario::print(&scenario)).unwrap(), scenario);
+    }
+}
+
+#[test]
+fn a_wrong_choice_that_is_incomplete_or_never_shown_is_reported() {
+    let with =
+        |lines: &str| scenario::parse(&text("three-and-two").replace("if west is down", lines));
+    let impossible = with("if S1 has x = 9").unwrap();
+    assert_eq!(scenario::check(&impossible).len(), 1);
+    let solutions = scenario::internal::Solutions::of(&impossible).unwrap();
+    assert_eq!(solutions.unexplained_dead_end().unwrap(), "\"Lose west\"");
+
+    assert!(with("").unwrap_err().to_string().contains("“if …” before"));
+    let unfinished = scenario::parse(&text("majority").replace("\nend ", "\nif no leader\nend "));
+    assert!(unfinished.unwrap_err().to_string().contains("“explain …” after"));
 }
 
 #[test]

@@ -44,6 +44,7 @@ impl Reader {
                     | LineKind::Require
                     | LineKind::Lesson(_)
                     | LineKind::Button
+                    | LineKind::Explain
             )
         )
     }

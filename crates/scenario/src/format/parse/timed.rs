@@ -7,6 +7,7 @@ use crate::format::reading::{
 };
 use crate::language::Language;
 use crate::language::phrase::phrase;
+use crate::model::aim::{self, Aim};
 use crate::model::expect::{self, Expect, SourceLine};
 use crate::model::moment::Moment;
 use crate::syntax::error::{Correction, ParseError, Severity};
@@ -193,6 +194,29 @@ impl Reader {
             self.leniency_warnings.push((line, warning, Severity::Advisory));
         }
         self.buttons.add_actions(words, acts)
+    }
+
+    /// Reads an `if` line.
+    pub(super) fn read_condition(&mut self, words: Words<'_>) -> Result<(), ParseError> {
+        if self.buttons.is_empty() {
+            return Err(words.error(words.beginning().peek(), phrase!("wants-button")));
+        }
+        let conditions = self.parse_conditions(words.clone());
+        self.wrong_choices.add_conditions(&words, conditions)
+    }
+
+    fn parse_conditions(&self, mut words: Words<'_>) -> Result<Vec<Aim>, ParseError> {
+        let Some(site) = self.site_that_is_down(words.clone()) else {
+            let condition = aim::parse(&mut words, self.servers())?;
+            return words.end().map(|()| Vec::from([condition]));
+        };
+
+        let mut conditions = Vec::new();
+        for id in site.iter() {
+            let fact = format!("{id} is down");
+            conditions.push(aim::parse(&mut Words::new(words.line(), &fact), self.servers())?);
+        }
+        Ok(conditions)
     }
 
     pub(super) fn read_expect(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {
