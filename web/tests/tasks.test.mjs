@@ -99,3 +99,24 @@ test('a task whose script does not arrive says so, and Retry brings its buttons'
     assert.equal(await page.getByRole('alert').count(), 0);
   }
 });
+
+test('an author tries a task in the editor and in Share, and its text stays', async (t) => {
+  const address = `${here.dist.url}#scenario/${encodeURIComponent(TASK)};text`;
+  const watched = await openPage(here.browser, address, { ready: '.task-preview', pace: 8 });
+  t.after(() => watched.close());
+  const { page } = watched;
+  const solve = async (place) => {
+    const task = place.locator('.task-preview');
+    await task.getByText('The task passes its check.').waitFor();
+    await task.getByRole('button', { name: 'Write x = 2' }).click();
+    await task.getByRole('button', { name: /Restart.* S3$/ }).click();
+    await task.getByText('✓ Three copies of five').waitFor();
+  };
+
+  await page.getByText('Try the task').click();
+  await solve(page);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await solve(page.getByRole('dialog'));
+  assert.doesNotMatch(await page.getByRole('textbox', { name: 'Embed' }).inputValue(), /^at .* (put x 2|restart)/m);
+  assert.deepEqual([await page.locator('.undo').count(), watched.pageErrors], [0, []]);
+});

@@ -148,6 +148,7 @@ pub mod internal {
     pub use crate::tools::import::state::Load;
     pub use crate::tools::import::view::LogReport;
     pub use crate::tools::list::ToolSet;
+    pub use crate::tools::scenario::task::TaskPreview;
     pub use crate::tools::scenario::view::DraftView;
     pub use crate::tools::settings::sites::{LAYOUTS, SiteInput, SitesView};
     pub use crate::tools::settings::state::{SiteField, SitesMsg};

@@ -41,8 +41,8 @@ const FILES: [&str; 32] = [
 ];
 
 /// The files in `tools`, which are downloaded with the tools, and apply after all others.
-const OF_TOOLS: [&str; 8] =
-    ["share", "compare", "drawer", "learning", "film", "own-log", "editor", "trials"];
+const OF_TOOLS: [&str; 9] =
+    ["share", "compare", "drawer", "learning", "film", "own-log", "editor", "trials", "task"];
 
 /// The styles that only the tools need.
 pub(crate) fn of_tools() -> Outcome<String> {

@@ -27,7 +27,7 @@ mod panels;
 mod panes;
 mod recent_runs;
 mod stage;
-mod stage_parts;
+pub(crate) mod stage_parts;
 mod stored;
 mod tabs;
 mod texts;

@@ -52,7 +52,7 @@ fn leader(&(term, [start, end]): &(Term, [f32; 2])) -> Html {
 }
 
 /// The row of the clients, each above the server that it asks.
-pub(super) fn clients(clients: &Clients, scene: &Scene) -> Html {
+pub(crate) fn clients(clients: &Clients, scene: &Scene) -> Html {
     let Clients { name, caption, cards, idle } = clients;
     let icon = || html! { <svg viewBox="0 0 16 12" aria-hidden="true"><path d={CLIENT} /></svg> };
     let card = |card: &ClientCard| {

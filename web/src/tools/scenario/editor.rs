@@ -1,6 +1,7 @@
 //! The scenario tool: the text, its problems, and the results of its expectations.
 
 use super::field::{Field, Handle, Input, Problem};
+use super::task::Task;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::ports;
@@ -81,9 +82,13 @@ pub(super) fn Editor(props: &Props) -> Html {
                 if !problems.is_empty() {
                     <ul class="mistakes" aria-label={say!(language, "mistakes")}>{ for items }</ul>
                 }
-                if draft.is_current && !view.verdicts.is_empty() {
-                    <p key={view.tally.clone()} class="tally">{ &view.tally }</p>
-                    { verdicts(&view.verdicts, language, dispatch) }
+                if draft.is_current {
+                    <Task text={view.text.clone()} {language} is_folded=true>
+                        if !view.verdicts.is_empty() {
+                            <p key={view.tally.clone()} class="tally">{ &view.tally }</p>
+                            { verdicts(&view.verdicts, language, dispatch) }
+                        }
+                    </Task>
                 }
             </div>
             <footer>

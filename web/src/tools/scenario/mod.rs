@@ -2,6 +2,7 @@
 
 pub(super) mod editor;
 mod field;
+pub(super) mod task;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;

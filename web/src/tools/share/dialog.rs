@@ -6,6 +6,7 @@ use super::pictures::Picture;
 use super::png::PngButtons;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, choice};
+use crate::tools::scenario::task::Task;
 use crate::{ports, single_file};
 use scenario::internal::typography::colon;
 use scenario::say;
@@ -234,7 +235,7 @@ fn embed(props: &Props, form: &UseStateHandle<EmbedForm>) -> Html {
         <section aria-label={name}>
             <h3>{ name }</h3>
             <p key={hint} class="hint">{ hint }</p>
-            { preview(picture.embed.as_ref(), name) }
+            <Task text={props.text.clone()} {language}>{ preview(picture.embed.as_ref(), name) }</Task>
             <CopyField
                 label={name}
                 text={text.clone()}

@@ -1,6 +1,7 @@
 //! The scenario editor.
 
 pub(crate) mod state;
+pub(crate) mod task;
 mod update;
 pub(crate) mod view;
 
