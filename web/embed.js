@@ -333,7 +333,7 @@
       const url = this.#address();
       const problem = this.dataset.error
         ?? (!url && 'Expected the address of a playground in src, such as "https://HOST/#lesson/clean-election", because embed.js was imported by another script.'
-        || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP, for example with "python3 -m http.server".'
+        || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP, as with "python3 -m http.server".'
         || this.#isMangled() && 'This scenario is incomplete: it lacks its first line, or Markdown moved a part of it. Use a raft code block, or src="FILE.raft".');
       if (problem) {
         this.#refuse(problem);
@@ -341,7 +341,7 @@
       }
       const frame = document.createElement('iframe');
       frame.onload = () => this.#inspect(frame);
-      Object.assign(frame, { title: this.title || 'Raft Playground', loading: this.#waiting.length ? 'eager' : 'lazy', allow: 'clipboard-write', src: url });
+      Object.assign(frame, { part: 'player', title: this.title || 'Raft Playground', loading: this.#waiting.length ? 'eager' : 'lazy', allow: 'clipboard-write', src: url });
       frame.height = this.getAttribute('height') ?? (this.#figureHeight() || this.#height);
       if (url.origin !== location.origin) {
         frame.sandbox = 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox';
@@ -375,7 +375,7 @@
         // A presenter's keys must change slides again after a click in the player.
         if (this.closest('.reveal, [data-marpit-svg]')) page.addEventListener('click', (event) => event.detail && !event.target.matches('input, select, textarea') && setTimeout(() => focus()));
       } else if (next.pathname.endsWith('/')) this.#expect(frame, 0);
-      else this.#refuse(`There is no player at ${next.pathname}. Copy all of the player's files there.`);
+      else this.#refuse(`There is no player at ${next.pathname}. Copy the player's files there.`);
     }
 
     /** Waits for the player's greeting. Without one, it tries `index.html` in place of a folder, and then gives up. */

@@ -197,7 +197,7 @@ const SCENARIO_PREFIX: &str = "scenario/";
 /// True if the word is a view option. A note can contain `;` too, so other words belong to the scenario.
 fn is_view_option(word: &str) -> bool {
     const NAMES: &str = "lab why logs client lesson roles settings network rules compare text status find log edit second-run";
-    const PREFIXES: [&str; 6] = ["pin.", "edit.", "entry.", "step.", "site.", "span."];
+    const PREFIXES: [&str; 7] = ["pin.", "edit.", "entry.", "step.", "figure.", "site.", "span."];
 
     if !word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte)) {
         return false;

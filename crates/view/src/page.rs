@@ -112,6 +112,8 @@ pub struct Page {
     pub has_no_run: bool,
     /// True if an embed is operated by the buttons of a task, which the page around it shows.
     pub has_task: bool,
+    /// True if an embed takes the place of a step's picture, whose article has the title and the text.
+    pub is_bare: bool,
     /// True if an embedded recording offers Start again, because its reader has changed it.
     pub can_start_again: bool,
     /// The choices in the Share dialog.
@@ -210,6 +212,7 @@ impl Page {
             sites: tools.sites,
             trials: tools.trials,
             has_overview: has_overview(store),
+            is_bare: store.figure_note().is_some(),
             has_task: store.attempt().is_some(),
             can_start_again: store
                 .embedded

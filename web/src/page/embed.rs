@@ -48,6 +48,7 @@ impl App {
             "embed",
             embed.is_readonly.then_some("is-readonly"),
             self.page.wants_algorithm.then_some("with-algorithm"),
+            self.page.is_bare.then_some("is-bare"),
             self.page.has_task.then_some("has-task"),
             self.page.narration.is_some().then_some("has-stage")
         );
@@ -94,7 +95,7 @@ impl App {
                 if let Some(panel) = first { { self.panel(panel) } }
                 { self.recoveries() }
                 if let Some(it) = pins { { pinned(it, language) } }
-                if frame.broken.is_some() {
+                if frame.broken.is_some() && !self.page.is_bare {
                     { self.panel(Panel::Tab(Tab::Why)) }
                 } else if !has_why && stage.is_none() {
                     { self.embedded_sentence() }

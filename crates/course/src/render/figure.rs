@@ -8,7 +8,7 @@ use crate::Outcome;
 use crate::article::Span;
 use crate::lesson::{Lesson, Step};
 use maud::{Markup, PreEscaped, html};
-use picture::internal::BareStage;
+use picture::internal::{BareStage, FIGURE_CLASS};
 use scenario::internal::typography::colon;
 use scenario::say;
 use sim::Time;
@@ -54,8 +54,15 @@ pub(super) fn step(
         figure {
             @if let Some(scene) = scene {
                 div class=(CLASS) {
-                    (player(lesson, &step, &clip, &html! { (picture(&step, scene)) (key(scene, texts)) }))
-                    p.from-here { a href=(address) { (texts.get("open-step")) } }
+                    (heading(&step, scene))
+                    (player(lesson, number, &step, &clip, &picture(&step, scene)))
+                    @if let Some([title, sentence]) = &step.stage_details.violation {
+                        p.violation { b { (title) } " " (with_servers(sentence, Some(scene))) }
+                    }
+                    div.below {
+                        (key(scene, texts))
+                        p.from-here { a href=(address) { (texts.get("open-step")) } }
+                    }
                 }
             } @else {
                 @let options = format!("src={} start={} panels=cluster,logs", lesson.address, step.time);
@@ -73,15 +80,23 @@ pub(super) fn step(
 }
 
 /// The element that replaces a picture with the player after a click; the picture alone if no time has passed.
-fn player(lesson: &Lesson, step: &Step, clip: &Range<Time>, picture: &Markup) -> Markup {
+fn player(
+    lesson: &Lesson,
+    number: usize,
+    step: &Step,
+    clip: &Range<Time>,
+    picture: &Markup,
+) -> Markup {
     if clip.is_empty() {
         return picture.clone();
     }
 
     let is_second_run = step.stage_details.runs.as_ref().is_some_and(|[_, second]| second.is_shown);
     html! {
-        raft-playground src={ (lesson.address) @if is_second_run { ";second-run" } } panels="stage"
-            start=(clip.start.to_string()) end=(clip.end.to_string()) speed="fit" load="click" { (picture) }
+        raft-playground src={ (lesson.address) @if is_second_run { ";second-run" } ";figure." (number) }
+            panels="stage" start=(clip.start.to_string()) end=(clip.end.to_string()) speed="fit" load="click" {
+            div class=(FIGURE_CLASS) { (picture) }
+        }
     }
 }
 
@@ -90,20 +105,22 @@ fn picture(step: &Step, scene: &Scene) -> Markup {
         let stage = BareStage::new(scene, &step.stage_details, f64::from(width));
         PreEscaped(stage.element(&format!("class=\"{class}\" aria-hidden=\"true\"")))
     };
-    let shown_run = step.stage_details.runs.iter().flatten().find(|run| run.is_shown);
-
     html! {
-        @if let Some(run) = shown_run { (run_name(run)) }
-        @if let Some(list) = &step.modifications {
-            p.modified { (say!(scene.language, "modified-raft")) (colon(scene.language)) (list) }
-        }
         div.picture role="img" aria-label=(description(step, scene)) {
             (svg(WIDE, "wide"))
             (svg(NARROW, "narrow"))
         }
         @if let Some(pinned) = &step.pinned { (pins(pinned)) }
-        @if let Some([title, sentence]) = &step.stage_details.violation {
-            p.violation { b { (title) } " " (with_servers(sentence, Some(scene))) }
+    }
+}
+
+/// The lines above the picture: its run, and that run's departures from Raft.
+fn heading(step: &Step, scene: &Scene) -> Markup {
+    let shown_run = step.stage_details.runs.iter().flatten().find(|run| run.is_shown);
+    html! {
+        @if let Some(run) = shown_run { (run_name(run)) }
+        @if let Some(list) = &step.modifications {
+            p.modified { (say!(scene.language, "modified-raft")) (colon(scene.language)) (list) }
         }
     }
 }

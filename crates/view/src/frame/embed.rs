@@ -27,7 +27,15 @@ pub struct EmbedView {
 impl EmbedView {
     pub(super) fn of(store: &Store) -> Option<Self> {
         let embedded = store.embedded.as_ref()?;
-        let reach = store.reach()?;
+        let mut reach = store.reach()?;
+        if let (Some(start), Some(end)) = (embedded.embed.start, embedded.embed.end)
+            && start < end
+            && start <= store.play.now()
+        {
+            reach.from = start;
+            reach.length = end.since(start);
+        }
+
         let mut panels = embedded.embed.panels.clone();
         let has_table = !store.timeline().world().settings().start.is_empty();
         panels.extend((has_table && !embedded.embed.names_panels).then_some(Panel::Tab(Tab::Logs)));

@@ -54,7 +54,12 @@ impl Pinned {
     /// The pinned values; none without pins.
     #[must_use]
     pub fn of(store: &Store) -> Option<Self> {
-        let pins = store.play.pins();
+        let pins = match store.figure_note() {
+            Some((lesson, note)) => {
+                lesson.scenario.teaching.pins_at(note.moment).unwrap_or_default().1
+            }
+            None => store.play.pins(),
+        };
         (!pins.is_empty() && store.play.log().is_none()).then(|| Self::with(store, pins))
     }
 

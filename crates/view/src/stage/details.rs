@@ -51,6 +51,9 @@ impl StageDetails {
     #[must_use]
     pub fn of_figure(store: &Store, scene: &Scene) -> Self {
         let mut details = Self::of_run(store, scene);
+        details.hides_candidate_lane =
+            store.figure_note().is_some() && !store.staging.has_candidate_lane;
+
         if let Some(lesson) = store.play.lesson()
             && lesson.scenario.teaching.has_mark(&Marked::Client)
         {

@@ -68,6 +68,7 @@ impl Narration {
         let [above, rest, status] = Default::default();
         let mut narration = Self { scene, number: None, above, large, rest, word: None, status };
         if frame.embed.is_some() {
+            narration.add_details_of_figure(store);
             return Some(narration);
         }
 
@@ -79,7 +80,7 @@ impl Narration {
             store.staging.word.filter(|(_, at)| *at == lesson.place).map(|(word, _)| word);
 
         let is_asking = view.question.as_ref().is_some_and(|it| !it.text.is_empty());
-        let details = NoteDetails::of(lesson, is_asking, language);
+        let details = NoteDetails::of(lesson, lesson.place, is_asking, language);
         narration.narrate(lesson, view, details, store);
         if let Some(note) = lesson.scenario.notes.get(lesson.place)
             && play.is_at_note()
@@ -114,6 +115,27 @@ impl Narration {
         super::measures::is_long(&self.large)
     }
 
+    /// Gives the player of a step's picture the details of that picture.
+    fn add_details_of_figure(&mut self, store: &Store) {
+        let Some(((lesson, note), place)) = store.figure_note().zip(store.staging.figure) else {
+            return;
+        };
+        let language = store.language;
+        let is_asking = lesson.question_at(place).is_some();
+        let details = NoteDetails::of(lesson, place, is_asking, language);
+
+        self.scene.hides_majority = details.hides_majority;
+        if is_asking || lesson.question_at(place + 1).is_some() {
+            self.hide_conflicts();
+        }
+        if details.has_store {
+            show_stores(&mut self.scene.stage, &store.play, language);
+        }
+        if store.play.now() == note.moment.at {
+            mark(&mut self.scene.stage, lesson, note, store.timeline().world());
+        }
+    }
+
     fn narrate(&mut self, lesson: &Lesson, view: &LessonView, details: NoteDetails, store: &Store) {
         let play = &store.play;
         let language = self.scene.language;
@@ -124,13 +146,9 @@ impl Narration {
             self.ring(question, details.has_index_answers);
         }
 
-        // A crossed-out entry could answer this question or the next.
         let question = view.question.as_ref().filter(|it| !it.text.is_empty());
         if question.is_some() || lesson.question_at(lesson.place + 1).is_some() {
-            let entries = self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log);
-            for entry in entries {
-                entry.conflicts = false;
-            }
+            self.hide_conflicts();
         }
 
         if let Some(question) = question {
@@ -153,6 +171,13 @@ impl Narration {
 
         if details.has_store && play.is_at_note() {
             show_stores(&mut self.scene.stage, play, language);
+        }
+    }
+
+    /// Restores the crossed-out entries, which could answer the question of this note or the next.
+    fn hide_conflicts(&mut self) {
+        for entry in self.scene.stage.servers.iter_mut().flat_map(|actor| &mut actor.log) {
+            entry.conflicts = false;
         }
     }
 

@@ -21,9 +21,9 @@ pub(crate) struct NoteDetails {
 }
 
 impl NoteDetails {
-    /// The details of a lesson's current note. `is_asking` is true while its question is shown.
-    pub(crate) fn of(lesson: &Lesson, is_asking: bool, language: Language) -> Self {
-        let Some(note) = lesson.scenario.notes.get(lesson.place) else { return Self::default() };
+    /// The details of a lesson's note at this position. `is_asking` is true while its question is shown.
+    pub(crate) fn of(lesson: &Lesson, place: usize, is_asking: bool, language: Language) -> Self {
+        let Some(note) = lesson.scenario.notes.get(place) else { return Self::default() };
         let marked = |detail| choice(lesson.scenario.teaching.marks_at(note.moment), detail);
 
         // A timeout also "applies" to a server, so the note must name something that is applied.
@@ -31,16 +31,16 @@ impl NoteDetails {
         let names_entry = text.contains('=')
             || text.contains("lastApplied")
             || uses(text, &["entry", "committed", "store", "index"], language);
-        let is_statement = !is_asking && lesson.goal().is_none();
+        let is_statement = !is_asking && lesson.scenario.teaching.goal_at(note.moment).is_none();
         let is_about_applying = is_statement && names_entry && uses(text, &["applied"], language);
         let is_about_client = text.to_ascii_lowercase().contains(say!(language, "stage-client"));
 
-        let question = if is_asking { numeric_question(lesson, lesson.place) } else { None };
+        let question = if is_asking { numeric_question(lesson, place) } else { None };
         let asks_for_index =
             question.is_some_and(|it| uses(it.read(language), &["index"], language));
         let has_index_answers = marked(StageDetail::IndexAnswers).unwrap_or(asks_for_index);
 
-        let later = lesson.place + 1..lesson.scenario.notes.len();
+        let later = place + 1..lesson.scenario.notes.len();
         let asks_for_votes_later = later
             .filter_map(|place| numeric_question(lesson, place))
             .any(|it| mentions(it, &["vote"]));

@@ -27,6 +27,8 @@ pub(crate) struct Staging {
     pub(crate) plan: Option<Plan>,
     /// True if the lesson needs a lane for candidates.
     pub(crate) has_candidate_lane: bool,
+    /// The position of the note whose picture an article's player sets in motion.
+    pub(crate) figure: Option<usize>,
     /// The word that is explained, and the number of the note at which it was pressed.
     pub(crate) word: Option<(Word, usize)>,
     /// The number of the note whose open question a presenter has tried to pass once.

@@ -30,6 +30,8 @@ const ENTRY: &str = "entry";
 const SECOND_RUN: &str = "second-run";
 /// The start of a word that opens a lesson at a step, counted from 1.
 const STEP: &str = "step.";
+/// The start of a word with which an embed looks like the picture of that step in an article.
+const FIGURE: &str = "figure.";
 /// The start of a word that starts a search.
 const SEARCH: &str = "search";
 
@@ -155,12 +157,16 @@ impl Store {
             self.enter(Screen::Stage);
         }
         self.show_trial_words(words);
+        self.staging.figure = words.iter().find_map(|word| self.note_named(word, FIGURE));
 
         let mut pins: Option<Vec<Pin>> = None;
         for word in words.iter().filter(|word| *word != LAB && !is_study_option(word)) {
             let word = word.as_str();
             if self.show_table_word(word) || self.show_step(word) || self.show_algorithm_word(word)
             {
+                continue;
+            }
+            if self.note_named(word, FIGURE).is_some() {
                 continue;
             }
             if word == LESSONS && self.embedded.is_none() {
@@ -203,13 +209,17 @@ impl Store {
         }
     }
 
+    /// The position of the open lesson's note that a word such as `step.3` names.
+    fn note_named(&self, word: &str, prefix: &str) -> Option<usize> {
+        let place = word.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1)?;
+        if place < self.play.lesson()?.scenario.notes.len() { Some(place) } else { None }
+    }
+
     /// Goes to the step that `step.3` names. True if the open lesson has it.
     fn show_step(&mut self, word: &str) -> bool {
-        let number = word.strip_prefix(STEP).and_then(|it| it.parse::<usize>().ok());
-        let steps = self.play.lesson().map_or(0, |it| it.scenario.notes.len());
-        let Some(number) = number.filter(|it| (1..=steps).contains(it)) else { return false };
+        let Some(place) = self.note_named(word, STEP) else { return false };
         self.play.arrive();
-        let remark = self.play.go_to_note(number - 1);
+        let remark = self.play.go_to_note(place);
         self.notices.remark(remark);
         self.play.keep_pair();
         true

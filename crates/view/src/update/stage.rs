@@ -8,7 +8,9 @@ use crate::state::notice::Notice;
 use crate::state::plan::{Outlook, Plan, shows};
 use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
+use playback::Lesson;
 use raft::NodeId;
+use scenario::Note;
 use scenario::{Choice, Word};
 use sim::{Act, ClientAct, Command, RoleKind, ServerAct, Target};
 
@@ -26,10 +28,20 @@ impl Store {
         self.staging.plan
     }
 
+    /// The note whose picture this embed sets in motion, with its lesson.
+    pub(crate) fn figure_note(&self) -> Option<(&Lesson, &Note)> {
+        self.embedded.as_ref()?;
+        let lesson = self.play.lesson()?;
+        Some((lesson, lesson.scenario.notes.get(self.staging.figure?)?))
+    }
+
     /// Counts ahead how large the stage must be for the run that was opened.
     pub(crate) fn plan_stage(&mut self) {
         self.staging.presents_draft = false;
-        match &self.embedded {
+
+        // The player of a step's picture has the stage of the lesson view.
+        let embedded = if self.figure_note().is_some() { None } else { self.embedded.as_ref() };
+        match embedded {
             Some(embedded) if embedded.embed.has_stage => {
                 self.staging.plan = match self.play.lesson() {
                     // The plan of a task does not depend on the clicks so far.

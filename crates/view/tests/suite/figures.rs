@@ -293,3 +293,27 @@ fn the_reply_to_the_first_click_is_shown() {
     let cards = Page::of(&mut store, false).stage_details.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[1].request.contains("x = 9"), "{cards:?}");
 }
+
+#[test]
+fn the_player_of_a_step_has_its_details_and_a_scrubber_that_spans_its_clip() {
+    for (lesson, step) in [("way-of-a-command", 4), ("snapshots", 5), ("conflicting-logs", 4)] {
+        let mut shown = crate::support::open_any(&format!("lesson/{lesson};step.{step}"));
+        rest(&mut shown);
+        let end = shown.timeline().now();
+        let start = Time(end.0 - 20_000);
+        let options = format!("panels=stage&start={start}&end={end}&autoplay");
+        let mut played = embed(&options, &format!("lesson/{lesson};figure.{step}"));
+        rest(&mut played);
+
+        let [shown, played] = [shown, played].map(|mut store| Page::of(&mut store, false));
+        let scrubber = played.frame.embed.as_ref().unwrap();
+        assert_eq!((scrubber.from, scrubber.to), (start, end));
+        let [shown, played] = [shown, played].map(|page| {
+            let stage = page.narration.unwrap().scene.stage;
+            let notes: Vec<_> =
+                stage.servers.into_iter().map(|it| (it.note, it.next_row, it.log)).collect();
+            (stage.plan, notes, page.stage_details.hides_candidate_lane, page.pinned)
+        });
+        assert_eq!(played, shown, "{lesson}");
+    }
+}
