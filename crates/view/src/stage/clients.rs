@@ -9,7 +9,7 @@ use crate::state::store::Store;
 use crate::text::words::parts;
 use raft::{NodeId, RequestId};
 use scenario::say;
-use sim::{ClientOperation, Outcome, RequestLife, RequestStatus, Violation};
+use sim::{ClientOperation, Outcome, RequestLife, RequestStatus, Response, Violation};
 
 /// The row of the clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -143,6 +143,15 @@ fn has_failed(request: &RequestLife) -> bool {
     matches!(outcome, Outcome::Acknowledged { response, .. } if response.is_failure())
 }
 
+/// True for a read that was answered.
+const fn has_value(request: &RequestLife) -> bool {
+    let RequestStatus::Settled { outcome, .. } = &request.life else { return false };
+    matches!(
+        outcome,
+        Outcome::Read { .. } | Outcome::Acknowledged { response: Response::Value(_), .. }
+    )
+}
+
 fn card(store: &Store, server: NodeId, requests: &[&RequestLife]) -> Option<ClientCard> {
     let mut views: Vec<_> = requests.iter().map(|it| client::view(store, it)).collect();
     if views.len() <= 1 {
@@ -154,6 +163,15 @@ fn card(store: &Store, server: NodeId, requests: &[&RequestLife]) -> Option<Clie
         let state = view.state;
         return Some(ClientCard { server, request: view.text, outcome: view.outcome, state });
     }
+
+    // A read's result is what a reader looks for, so other requests are only counted beside it.
+    if let Some(place) = requests.iter().rposition(|request| has_value(request)) {
+        let read = views.swap_remove(place);
+        let outcome =
+            say!(store.language, "stage-with-others", outcome = read.outcome, count = views.len());
+        return Some(ClientCard { server, request: read.text, outcome, state: read.state });
+    }
+
     let done = views.iter().filter(|it| it.state == RequestState::Acknowledged).count();
     let not_done = views.iter().find(|it| it.state != RequestState::Acknowledged);
     Some(ClientCard {

@@ -317,3 +317,14 @@ fn the_player_of_a_step_has_its_details_and_a_scrubber_that_spans_its_clip() {
         assert_eq!(played, shown, "{lesson}");
     }
 }
+
+#[test]
+fn a_stale_value_is_shown_beside_a_pending_read() {
+    let mut store = embed("", &text("stale-read"));
+    for button in [0, 1] {
+        press(&mut store, button).unwrap();
+        rest(&mut store);
+    }
+    let cards = Page::of(&mut store, false).stage_details.clients.unwrap().cards;
+    assert!(cards[0].request.contains("x = 1") && cards[0].outcome.contains("stale"), "{cards:?}");
+}
