@@ -198,6 +198,24 @@ fn neighbour(entry: &Entry, relation: &str, label: &str) -> Markup {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::article::Kind;
+
+    #[test]
+    fn an_article_asks_each_question_of_its_lesson_before_the_figure_that_answers_it() {
+        let given_away = [("figure-7", 3), ("majorities", 4), ("snapshots", 2), ("snapshots", 4)];
+        for entry in &Catalog::read().unwrap().0[0].entries {
+            let Some((_, lesson)) = &entry.lesson else { continue };
+            for (step, note) in (1..).zip(&lesson.scenario.notes) {
+                let kinds = entry.article.blocks.iter().map(|block| &block.kind);
+                let is_asked = kinds
+                    .take_while(|it| !matches!(it, Kind::Step { lesson: None, number, .. } if *number > step))
+                    .any(|it| matches!(it, Kind::Question(number) if *number == step));
+                let has_question = lesson.scenario.teaching.question_at(note.moment).is_some();
+                let place = (entry.name, step);
+                assert_eq!(is_asked, has_question && !given_away.contains(&place), "{place:?}");
+            }
+        }
+    }
 
     fn korean(catalog: &Catalog, name: &str, url: Option<&str>) -> String {
         let edition = &catalog.0[1];

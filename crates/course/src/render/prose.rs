@@ -11,10 +11,10 @@ pub(super) fn first_sentence(note: &str) -> (&str, &str) {
     note.split_at(sentence_end(note))
 }
 
-/// The answer with which the note after a question begins: its first sentence, or two after a bare "No."
+/// The answer with which the note after a question begins: its first sentence, or two if that is short.
 pub(super) fn answer(note: &str) -> &str {
-    /// The length up to which a sentence gives no reason.
-    const BARE: usize = 16;
+    /// The length up to which a sentence may give no reason.
+    const BARE: usize = 45;
     let (first, rest) = first_sentence(note);
     if BARE < reading_length(first) {
         return first;
@@ -60,7 +60,8 @@ mod tests {
     #[test]
     fn an_answer_includes_its_reason() {
         assert_eq!(answer("No. Two are few. S4 won."), "No. Two are few.");
-        assert_eq!(answer("It steps down at once. S4 won."), "It steps down at once.");
+        let long = "It steps down at once, because its term is stale.";
+        assert_eq!(answer(&format!("{long} S4 won.")), long);
         assert_eq!(answer("不能。两台太少。S4 当选。"), "不能。两台太少。");
         assert_eq!(answer("Two."), "Two.");
     }
