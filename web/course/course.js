@@ -48,17 +48,28 @@
     const lesson = list?.getAttribute('data-lesson');
     if (!list || !lesson) return;
     const steps = [...list.querySelectorAll('.step')];
-    // A reader who jumps to the end has passed the last step.
+    const title = document.querySelector('h1');
     const end = document.querySelector('.try');
     let furthest = -1;
+    let hasBegun = false;
+
+    // An article is finished by scrolling from its title to its end, or by going on to the next one.
     const observer = new window.IntersectionObserver((changes) => {
-      const seen = changes.filter((it) => it.isIntersecting).map((it) => (it.target === end ? steps.length - 1 : steps.indexOf(it.target)));
-      const place = Math.max(furthest, ...seen);
-      if (place > furthest) follow(lesson, place, place === steps.length - 1);
+      const seen = changes.filter((it) => it.isIntersecting).map((it) => it.target);
+      const place = Math.max(furthest, ...seen.map((it) => steps.indexOf(it)));
+      if (place > furthest) follow(lesson, place, false);
       furthest = place;
-    }, { rootMargin: '0px 0px -30%' });
-    for (const step of steps) observer.observe(step);
-    if (end) observer.observe(end);
+
+      if (hasBegun && seen.some((it) => it === end)) finish();
+      hasBegun ||= seen.some((it) => it === title);
+    });
+    const finish = () => {
+      observer.disconnect();
+      follow(lesson, steps.length - 1, true);
+    };
+
+    for (const part of [title, ...steps, end]) if (part) observer.observe(part);
+    document.querySelector('a[rel=next]')?.addEventListener('click', finish);
   };
 
   const markFinished = () => {

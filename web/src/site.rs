@@ -32,8 +32,7 @@ pub(crate) fn link(
     class: &'static str,
     language: Language,
 ) -> Html {
-    let page = section.page().and_then(|page| page_address(page, language));
-    let href = page.or(section.fragment().map(str::to_owned));
+    let href = address(section, language);
     html! {
         <a
             class={classes!(class, section.fragment().is_none().then_some("needs-pages"))}
@@ -43,6 +42,18 @@ pub(crate) fn link(
         >
             <span>{ section.label(language) }</span>
         </a>
+    }
+}
+
+/// The static page of a section, or else its place in the playground.
+pub(crate) fn address(section: Section, language: Language) -> Option<String> {
+    match section.fragment() {
+        Some(fragment)
+            if section.page().is_none() || ports::reachable_course(language).is_none() =>
+        {
+            Some(fragment.to_owned())
+        }
+        Some(_) | None => page_address(section.page()?, language),
     }
 }
 

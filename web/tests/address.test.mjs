@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, launch, openPage, servePages, settles, together } from './support/browser.mjs';
-import { choose } from './support/lab.mjs';
+import { choose, listLessons } from './support/lab.mjs';
 
 const here = together();
 
@@ -97,7 +97,7 @@ test('a reload shows the same moment and every branch', async (t) => {
 test('a reload in a lesson shows the lesson at its note', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await leaps(page, 'Lessons');
+  await listLessons(page);
   await page.getByRole('dialog').getByRole('button', { name: /cut-off leader/ }).click();
   await page.waitForFunction(() => location.hash === '#lesson/cut-off-leader');
   await leaps(page, 'Open the lab here');

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import axe from 'axe-core';
 import { becomes, drawn, inFlight, openPage, stands, together, openTool } from './support/browser.mjs';
 import { breaks } from './support/broken.mjs';
-import { choose } from './support/lab.mjs';
+import { choose, pretendOffline } from './support/lab.mjs';
 import { sample } from './support/sample.mjs';
 
 const here = together();
@@ -25,7 +25,8 @@ const STATES = {
   'while a partition is composed': press('p', '1'),
   'with the network divided': press('p', '1', '3', 'Enter'),
   'with a branch': press('Home', '2', 'c'),
-  'with the lessons': press('l'),
+  'with one’s own lessons': press('l'),
+  'with the lessons': (page) => pretendOffline(page).then(() => press('l')(page)),
   'with the link': press('s'),
   'with the menu': (page) => page.locator('.bar .more').click(),
   'with the cluster menu': (page) => page.locator('[data-name=cluster-menu]').click(),

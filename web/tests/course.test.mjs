@@ -9,7 +9,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { HtmlValidate } from 'html-validate';
-import { DIST, becomes, openPage, serveDist, together } from './support/browser.mjs';
+import { DIST, becomes, drawn, openPage, serveDist, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { CODES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
@@ -174,15 +174,48 @@ test('the article and the playground share their progress, and own lessons survi
   const own = ['raft-scenario 1\ntitle Mine\nnote A.'];
   await page.evaluate((it) => window.localStorage.setItem('raft-playground.lessons', JSON.stringify(it)), { ...await progress(), own });
 
+  await page.goto(`${here.dist.url}course/en/majorities.html#how-many`);
+  await page.locator('.try').scrollIntoViewIfNeeded();
   await page.goto(`${here.dist.url}course/en/snapshots.html`);
+  await drawn(page);
   await page.locator('.try').scrollIntoViewIfNeeded();
   assert.deepEqual(await becomes(progress, (it) => it.finished.length === 2), { finished: ['split-votes', 'snapshots'], reading: null, own });
   await page.getByRole('link', { name: /^All \d+ lessons/ }).click();
   await becomes(() => page.locator('.done:visible').count(), (count) => count === 2);
 
-  await page.goto(`${here.dist.url}#lesson/why-consensus`);
-  await page.getByRole('button', { name: 'All lessons' }).click();
+  await page.getByRole('link', { name: 'Your lessons' }).click();
   await page.getByText(/2 done/).waitFor();
+  assert.deepEqual(await page.locator('.course li .choice').allTextContents(), ['Mine']);
+});
+
+test('Learn leads to the articles, Present to the lesson view, and its end back to them', async (t) => {
+  const { page } = await open(t, '#lab', { ready: '.bar .learn' });
+  await page.getByRole('link', { name: 'Learn' }).click();
+  await page.locator('a[rel=next]').click();
+  await page.getByRole('link', { name: 'Present' }).click();
+  await page.locator('.front.is-lesson').waitFor();
+
+  await page.evaluate(() => { location.hash = '#lesson/why-consensus;step.7'; });
+  await page.getByRole('button', { name: 'Next lesson' }).click();
+  await page.waitForURL(/course\/en\/three-roles\.html$/);
+  const title = await page.locator('h1').textContent();
+  assert.equal(await page.locator('.side [aria-current=page]').textContent(), `2. ${title}`);
+});
+
+test('Play keeps the height, the values and the key of a picture', async (t) => {
+  for (const width of [1440, 390]) {
+    const { page } = await open(t, 'course/en/snapshots.html', { width, pace: 8 });
+    const figure = page.locator('#step-5 .stage');
+    const { height } = await figure.boundingBox();
+    await figure.getByRole('button', { name: 'Play' }).click();
+    await figure.locator('iframe.ready').waitFor();
+
+    const player = figure.frameLocator('iframe');
+    await player.getByText('applied:').first().waitFor();
+    assert.equal((await figure.boundingBox()).height, height);
+    assert.ok(await figure.locator('.key').isVisible());
+    assert.ok(await player.locator('.embed').evaluate((it) => it.scrollHeight <= it.clientHeight + 2));
+  }
 });
 
 test('the first screen and Share link to the course, and a copy of the player does not', async (t) => {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, passes, servePages, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
-import { choose } from './support/lab.mjs';
+import { choose, listLessons } from './support/lab.mjs';
 
 const here = together();
 const LINK = '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8';
@@ -133,7 +133,7 @@ test('a failed download can be retried or cancelled', async (t) => {
   await page.getByRole('alert').getByText('Check your connection').waitFor();
   await button(page, 'Cancel').click();
   await page.locator('.download').waitFor({ state: 'detached' });
-  await button(page, 'Lessons').click();
+  await listLessons(page);
   await button(page, 'Retry').waitFor();
   answer();
   await button(page, 'Retry').click();

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { DIST, becomes, drawn, openPage, passes, serveDist, servePages, stands, together } from './support/browser.mjs';
+import { listLessons } from './support/lab.mjs';
 import { CODES } from './support/languages.mjs';
 import { sample } from './support/sample.mjs';
 
@@ -594,7 +595,7 @@ test('the gallery shows what it says, names every panel and lesson, and its form
   assert.match(asked, /line 2/);
   const home = await openPage(here.browser, here.dist.lab, { width: 1366, height: 650 });
   t.after(() => home.close());
-  await home.page.locator('.bar .lessons').click();
+  await listLessons(home.page);
   assert.equal(await home.page.locator('dialog li, dialog .lesson-choice').count(), runs.length);
   // What is chosen is made.
   await page.locator('[name=panel][value=logs]').check();

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
 import { sample } from './support/sample.mjs';
+import { pretendOffline } from './support/lab.mjs';
 
 /** Twenty-five servers, at 600 ms. */
 const CROWD = '#AQfXtpeGUkEkmI0kZsicJLg';
@@ -184,6 +185,7 @@ test('keys work while Hangul is typed, and on a French keyboard', async (t) => {
 
 test('a lesson that was chosen by keyboard has the focus, and its notes are announced', async (t) => {
   const { watched, page } = await open(t, ELECTED);
+  await pretendOffline(page);
   await page.keyboard.press('l');
   await page.getByRole('dialog').getByRole('button').nth(2).focus();
   await page.keyboard.press('Enter');

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, together, openTool } from './support/browser.mjs';
+import { listLessons } from './support/lab.mjs';
 import { marked } from './support/marked.mjs';
 import { editorOf } from './support/editor.mjs';
 import { sample } from './support/sample.mjs';
@@ -66,7 +67,7 @@ test('a task is done by acting on the cluster, and can be begun again', async (t
 
 test('the course remembers what was read, also after a reload', async (t) => {
   const { page, button, place, noErrors } = await open(t);
-  await button('Lessons').click();
+  await listLessons(page);
   await page.getByText('31 lessons').waitFor();
   await button('Start').click();
   await becomes(place, (text) => text === '1 of 7');
@@ -74,7 +75,7 @@ test('the course remembers what was read, also after a reload', async (t) => {
   await becomes(place, (text) => text === '2 of 7');
   await page.goto(here.dist.lab);
   await page.waitForSelector('.stage .server');
-  await button('Lessons').click();
+  await listLessons(page);
   await page.getByText('step 2 of 7').waitFor();
   await button('Continue').click();
   await becomes(place, (text) => text === '2 of 7');
@@ -83,7 +84,7 @@ test('the course remembers what was read, also after a reload', async (t) => {
 
 test('a lesson that was written here stays in the list and can be saved', async (t) => {
   const { page, button, noErrors } = await open(t);
-  await button('Lessons').click();
+  await listLessons(page);
   await button('New lesson').click();
   await page.locator('.drawer .cm-content').waitFor();
   const text = await editorOf(page).text();
@@ -96,7 +97,7 @@ test('a lesson that was written here stays in the list and can be saved', async 
   await page.locator('header .title', { hasText: 'My own' }).waitFor();
   await page.goto(here.dist.lab);
   await page.waitForSelector('.stage .server');
-  await button('Lessons').click();
+  await listLessons(page);
   await page.getByRole('button', { name: 'My own', exact: true }).click();
   await page.locator('.telling h1', { hasText: 'My own' }).waitFor();
   await noErrors();

@@ -152,7 +152,7 @@ test('everything that the mouse can do has its place in the order of Tab', async
     await page.keyboard.press('Tab');
     seen.add(await page.evaluate(() => document.activeElement?.dataset.name || document.activeElement?.textContent?.trim()));
   }
-  for (const expected of ['server-S1', 'server-S5', 'Lessons', 'Share', 'Partition…', 'playhead']) {
+  for (const expected of ['server-S1', 'server-S5', 'Learn', 'Share', 'Partition…', 'playhead']) {
     assert.ok(seen.has(expected), `${expected} is not reached: ${[...seen].join(' | ')}`);
   }
   await clean();

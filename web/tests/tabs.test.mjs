@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { ELECTED, settles, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
-import { choose, click } from './support/lab.mjs';
+import { choose, click, listLessons } from './support/lab.mjs';
 import { bePatient } from './support/patient.mjs';
 
 const here = together();
@@ -51,12 +51,12 @@ test('own lessons and progress survive a key in an older tab, and a removed less
   await finisher.keyboard.press('Escape');
   await settles(finisher);
 
-  await click(teachers[0], 'Lessons');
+  await listLessons(teachers[0]);
   await teachers[0].locator('.is-own li', { hasText: 'Week 1' }).locator('.icon').click();
   await reader.keyboard.press('ArrowRight');
   await settles(reader);
 
-  await click(teachers[1], 'Lessons');
+  await listLessons(teachers[1]);
   await teachers[1].locator('.is-own').waitFor();
   assert.deepEqual(await teachers[1].locator('.is-own li .choice').allTextContents(), ['Week 0']);
   assert.equal(await teachers[1].locator('.unit .is-done').count(), 1);

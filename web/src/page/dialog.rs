@@ -1,5 +1,6 @@
 //! The dialogs: lessons, share, keys, branches.
 
+use super::learn::learn_link;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
 use crate::panel::part::Part;
@@ -123,8 +124,7 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
 }
 
 /// The sections of the website outside the lab.
-const ELSEWHERE: [Section; 4] =
-    [Section::Learn, Section::Exercises, Section::Manual, Section::Search];
+const ELSEWHERE: [Section; 3] = [Section::Exercises, Section::Manual, Section::Search];
 
 /// The less frequent commands, and on a phone all that the bar has no room for. Each closes the menu, or opens another dialog in its place.
 fn menu(props: &Props) -> Html {
@@ -166,12 +166,10 @@ fn menu(props: &Props) -> Html {
     html! {
         <>
             <ul class="choices is-row">
+                <li>{ learn_link("choice", *language, dispatch) }</li>
                 { for ELSEWHERE.map(|section| html! { <li>{ site::link(section, None, "choice", *language) }</li> }) }
             </ul>
             <ul class="choices for-phones">
-                if !props.annex.is_foreign {
-                    { item(say!(language, "lessons"), None, Msg::Open(Opening::Lessons).into()) }
-                }
                 if !is_log {
                     { for mode_item }
                     { item(say!(language, "note-add"), None, Intent::BeginNote) }

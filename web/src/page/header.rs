@@ -1,7 +1,8 @@
 //! The bar on top.
 
+use super::learn::learn_link;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, on_click};
+use crate::panel::button::on_click;
 use crate::panel::drawer::{button_of, tools};
 use crate::panel::drawing::Drawing;
 use crate::panel::headline::watch_button;
@@ -70,14 +71,14 @@ impl Drawing for Header {
                 <h1 class="brand" title={say!(language, "tagline")}>
                     <a href="#start">{ "Raft Playground" }</a>
                 </h1>
-                if header.title.is_empty() && !is_log && !is_foreign { { self.site_links() } }
                 if *is_foreign {
                     <button class="plain" onclick={back_to_code.clone()}>
                         { say!(language, "own-back") }
                     </button>
                 } else {
-                    { button("plain lessons", say!(language, "lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                    { learn_link("learn", *language, dispatch) }
                 }
+                if header.title.is_empty() && !is_log && !is_foreign { { self.site_links() } }
                 if *is_log {
                     <button
                         aria-pressed={opens_log.to_string()}
@@ -150,9 +151,9 @@ impl Header {
                     html! { <a href={section.fragment()} {onclick}>{ section.label(language) }</a> }
                 }
                 Section::Search => site::link(section, None, "site-search", language),
-                Section::Learn | Section::Exercises | Section::Manual => {
-                    site::link(section, None, "", language)
-                }
+                // The header has this link also where the others lack room.
+                Section::Learn => Html::default(),
+                Section::Exercises | Section::Manual => site::link(section, None, "", language),
             });
         html! { <nav class="site-links" aria-label={say!(language, "scene.site")}>{ for links }</nav> }
     }

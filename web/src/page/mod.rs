@@ -19,6 +19,7 @@ mod header;
 mod host;
 mod keys;
 mod lab;
+mod learn;
 mod motion;
 mod notice;
 mod opening;

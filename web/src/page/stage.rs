@@ -125,7 +125,9 @@ impl App {
                 if self.page.walkthrough.is_some() {
                     { button("lab", say!(language, "close"), Msg::CloseLesson, dispatch) }
                 } else {
-                    { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                    if crate::ports::reachable_course(language).is_none() {
+                        { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
+                    }
                     { button("plain is-wide", say!(language, "stage-present"), Intent::Screen(Screen::Present), dispatch) }
                     { button("plain is-wide", say!(language, "share"), Msg::Open(Opening::Share), dispatch) }
                     { button("lab", say!(language, "stage-open-lab"), Intent::Screen(Screen::Lab), dispatch) }
@@ -138,7 +140,7 @@ impl App {
     fn article_link(&self, lesson: &LessonView) -> Html {
         let language = self.page.frame.language;
         let name = self.store.playback().lesson().and_then(|it| it.name);
-        let (Some(folder), Some(name)) = (crate::ports::course_folder(language), name) else {
+        let (Some(folder), Some(name)) = (crate::ports::reachable_course(language), name) else {
             return Html::default();
         };
 

@@ -160,7 +160,7 @@ pub(crate) fn steps(lesson: &LessonView) -> Html {
     html! { <p class="steps" aria-hidden="true">{ for dots }</p> }
 }
 
-/// The button that leads to the next note. At the last one, it opens the next lesson, or lets the run play on.
+/// The button that leads to the next note. At the last one, it opens the next article or lesson, or lets the run play on.
 pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatch) -> Html {
     let (key, says, msg) = match lesson.next_lesson {
         _ if !lesson.is_last || lesson.is_left => ("next", say!(language, "next"), Msg::NextNote),
@@ -172,7 +172,15 @@ pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatc
     let is_open = lesson.question.as_ref().is_some_and(|question| question.is_open)
         || lesson.goal.as_ref().is_some_and(|goal| goal.reached.is_none());
     let class = (!is_open).then_some("primary");
-    html! { <button {key} {class} onclick={on_click(dispatch, msg)}>{ says }</button> }
+
+    let dispatch = dispatch.clone();
+    let onclick = move |_: MouseEvent| match (&msg, crate::ports::reachable_course(language)) {
+        (Msg::OpenLesson(name), Some(folder)) => {
+            drop(crate::ports::window().location().set_href(&format!("{folder}{name}.html")));
+        }
+        _ => dispatch.emit(msg.clone()),
+    };
+    html! { <button {key} {class} {onclick}>{ says }</button> }
 }
 
 /// The buttons with which the lesson on Figure 8 ends.

@@ -120,3 +120,8 @@ pub(crate) fn course_folder(language: Language) -> Option<String> {
     let folder = document().document_element()?.get_attribute("data-course")?;
     Some(format!("{folder}{}/", language.code()))
 }
+
+/// The same if the articles can be opened now. They are not cached for offline use.
+pub(crate) fn reachable_course(language: Language) -> Option<String> {
+    if window().navigator().on_line() { course_folder(language) } else { None }
+}

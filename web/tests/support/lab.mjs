@@ -35,3 +35,20 @@ export async function choose(page, name) {
   await page.locator('dialog .choice').filter({ hasText: name }).click();
   await drawn(page);
 }
+
+/**
+ * Makes the playground believe that it has no network, while its downloads still work.
+ * @param {import('playwright-core').Page} page
+ */
+export async function pretendOffline(page) {
+  await page.evaluate(() => { Object.defineProperty(window.navigator, 'onLine', { value: false, configurable: true }); });
+}
+
+/**
+ * Opens the playground's own list of lessons, as Learn does without a network.
+ * @param {import('playwright-core').Page} page
+ */
+export async function listLessons(page) {
+  await pretendOffline(page);
+  await page.locator('.bar').getByRole('link', { name: 'Learn' }).click();
+}

@@ -1,8 +1,10 @@
 //! The list of all articles in one language.
 
 use super::catalog::{Edition, Entry};
+use super::site::HOME;
 use crate::texts::Texts;
 use maud::{Markup, html};
+use scenario::say;
 
 pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> Markup {
     html! {
@@ -21,6 +23,7 @@ pub(super) fn index(Edition { texts, entries }: &Edition, description: &str) -> 
                 }
             }
         }
+        p.guide { a href={ (HOME) "#lab;lessons" } { (say!(texts.language, "course-own")) } }
     }
 }
 

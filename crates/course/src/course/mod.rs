@@ -2,6 +2,7 @@
 
 mod catalog;
 mod glossary;
+mod guides;
 mod header;
 mod index;
 mod manual;

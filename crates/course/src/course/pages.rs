@@ -1,6 +1,7 @@
 //! The pages of the course: an article or the index, with the navigation around it.
 
 use super::catalog::{Catalog, Edition, Entry, OVERVIEW, file_name};
+use super::guides;
 use super::header::{Header, side_link};
 use super::index::index;
 use super::preview;
@@ -81,6 +82,7 @@ impl Pages<'_> {
         };
         let main = html! {
             (render::body(Context { article, lesson, texts, home: HOME, is_manual: false, pages, warn: &|it| eprintln!("{it}") }, &kicker)?)
+            (guides::link(entry.name, texts))
             nav.neighbours aria-label=(texts.get("more-lessons")) {
                 @if place > 0 { (neighbour(&entries[place - 1], "prev", texts.get("previous"))) }
                 @if let Some(next) = entries.get(place + 1) { (neighbour(next, "next", texts.get("next"))) }
@@ -140,9 +142,7 @@ impl Pages<'_> {
         let name = entry.map(|it| it.name);
         let link = |other: &Entry| {
             let label = match &other.lesson {
-                Some((number, lesson)) => {
-                    format!("{number}. {}", lesson.scenario.title.read(texts.language))
-                }
+                Some((number, _)) => format!("{number}. {}", other.article.title),
                 None => texts.get(&format!("short.{}", other.name)).to_owned(),
             };
             side_link(

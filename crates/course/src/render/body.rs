@@ -46,11 +46,6 @@ pub(crate) fn body(context: Context<'_>, kicker: &Markup) -> Outcome<Markup> {
             @if !opens_with_figure { (kicker) }
             h1 { (article.title) }
             p.opening { (opening) }
-            @if let Some(lesson) = lesson {
-                p.start {
-                    a.button.play href=(context.playground(&lesson.address)) { (texts.get("play")) }
-                }
-            }
         }
         @if !opens_with_figure { (glossary) }
         div.steps data-lesson=[lesson.and_then(Lesson::name)] { (PreEscaped(blocks)) }
@@ -167,6 +162,7 @@ fn ending(lesson: &Lesson, context: Context<'_>) -> Markup {
         section.try {
             div { h2 { (texts.get("try")) } p { (texts.get("try-how")) } }
             a.button href=(context.playground(&lab)) { (texts.get("open-lab")) }
+            a.button.play href=(context.playground(&lesson.address)) { (say!(language, "stage-present")) }
             @if let Some(exercise) = exercise {
                 a.button href={ (context.home) (exercise) } { (say!(language, "own-write")) }
             }

@@ -10,8 +10,18 @@ use view::msg::{DrawerMsg, LessonAsk, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
-/// The lesson to go on with, the chapters, and the reader's own lessons.
+/// The lesson to go on with, the chapters, and the reader's own lessons. The articles have their own list, so
+/// beside them only the last are shown.
 pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
+    if let Some(href) = ports::reachable_course(language) {
+        return html! {
+            <div class="course">
+                <p><a {href}>{ say!(language, "stage-lessons") }</a>{ " · " }{ &course.told }</p>
+                { own(course, language, dispatch) }
+            </div>
+        };
+    }
+
     let current = course.next.as_ref().map(|next| next.row.name);
     html! {
         <div class="course">
@@ -19,10 +29,6 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
                 { &course.told }
                 { " " }
                 <a href="#start">{ say!(language, "new-here") }</a>
-                if let Some(href) = ports::course_folder(language) {
-                    { " · " }
-                    <a {href}>{ say!(language, "as-articles") }</a>
-                }
             </p>
             if let Some(next) = &course.next { { go_on(next, language, dispatch) } }
             <div class="chapters">

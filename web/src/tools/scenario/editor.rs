@@ -6,6 +6,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::ports;
 use scenario::say;
+use view::choice::Opening;
 use view::frame::{State, TextView, VerdictView};
 use view::intent::Intent;
 use view::internal::DraftView;
@@ -61,6 +62,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                         <summary>{ say!(language, "file-menu") }</summary>
                         <div onclick={|_| _ = ports::close_dropdown(None)}>
                             { tool(say!(language, "new-lesson"), DrawerMsg::NewLesson) }
+                            { button("plain", say!(language, "course-own"), Msg::Open(Opening::Lessons), dispatch) }
                             { open_file(language, dispatch) }
                             { tool(say!(language, "save-file"), DrawerMsg::Save) }
                             { tool(say!(language, "copy-link"), DrawerMsg::Copy(Copied::Link)) }

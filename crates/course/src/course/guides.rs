@@ -1,0 +1,30 @@
+//! The guides and tools that continue the subject of an article.
+
+use super::site::HOME;
+use crate::texts::Texts;
+use maud::{Markup, html};
+
+/// The key of each link's text, its address, and the articles that have it.
+const GUIDES: [(&str, &str, &[&str]); 4] = [
+    (
+        "guide-deployment",
+        "manual/deployment.html",
+        &["split-votes", "majorities", "changing-members", "real-systems", "two-data-centres"],
+    ),
+    ("guide-import", "#lab;log", &["back-from-isolation", "where-raft-stops", "lossy-link"]),
+    (
+        "guide-algorithm",
+        "manual/algorithm.html",
+        &["clean-election", "up-to-date-log", "conflicting-logs"],
+    ),
+    ("guide-own", "manual/own-raft.html", &["first-on-disk", "raft-on-one-page"]),
+];
+
+pub(super) fn link(article: &str, texts: &Texts) -> Markup {
+    let guide = GUIDES.iter().find(|(.., articles)| articles.contains(&article));
+    html! {
+        @if let Some((key, address, _)) = guide {
+            p.guide { a href={ (HOME) (address) } { (texts.get(key)) } }
+        }
+    }
+}

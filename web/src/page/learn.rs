@@ -1,0 +1,23 @@
+//! The way from the lab to the course.
+
+use crate::dispatch::Dispatch;
+use crate::{ports, site};
+use view::choice::Opening;
+use view::internal::Section;
+use view::msg::Msg;
+use view::words::Language;
+use yew::prelude::*;
+
+/// The link to the articles. Where they cannot be opened, it shows the list of lessons over the run.
+pub(super) fn learn_link(class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
+    let dispatch = dispatch.clone();
+    let onclick = move |event: MouseEvent| {
+        if ports::reachable_course(language).is_none() {
+            event.prevent_default();
+            dispatch.emit(Msg::Open(Opening::Lessons));
+        }
+    };
+
+    let href = site::address(Section::Learn, language);
+    html! { <a {class} {href} {onclick}>{ Section::Learn.label(language) }</a> }
+}
