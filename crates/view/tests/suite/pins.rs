@@ -116,6 +116,17 @@ fn a_pinned_message_keeps_its_fields_after_delivery() {
 }
 
 #[test]
+fn share_warns_only_about_text_that_the_run_lacks() {
+    let mut store = open("servers=3");
+    let text = "raft-scenario 1\nat 1s crash S1";
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
+    assert!(Page::of(&mut store, false).sharing.has_draft);
+
+    store.dispatch(Intent::SeekToLine(2));
+    assert!(!Page::of(&mut store, false).sharing.has_draft);
+}
+
+#[test]
 fn drafts_survive_a_reload() {
     let mut store = open("servers=3");
     store.dispatch(Msg::Drawer(DrawerMsg::Write(

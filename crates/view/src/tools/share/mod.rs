@@ -44,7 +44,8 @@ impl Handler for Share {
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    views.sharing.has_draft = store.scenario.draft.is_some();
+    let draft = store.scenario.draft.as_ref();
+    views.sharing.has_draft = draft.is_some_and(|it| !it.is_applied || it.is_outdated);
     if store.dialogs.open != Some(Opening::Share) {
         return;
     }
