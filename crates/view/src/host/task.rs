@@ -98,13 +98,18 @@ impl TaskView {
         let stuck = !playing && store.embedded.as_ref().is_some_and(|it| it.is_stuck);
         let wrong_choice = if playing { None } else { attempt.wrong_choice() };
 
-        let says = match wrong_choice.map(|choice| choice.text.read(language)) {
+        let mut says = match wrong_choice.map(|choice| choice.text.read(language)) {
             Some(text) if stuck => join([text, say!(language, "task-again")]),
             Some(text) => text.to_owned(),
             None if stuck => join([say!(language, "task-dead-end"), say!(language, "task-again")]),
             None if won && !conclusion.is_empty() => conclusion.to_owned(),
             None => goal.to_owned(),
         };
+        // Otherwise the turn would seem to undo the win.
+        if store.embedded.as_ref().is_some_and(|it| it.has_restarted) && !won {
+            says = say!(language, "task-restarted", sentence = says);
+        }
+
         Some(Self {
             goal: goal.to_owned(),
             conclusion: conclusion.to_owned(),

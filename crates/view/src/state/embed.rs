@@ -65,6 +65,8 @@ pub(crate) struct Embedded {
     pub(crate) is_stuck: bool,
     /// The task at its start, from which a click after a win goes on.
     pub(crate) first_attempt: Option<Box<Attempt>>,
+    /// True if the last click came after a win, and so started from the beginning.
+    pub(crate) has_restarted: bool,
     /// The first write that the current turn overwrites, with the servers that lose it.
     pub(crate) overwritten: Option<(sim::Command, raft::NodeSet)>,
     /// The time of the reader's last action, if that has moved the end.
@@ -86,6 +88,7 @@ impl Embedded {
             attempt: None,
             is_stuck: false,
             first_attempt: None,
+            has_restarted: false,
             overwritten: None,
             acted_at: None,
             fitted: None,

@@ -73,7 +73,8 @@ impl Store {
     fn click(&mut self, position: usize) {
         let Some(mut attempt) = self.clickable_attempt().cloned() else { return };
         let Some(acts) = attempt.click(position) else { return };
-        if self.attempt().is_some_and(|it| it.won_after.is_some()) {
+        let follows_win = self.attempt().is_some_and(|it| it.won_after.is_some());
+        if follows_win {
             self.reopen_figure();
         }
 
@@ -83,6 +84,7 @@ impl Store {
 
         if let Some(embedded) = &mut self.embedded {
             embedded.is_stuck = attempt.is_dead_end();
+            embedded.has_restarted = follows_win;
             embedded.overwritten = overwritten;
             embedded.attempt = Some(Box::new(attempt));
             embedded.acted_at = Some(self.play.now());
