@@ -167,6 +167,7 @@ fn the_answer_says_where_the_experiment_is_not_the_written_one() {
 #[test]
 fn a_step_that_is_to_blame_in_few_runs_is_named_with_their_number() {
     let lines = "servers 9; at 1s crash leader; at 3s crash leader; at 5s crash leader";
-    assert_says(&compare(lines, &["--seeds", "30"]), &["That holds in"], &[]);
+    // Fewer survivors take longer to time out, so the last crash is to blame most often.
+    assert_says(&compare(lines, &["--seeds", "90"]), &["at 5s. That holds in"], &[]);
     assert_says(&compare("at 1s crash leader", &["--seeds", "30"]), &[], &["That holds in"]);
 }

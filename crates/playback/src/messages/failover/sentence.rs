@@ -8,6 +8,7 @@ use scenario::internal::typography::join;
 use scenario::{Language, say};
 use sim::Time;
 use sim::internal::quorum::{Count, Group};
+use std::collections::BTreeMap;
 
 /// The number of a step's lines that a sentence or a table quotes.
 pub(super) const QUOTED_LINES: usize = 3;
@@ -37,9 +38,8 @@ pub(super) fn answer(series: &Series, language: Language) -> String {
         return minor_outages(series, language);
     }
 
-    let mut sentences = vec![longest_outage(&series.plan, median.step, language)];
-    let alike =
-        times.points.iter().filter(|(_, it)| series.trials[*it].step == median.step).count();
+    let (step, alike) = commonest_step(series, &times);
+    let mut sentences = vec![longest_outage(&series.plan, step, language)];
     if 2 * alike <= times.total {
         sentences.push(say!(
             language,
@@ -50,6 +50,15 @@ pub(super) fn answer(series: &Series, language: Language) -> String {
     }
     sentences.push(resumption(&times, series, language));
     join(sentences)
+}
+
+/// The step that the longest outage follows most often, with the number of those trials.
+fn commonest_step(series: &Series, times: &Distribution) -> (Option<u64>, usize) {
+    let mut counts = BTreeMap::new();
+    for (_, position) in &times.points {
+        *counts.entry(series.trials[*position].step).or_insert(0) += 1;
+    }
+    counts.into_iter().max_by_key(|(_, count)| *count).unwrap_or_default()
 }
 
 fn stuck(series: &Series, language: Language) -> Option<String> {
