@@ -146,6 +146,18 @@ fn an_outage_starts_at_its_step() {
 }
 
 #[test]
+fn replacing_a_leader_during_a_long_sync_is_needless() {
+    let median = |length: &str| {
+        let lines = format!(
+            "profile etcd-3.6; servers 3; disk tail 5%; disk tail-length {length}; end 90s"
+        );
+        original(&lines)["needlessElections"]["p50"].as_u64().unwrap()
+    };
+    assert!(median("3s") >= 2);
+    assert_eq!(median("300ms"), 0);
+}
+
+#[test]
 fn only_an_election_against_a_working_leader_is_needless() {
     for (lines, count) in [
         ("at 300ms timeout S2; at 800ms pause follower", 1),
@@ -155,6 +167,7 @@ fn only_an_election_against_a_working_leader_is_needless() {
         ("raft check-quorum on; at 300ms crash S2 S3 S4; at 300ms wipe S2; at 300ms restart S2", 0),
         ("raft check-quorum on; at 300ms isolate S1", 0),
         ("at 300ms pause S1; at 2s resume S1", 0),
+        ("profile etcd-3.6; at 3s disk S1 stalled; at 9s disk S1 fine", 0),
     ] {
         let lines = lines.replacen("at ", "at 0us timeout S1; at ", 1);
         let needless = original(&lines)["needlessElections"].take();

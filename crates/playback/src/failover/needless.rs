@@ -1,13 +1,15 @@
 //! Changes of leadership at the wrong time: needless elections, which depose a working leader, and late step-downs.
 
-use raft::{NodeId, Role, Rule};
+use raft::{NodeId, Role, Rule, Term};
 use sim::internal::WorkingLeader;
-use sim::internal::quorum::{Count, reached_by, runs, servers_where};
-use sim::{Time, World};
+use sim::internal::quorum::{Count, passes, reached_by, runs, servers_where};
+use sim::{DiskState, RoleKind, Server, Time, World};
 
 pub(super) struct NeedlessElections {
     working: WorkingLeader,
-    /// True if the working leader is handing over its office, or has been removed.
+    /// The working leader, or the last one while only long syncs keep it from working.
+    incumbent: Option<(NodeId, Term)>,
+    /// True if that leader is handing over its office, or has been removed.
     is_leaving: bool,
     pub(super) count: u32,
     pub(super) first: Option<Time>,
@@ -15,44 +17,70 @@ pub(super) struct NeedlessElections {
 
 impl NeedlessElections {
     pub(super) fn new(world: &World) -> Self {
-        Self { working: WorkingLeader::new(world), is_leaving: false, count: 0, first: None }
+        let working = WorkingLeader::new(world);
+        Self { working, incumbent: working.current(), is_leaving: false, count: 0, first: None }
     }
 
     /// Takes in the world's next record.
     pub(super) fn update(&mut self, world: &World) {
-        let previous = self.working.current();
         self.working.update(world);
         let current = self.working.current();
 
-        if let Some((leader, _)) = previous
-            && current != previous
+        if let Some((leader, _)) = self.incumbent
+            && current != self.incumbent
             && !self.is_leaving
             && could_lead(world, leader)
         {
+            if current.is_none() && may_resume(world, leader) {
+                return;
+            }
             self.count += 1;
             self.first.get_or_insert(world.now());
         }
+
+        self.incumbent = current;
         self.is_leaving = current.is_some_and(|(leader, _)| is_leaving(world, leader));
     }
 }
 
-/// True if a server is an awake voter that is connected in both directions to a running majority.
+/// True if a leader still has its role, and a long sync is in progress.
+fn may_resume(world: &World, leader: NodeId) -> bool {
+    world.server(leader).is_some_and(|server| server.standing() == RoleKind::Leader)
+        && world.servers().iter().any(is_in_long_sync)
+}
+
+/// True if a server is blocked by a sync that ends by itself, and that a longer election timeout would outlast.
+fn is_in_long_sync(server: &Server) -> bool {
+    server.is_blocked() && !server.is_paused() && server.disk().state() != DiskState::Stalled
+}
+
+/// True if a server is running, or is merely slow.
+fn is_healthy(server: &Server) -> bool {
+    runs(server) || is_in_long_sync(server)
+}
+
+/// True if a server is a healthy voter that is connected in both directions to a healthy majority.
 fn could_lead(world: &World, id: NodeId) -> bool {
     let Some(server) = world.server(id) else { return false };
     let (configuration, _) = server.node().configuration();
 
+    let syncing = servers_where(world, |other| {
+        let peer = other.node().id();
+        is_in_long_sync(other) && passes(world, id, peer) && passes(world, peer, id)
+    });
+    let mut followers = reached_by(world, id).or(syncing);
+
     // A server with a wiped disk takes no part, unless that rule is off.
-    let mut followers = reached_by(world, id);
     if !world.settings().raft.off.contains(Rule::LostItsIdentity) {
         followers = followers.without(servers_where(world, |it| it.disk().durable().replaced));
     }
-    runs(server)
+    is_healthy(server)
         && configuration.voters.contains(id)
         && Count::of(world, configuration, followers).is_majority()
 }
 
 fn is_leaving(world: &World, id: NodeId) -> bool {
-    let Some(node) = world.server(id).map(sim::Server::node) else { return false };
+    let Some(node) = world.server(id).map(Server::node) else { return false };
     let is_handing_over = matches!(node.role(), Role::Leader(leader) if leader.transfer.is_some());
     is_handing_over || !node.configuration().0.voters.contains(id)
 }

@@ -197,7 +197,9 @@ impl Server {
     }
 
     /// True if it is frozen until its sync ends.
-    pub(crate) fn is_blocked(&self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_blocked(&self) -> bool {
         self.blocked_in().is_some()
     }
 
