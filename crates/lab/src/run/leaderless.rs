@@ -4,7 +4,9 @@
 use super::text::{row, scenario_lines};
 use core::cmp::Reverse;
 use playback::clock;
+use raft::NodeId;
 use sim::internal::LeaderlessPeriod;
+use sim::internal::story::Step;
 use sim::{Act, Mark, Timeline, World};
 
 const LABEL: &str = "no leader";
@@ -29,7 +31,9 @@ pub(super) fn rows(timeline: &Timeline, world: &World) -> String {
         let mut line = format!("{when} ({})", clock::span(period.length()));
 
         let actions = scenario_lines(&beginning(period, timeline), world);
-        if !actions.is_empty() {
+        if let Some(server) = blocked_server(period, timeline) {
+            line += &format!(", after a disk sync blocked {server}");
+        } else if !actions.is_empty() {
             line += &format!(", after “{}”", actions.join("; "));
         }
         if period.is_open
@@ -43,6 +47,14 @@ pub(super) fn rows(timeline: &Timeline, world: &World) -> String {
         text += &row(LABEL, format!("and {} shorter", shorter.len()));
     }
     text
+}
+
+/// The server that a sync blocked in the record that began a period.
+fn blocked_server(period: LeaderlessPeriod, timeline: &Timeline) -> Option<NodeId> {
+    let record = period.record?;
+    let story = sim::internal::story(timeline.branch().history(), record);
+    let mut events = (0..).map_while(|position| story.event(position));
+    events.find(|event| event.record == record && event.step() == Some(&Step::Blocked))?.server()
 }
 
 /// The action that began a period, with the others of its verb at that time; none if the leader stepped down.

@@ -138,3 +138,11 @@ fn an_answer_names_the_limits_that_affect_it_and_no_others() {
         assert_eq!(named, expected, "{lines}");
     }
 }
+
+#[test]
+fn a_summary_blames_the_sync_that_blocks_a_leader() {
+    let lines =
+        "profile etcd-3.6\nat 0us timeout S1\nat 3s disk S1 stalled\nat 4s put x 1\nend 10s";
+    let (_, text) = on(&["run", "-"], lines);
+    assert!(text.contains("after a disk sync blocked S1") && !text.contains("frozen"), "{text}");
+}

@@ -10,6 +10,8 @@ use sim::{ClientOperation, RequestLife, Server, World};
 pub enum Wait {
     /// Its server is frozen.
     Frozen(NodeId),
+    /// Its server is blocked by a disk sync.
+    Blocked(NodeId),
     /// Its entry is in the logs of too few voters that can store it.
     Copies(Count),
     /// Its entry is in the logs of a majority, but not committed.
@@ -38,8 +40,11 @@ impl Wait {
     pub fn of(world: &World, request: &RequestLife) -> Self {
         let id = request.server;
         let Some(server) = world.server(id) else { return Self::Reply(id) };
-        if server.is_frozen() {
+        if server.is_paused() {
             return Self::Frozen(id);
+        }
+        if server.is_blocked() {
+            return Self::Blocked(id);
         }
         if world.settings().own.is_some() {
             return Self::Reply(id);

@@ -135,6 +135,7 @@ impl Wait {
     pub fn phrase(self, language: Language) -> String {
         match self {
             Self::Frozen(id) => say!(language, "wait-frozen", server = id),
+            Self::Blocked(id) => say!(language, "fault-blocked", server = id),
             Self::Copies(it) => {
                 say!(language, "wait-copies", count = share(it, language), needed = it.needed())
             }

@@ -104,7 +104,7 @@ pub enum Step {
     InstalledSnapshot(Index),
     /// Decided by a rule that changes the course of a run, and that no other step shows.
     Decided(Fired, Arc<Record>),
-    /// Was frozen by a long sync.
+    /// Blocked on a long sync.
     Blocked,
     /// Stopped, because its program threw an exception in this record.
     Stopped(Arc<Record>),
