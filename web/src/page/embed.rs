@@ -26,8 +26,13 @@ impl App {
         let frame = &self.page.frame;
         let language = frame.language;
         let dispatch = self.dispatch.clone();
+
+        // The stage takes the place of the cluster and of the last event.
+        let stage = self.page.narration.as_ref();
         let (first, others) = match embed.panels.split_first() {
-            Some((Panel::Cluster, others)) => (Some(Panel::Cluster), others),
+            Some((first, others)) if stage.is_none() && is_diagram(*first) => {
+                (Some(*first), others)
+            }
             Some(_) | None => (None, &*embed.panels),
         };
         let key = |place: u8| format!("{} {place}", language.code());
@@ -76,9 +81,6 @@ impl App {
             language,
             dispatch: dispatch.clone(),
         };
-        // The stage takes the place of the cluster and of the last event.
-        let stage = self.page.narration.as_ref();
-        let first = if stage.is_some() { None } else { first };
         // The log table shows the pins itself.
         let pins = if has_logs { None } else { self.page.pinned.as_ref() };
         let others = others.iter().filter(|panel| stage.is_none() || **panel != Panel::Cluster);
@@ -196,4 +198,9 @@ impl App {
             </a>
         }
     }
+}
+
+/// True if a panel keeps its height during playback. As the first, it stands above the controls, as in its picture.
+const fn is_diagram(panel: Panel) -> bool {
+    matches!(panel, Panel::Cluster | Panel::Timeline | Panel::Tab(Tab::Roles | Tab::Logs))
 }
