@@ -57,7 +57,7 @@ impl App {
                                 <b>{ number.to_string() }</b>
                                 { " " }
                             }
-                            { &lesson.title }
+                            { self.article_title().unwrap_or(&lesson.title) }
                         </h1>
                         if let Some(list) = &self.page.modifications {
                             <p key={list.clone()} class="telling-modified">
@@ -134,6 +134,13 @@ impl App {
                 }
             </header>
         }
+    }
+
+    /// The name that the course gives this lesson. Without the articles, the list of lessons has the short one.
+    fn article_title(&self) -> Option<&str> {
+        let language = self.page.frame.language;
+        crate::ports::reachable_course(language)?;
+        language.find("article", self.store.playback().lesson()?.name?, "")
     }
 
     /// The link to this step in the lesson's article, if the site has one.

@@ -191,6 +191,7 @@ static KINDS: &[(&str, Line)] = &[
     ("keeps", line("keeps.up-to-date-log")),
     ("off", line("off.up-to-date-log")),
     ("chapter", line("chapter.5.1")),
+    ("article", line("article.asked-twice")),
     ("profile", line("profile.paper")),
     ("list", line("list.all")),
     ("metric", line("metric.messages")),
