@@ -36,7 +36,7 @@ fn an_expectation_that_fails_after_only_one_win_names_its_clicks() {
 #[test]
 fn a_task_fails_if_nothing_wins_or_if_it_needs_no_click() {
     for (old, new, expected) in [
-        ("do restart S2", "do crash S1", "line 7: expected the goal to be reached"),
+        ("do restart S2", "do crash S1", "line 11: expected the goal to be reached"),
         ("end 420ms", "end 301ms", "\"order/7 = paid committed\" never holds"),
         ("order/7 = paid committed", "S2 is down", "a goal that needs a click"),
         ("at 300ms", "at 300ms restart S3\nat 300ms put order/7 paid", "a goal that needs a click"),

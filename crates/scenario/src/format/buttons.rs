@@ -114,8 +114,7 @@ impl ButtonReader {
             if !has_action {
                 errors.push(error.with_found(phrase!("found-none")));
             }
-            let position = teaching.marks.partition_point(|(moment, _)| *moment <= goal.moment);
-            teaching.marks.insert(position, (goal.moment, Marked::Button(button)));
+            teaching.add_to_goal(Marked::Button(button));
         }
         errors
     }

@@ -7,6 +7,7 @@ use crate::language::phrase::phrase;
 use crate::language::text::Text;
 use crate::model::aim;
 use crate::model::comparison::Comparison;
+use crate::model::expect::SourceLine;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::pin::Pin;
@@ -77,6 +78,8 @@ pub(crate) struct LessonReader {
     missing_answer_errors: Vec<Option<ParseError>>,
     /// For each goal, the error that its facts are missing; none if one has a mistake.
     missing_when_errors: Vec<Option<ParseError>>,
+    /// The line of each condition of the goals.
+    when_lines: Vec<SourceLine>,
 }
 
 impl LessonReader {
@@ -151,6 +154,7 @@ impl LessonReader {
                     return Err(too_many_error(&words, phrase!("wants-aims", most = MAX_ANSWERS)));
                 }
                 goal.aims.push(aim::parse(&mut words, servers)?);
+                self.when_lines.push(SourceLine(words.line()));
                 words.end()
             }
             LessonLine::Then => {
@@ -279,9 +283,9 @@ impl LessonReader {
     }
 
     /// Returns the lesson, and adds a mistake for each question that lacks a right or a wrong answer, and for each
-    /// goal without a `when` line.
-    pub(crate) fn finish(self, mistakes: &mut Vec<ParseError>) -> Teaching {
-        let Self { teaching, missing_answer_errors, missing_when_errors } = self;
+    /// goal without a `when` line. A task keeps the lines of its conditions, for its check.
+    pub(crate) fn finish(self, is_task: bool, mistakes: &mut Vec<ParseError>) -> Teaching {
+        let Self { mut teaching, missing_answer_errors, missing_when_errors, when_lines } = self;
         for (question, error) in teaching.questions.iter().zip(missing_answer_errors) {
             let has_right = question.answers.iter().any(|answer| answer.is_right);
             let has_wrong = question.answers.iter().any(|answer| !answer.is_right);
@@ -297,6 +301,12 @@ impl LessonReader {
                 && let Some(error) = error
             {
                 insert_by_line(mistakes, error);
+            }
+        }
+
+        if is_task {
+            for line in when_lines {
+                teaching.add_to_goal(Marked::When(line));
             }
         }
         teaching

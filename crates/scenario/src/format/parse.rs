@@ -395,7 +395,7 @@ impl Reader {
             }
         }
 
-        self.scenario.teaching = self.lesson.finish(&mut self.mistakes);
+        self.scenario.teaching = self.lesson.finish(!self.buttons.is_empty(), &mut self.mistakes);
         let mut errors = self.buttons.finish(&mut self.scenario);
         errors.extend(self.wrong_choices.finish(&mut self.scenario.teaching));
         for error in errors {

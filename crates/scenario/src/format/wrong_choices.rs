@@ -57,10 +57,8 @@ impl WrongChoiceReader {
 
     /// Gives the choices to the goal, after its buttons. Returns the error of one without a sentence.
     pub(crate) fn finish(self, teaching: &mut Teaching) -> Option<ParseError> {
-        let goal = teaching.goals.last()?.moment;
         for choice in self.choices {
-            let position = teaching.marks.partition_point(|(moment, _)| *moment <= goal);
-            teaching.marks.insert(position, (goal, Marked::WrongChoice(choice)));
+            teaching.add_to_goal(Marked::WrongChoice(choice));
         }
         self.missing_sentence
     }

@@ -68,8 +68,7 @@ pub fn verdicts(scenario: &Scenario) -> Vec<Verdict> {
 /// The verdicts of an operated scenario. A failure names the fewest clicks that lead to it.
 fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
     let solutions = Solutions::of(scenario)?;
-    if let Some((expected, found)) = solutions.flaw() {
-        let line = scenario.teaching.buttons().next()?.line.0;
+    if let Some((line, expected, found)) = solutions.flaw(&scenario.teaching) {
         return Some(Vec::from([Verdict { line, expected, at: scenario.end, found: Some(found) }]));
     }
 

@@ -3,6 +3,7 @@
 use crate::judge::attempt::{Attempt, MAX_TURN_RECORDS};
 use crate::language::Language;
 use crate::model::scenario::Scenario;
+use crate::model::teaching::Teaching;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -41,22 +42,35 @@ impl Solutions {
         others.map(|attempt| (labels(attempt), attempt))
     }
 
-    /// The expectation that the task itself fails, and what was found.
-    pub(crate) fn flaw(&self) -> Option<(String, String)> {
+    /// The line of the expectation that the task itself fails, that expectation, and what was found.
+    pub(crate) fn flaw(&self, teaching: &Teaching) -> Option<(u32, String, String)> {
+        let start = &self.attempts[0];
         if self.attempts.iter().any(|attempt| attempt.is_cut_short) {
             let expected = format!("turns of at most {MAX_TURN_RECORDS} events");
-            return Some((expected, "a longer one; write an earlier end".into()));
+            return Some((
+                start.buttons[0].line.0,
+                expected,
+                "a longer one; write an earlier end".into(),
+            ));
         }
         if self.needs_no_click {
             let found = "that it holds without one; add a when line that only a button makes true";
-            return Some(("a goal that needs a click".into(), found.into()));
+            return Some((teaching.when_line(0), "a goal that needs a click".into(), found.into()));
         }
-        if self.wins().next().is_none() {
-            let expected = format!("the goal to be reached within {MAX_CLICKS} clicks");
-            let fix = "check the when lines, or write a later end for longer turns";
-            return Some((expected, format!("that {}; {fix}", self.obstacle())));
+        if self.wins().next().is_some() {
+            return None;
         }
-        None
+
+        let impossible = self.impossible_condition();
+        let obstacle = match impossible {
+            Some(position) => format!("\"{}\" never holds", start.goal.aims[position]),
+            None => "its conditions never hold together".into(),
+        };
+        Some((
+            teaching.when_line(impossible.unwrap_or(0)),
+            format!("the goal to be reached within {MAX_CLICKS} clicks"),
+            format!("that {obstacle}; check the when lines, or write a later end for longer turns"),
+        ))
     }
 
     /// The lines of the wrong choices whose sentence no clicks show.
@@ -78,14 +92,10 @@ impl Solutions {
         Some(clicks)
     }
 
-    /// The first condition that no clicks make true, in words.
-    fn obstacle(&self) -> String {
-        for (position, aim) in self.attempts[0].goal.aims.iter().enumerate() {
-            if !self.attempts.iter().any(|attempt| attempt.aims_held[position]) {
-                return format!("\"{aim}\" never holds");
-            }
-        }
-        "its conditions never hold together".into()
+    /// The position of the first condition that no clicks make true.
+    fn impossible_condition(&self) -> Option<usize> {
+        let mut positions = 0..self.attempts[0].goal.aims.len();
+        positions.find(|position| !self.attempts.iter().any(|attempt| attempt.aims_held[*position]))
     }
 
     /// The number of wins with the shortest one, a dead end without a sentence, and each button that never works.

@@ -2,6 +2,7 @@
 
 use crate::language::phrase::phrase;
 use crate::model::button::{Button, WrongChoice};
+use crate::model::expect::SourceLine;
 use crate::model::pin::Pin;
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
@@ -41,6 +42,9 @@ pub enum Marked {
     Button(Button),
     /// The `if` lines of a wrong choice among those buttons, with its `explain` line.
     WrongChoice(WrongChoice),
+    /// The line of one of the task's `when` conditions.
+    #[doc(hidden)]
+    When(SourceLine),
 }
 
 /// A part of the stage whose default is guessed from the words of a lesson.
@@ -92,7 +96,7 @@ impl Marked {
     #[doc(hidden)]
     #[must_use]
     pub const fn is_of_task(&self) -> bool {
-        matches!(self, Self::Button(_) | Self::WrongChoice(_))
+        matches!(self, Self::Button(_) | Self::WrongChoice(_) | Self::When(_))
     }
 
     /// Reads one item of the line.
@@ -161,6 +165,7 @@ impl fmt::Display for Marked {
             Self::Show(detail) => f.write_str(detail.name()),
             Self::Hide(detail) => write!(f, "no {}", detail.name()),
             Self::Nothing | Self::Pin(None) => f.write_str("none"),
+            Self::When(_) => f.write_str("when"),
             Self::Pin(Some(pin)) => pin.fmt(f),
             Self::WrongChoice(choice) => f.write_str(choice.text.read(crate::Language::ENGLISH)),
             Self::Button(button) => f.write_str(button.label.read(crate::Language::ENGLISH)),

@@ -110,6 +110,21 @@ impl Teaching {
         })
     }
 
+    /// The line of the task's condition at this position; 0 if it was never in a text.
+    pub(crate) fn when_line(&self, position: usize) -> u32 {
+        let mut lines = self.marks.iter().filter_map(|(_, marked)| {
+            if let Marked::When(line) = marked { Some(line.0) } else { None }
+        });
+        lines.nth(position).unwrap_or_default()
+    }
+
+    /// Adds a line of a task to the last goal, after its other marks.
+    pub(crate) fn add_to_goal(&mut self, line: Marked) {
+        let Some(goal) = self.goals.last() else { return };
+        let position = self.marks.partition_point(|(moment, _)| *moment <= goal.moment);
+        self.marks.insert(position, (goal.moment, line));
+    }
+
     /// True if any note has this mark.
     #[doc(hidden)]
     #[must_use]

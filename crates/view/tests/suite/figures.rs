@@ -329,3 +329,13 @@ fn a_stale_value_is_shown_beside_a_pending_read() {
     let cards = Page::of(&mut store, false).stage_details.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[0].outcome.contains("stale"), "{cards:?}");
 }
+
+#[test]
+fn an_impossible_condition_is_reported_at_its_line() {
+    let text = text("survive").replace("when leader has x = 2", "when leader has x = 7");
+    let failures = scenario::check(&scenario::parse(&text).unwrap());
+    assert_eq!(text.lines().nth(failures[0].line as usize - 1), Some("when leader has x = 7"));
+
+    let preview = view::internal::TaskPreview::of(&text, Language::ENGLISH).unwrap();
+    assert!(preview.check[1].starts_with("“when leader has x = 7”: expected the goal"));
+}

@@ -8,7 +8,7 @@ use crate::state::embed::Embed;
 use crate::state::intent::Intent;
 use crate::state::store::{Store, Toolbox};
 use scenario::internal::Solutions;
-use scenario::{Language, say};
+use scenario::{Failure, Language, say};
 
 /// An operable figure, with the result of its check.
 #[derive(Clone, Debug)]
@@ -32,7 +32,7 @@ impl TaskPreview {
         let verdict =
             if passes { say!(language, "task-passes") } else { say!(language, "task-fails") };
         let mut check = vec![verdict.to_owned()];
-        check.extend(failures.iter().map(ToString::to_string));
+        check.extend(failures.into_iter().map(|failure| quoted(failure, text)));
         check.extend(solutions.remarks());
 
         let options = (Embed::default(), Vec::new());
@@ -68,5 +68,15 @@ impl TaskPreview {
         let (scene, caption) = captioned(&self.store, self.store.staging.plan?);
         let details = StageDetails::of_figure(&self.store, &scene);
         Some((scene, details, caption))
+    }
+}
+
+/// A failure with the text of its line. Share reformats the scenario, so a number would differ from the editor's.
+fn quoted(failure: Failure, text: &str) -> String {
+    let line = (1..).zip(text.lines()).find(|(number, _)| *number == failure.line);
+    let sentence = Failure { line: 0, ..failure };
+    match line {
+        Some((_, line)) => format!("“{}”: {sentence}", line.trim()),
+        None => sentence.to_string(),
     }
 }

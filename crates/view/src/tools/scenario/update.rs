@@ -176,11 +176,23 @@ fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String
     }
     let Ok(scenario) = scenario::parse(text) else { return Vec::new() };
     let language = store.language;
-    let failures = scenario.expects.iter().zip(verdicts).filter_map(|(expect, verdict)| {
-        let found = verdict.found.as_ref()?;
-        Some((expect.line.0, say!(language, "verdict-fails", at = verdict.at, found = found)))
-    });
-    all_warnings(text, language).into_iter().chain(failures).collect()
+    let mut warnings = all_warnings(text, language);
+
+    // A task fails at its own lines too, and at no particular time.
+    if scenario.is_operated() {
+        for failure in scenario::check(&scenario) {
+            warnings.push((failure.line, scenario::Failure { line: 0, ..failure }.to_string()));
+        }
+        return warnings;
+    }
+
+    for (expect, verdict) in scenario.expects.iter().zip(verdicts) {
+        if let Some(found) = &verdict.found {
+            let text = say!(language, "verdict-fails", at = verdict.at, found = found);
+            warnings.push((expect.line.0, text));
+        }
+    }
+    warnings
 }
 
 /// Shows the latest kept draft. The one in the editor becomes the oldest, so repeated clicks cycle through all.
