@@ -3,7 +3,7 @@
 import { StreamLanguage } from '@codemirror/language';
 
 /** The lines whose rest is prose, in which `#` begins no comment. */
-const PROSE = /^(title|about|see|note|ask|right|wrong|goal|then|explain|mark)$/i;
+const PROSE = /^(title|about|see|note|ask|right|wrong|goal|then|explain|hint|mark)$/i;
 
 export const scenarioSyntax = StreamLanguage.define({
   startState: () => ({ head: '', expectsAction: false }),

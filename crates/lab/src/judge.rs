@@ -6,7 +6,8 @@ use crate::{Result, blame};
 use ::own::internal::{Judgement, Outcome, unsupported};
 use explore::internal::is_limit;
 use scenario::internal::{
-    LineWarning, Solutions, Warning, blind_spots, has_expectation_for, line_warnings,
+    CHECKED_MOVES, LineWarning, Proof, Solutions, Warning, blind_spots, has_expectation_for,
+    line_warnings,
 };
 use scenario::limits::MAX_RECORDS;
 use scenario::{Claim, Language, Played, Scenario};
@@ -173,6 +174,9 @@ pub(crate) fn examine(
 
     let solutions = own::with_server(server.as_ref(), &scenario, Solutions::of)?;
     remarks.extend(solutions.iter().flat_map(Solutions::remarks));
+    if let Ok(proof) = Proof::of(&scenario, CHECKED_MOVES) {
+        remarks.push(proof.remark());
+    }
     let violations = match &solutions {
         Some(solutions) => unexpected_in_wins(&scenario, solutions, language),
         None => unexpected_violations(&scenario, &played.world, language),

@@ -96,7 +96,10 @@ pub mod internal {
     pub use crate::format::print::written_among;
     pub use crate::judge::attempt::{Attempt, Obstacle};
     pub use crate::judge::blind_spots::{blind_spots, has_expectation_for};
-    pub use crate::judge::solutions::Solutions;
+    pub use crate::judge::puzzle::game::{BadMove, Game, Turn};
+    pub use crate::judge::puzzle::level::Level;
+    pub use crate::judge::puzzle::proof::{CHECKED_MOVES, Proof};
+    pub use crate::judge::solutions::{Flaw, Solutions};
     pub use crate::judge::text_warnings::{
         LineWarning, all_warnings, graded_warnings, line_warnings, static_warnings,
     };
@@ -107,8 +110,9 @@ pub mod internal {
     pub use crate::language::{install_language, is_installed};
     #[cfg(feature = "fetched-texts")]
     pub use crate::library::fetched::{has_lessons, install_lessons};
+    pub use crate::model::puzzle::{MAX_MOVES, Move, MoveKind, PuzzleLines};
     pub use crate::model::require::{HANDLERS, Requirement};
-    pub use crate::open::{is_study_option, open_built_in};
+    pub use crate::open::{ends_address, is_study_option, open_built_in, puzzle_in};
     pub use crate::paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
     pub use crate::syntax::error::Severity;
     pub use crate::syntax::group::acts;

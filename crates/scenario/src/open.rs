@@ -115,6 +115,20 @@ pub fn open_built_in(bytes: &[u8]) -> Result<OpenedRun, OpenError> {
     open_with(bytes, parse_built_in)
 }
 
+/// The scenario of a run that is a puzzle, as text or in a share link.
+#[must_use]
+pub fn puzzle_in(run: Run) -> Option<Scenario> {
+    let scenario = match run {
+        Run::Scenario(scenario) => *scenario,
+        Run::Link(link) => {
+            let texts = parse_built_in(&link.lesson?.text).ok()?;
+            Scenario { script: link.script, ..texts }
+        }
+        Run::Greeting | Run::Lesson(_) | Run::Fresh(_) => return None,
+    };
+    if scenario.is_puzzle() { Some(scenario) } else { None }
+}
+
 /// A reader of scenario text.
 type Parser = fn(&str) -> Result<Scenario, Mistakes>;
 
@@ -177,7 +191,8 @@ fn open_inline_scenario(mut text: &str, parse: Parser) -> Result<OpenedRun, Open
 
 /// True if an address may end before this character. Mail programs and networks add parameters of their own, and
 /// Korean and Chinese leave no space after a link or its closing markup.
-fn ends_address(character: char) -> bool {
+#[must_use]
+pub fn ends_address(character: char) -> bool {
     matches!(character, '?' | '&' | '*' | ')' | ']' | '>' | '"') || !character.is_ascii()
 }
 

@@ -1,6 +1,6 @@
 //! The `button` and `do` lines of a goal.
 
-use crate::format::reading::{add_text, read_language, too_many_error};
+use crate::format::reading::{add_text, read_language, too_many_error, turn_error};
 use crate::language::Language;
 use crate::language::phrase::{Phrase, phrase};
 use crate::language::text::Text;
@@ -96,25 +96,17 @@ impl ButtonReader {
     /// Gives the buttons to the scenario's goal. Returns the errors of those that do not fit it.
     pub(crate) fn finish(self, scenario: &mut Scenario) -> Vec<ParseError> {
         let mut errors = Vec::new();
-        let teaching = &mut scenario.teaching;
         let Some(first) = self.drafts.first() else { return errors };
-        let Some(goal) = teaching.goals.last() else { return errors };
-
-        let error = first.error.clone();
-        if teaching.goals.len() > 1 {
-            errors.push(
-                error.with_expected(phrase!("wants-one-goal")).with_found(phrase!("found-second")),
-            );
-        } else if scenario.end == goal.moment.at {
-            errors
-                .push(error.with_expected(phrase!("wants-turn")).with_found(phrase!("found-none")));
+        if scenario.teaching.goals.is_empty() {
+            return errors;
         }
 
+        errors.extend(turn_error(scenario, first.error.clone()));
         for Draft { button, has_action, error } in self.drafts {
             if !has_action {
                 errors.push(error.with_found(phrase!("found-none")));
             }
-            teaching.add_to_goal(Marked::Button(button));
+            scenario.teaching.add_to_goal(Marked::Button(button));
         }
         errors
     }

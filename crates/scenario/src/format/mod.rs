@@ -8,6 +8,7 @@ pub(crate) mod outline;
 pub(crate) mod parameters;
 pub(crate) mod parse;
 pub(crate) mod print;
+mod puzzle;
 pub(crate) mod reading;
 pub(crate) mod sites;
 pub(crate) mod tidy;

@@ -8,6 +8,7 @@ use crate::format::buttons::ButtonReader;
 use crate::format::initial::{self, InitialLine, InitialReader};
 use crate::format::lesson_lines::{self, LessonLine, LessonReader};
 use crate::format::outline::Outline;
+use crate::format::puzzle::{PuzzleLine, PuzzleReader};
 use crate::format::reading::{insert_by_line, too_many_error};
 use crate::format::sites::SiteReader;
 use crate::format::wrong_choices::WrongChoiceReader;
@@ -215,6 +216,7 @@ enum LineKind {
     Do,
     If,
     Explain,
+    Puzzle(PuzzleLine),
 }
 
 /// The words that a line can begin with.
@@ -249,6 +251,9 @@ fn keyword_table() -> Vec<(&'static str, LineKind)> {
         ("do", LineKind::Do),
         ("if", LineKind::If),
         ("explain", LineKind::Explain),
+        ("moves", LineKind::Puzzle(PuzzleLine::Moves)),
+        ("hint", LineKind::Puzzle(PuzzleLine::Hint)),
+        ("solution", LineKind::Puzzle(PuzzleLine::Solution)),
     ]);
     keywords
 }
@@ -270,6 +275,7 @@ struct Reader {
     lesson: LessonReader,
     buttons: ButtonReader,
     wrong_choices: WrongChoiceReader,
+    puzzle: PuzzleReader,
     initial: InitialReader,
     sites: SiteReader,
     requirements: Vec<Requirement>,
@@ -313,6 +319,7 @@ impl Default for Reader {
             lesson: LessonReader::default(),
             buttons: ButtonReader::default(),
             wrong_choices: WrongChoiceReader::default(),
+            puzzle: PuzzleReader::default(),
             initial: InitialReader::default(),
             sites: SiteReader::default(),
             requirements: Vec::new(),
@@ -371,8 +378,14 @@ impl Reader {
             LineKind::Button => self.read_button(words),
             LineKind::If => self.read_condition(words),
             LineKind::Explain => self.wrong_choices.read_sentence(words),
+            LineKind::Puzzle(kind) => self.read_puzzle_line(kind, words),
             LineKind::Do => self.read_button_action(&words),
         }
+    }
+
+    /// True once a button or a puzzle's line has left the rest of the run to the reader.
+    const fn is_task(&self) -> bool {
+        !self.buttons.is_empty() || !self.puzzle.is_empty()
     }
 
     /// The servers that a line may name: the initial and the added ones, or any if a mistake hides their number.
@@ -386,6 +399,7 @@ impl Reader {
     /// Checks the lines against each other, and returns the scenario or all its mistakes.
     fn finish(mut self) -> Result<Scenario, Mistakes> {
         self.scenario.end = self.finish_end();
+        let is_task = self.is_task();
 
         if !self.progress.servers_unknown && !self.sites.is_incomplete() {
             let mut errors = self.finish_sites();
@@ -395,8 +409,9 @@ impl Reader {
             }
         }
 
-        self.scenario.teaching = self.lesson.finish(!self.buttons.is_empty(), &mut self.mistakes);
+        self.scenario.teaching = self.lesson.finish(is_task, &mut self.mistakes);
         let mut errors = self.buttons.finish(&mut self.scenario);
+        errors.extend(self.puzzle.finish(&mut self.scenario));
         errors.extend(self.wrong_choices.finish(&mut self.scenario.teaching));
         for error in errors {
             insert_by_line(&mut self.mistakes, error);

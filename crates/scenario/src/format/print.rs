@@ -6,6 +6,7 @@ use crate::language::text::Text;
 use crate::language::typography::breakable;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
+use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
 use crate::model::teaching::{Choice, Question, Teaching};
 use crate::syntax::setting::AmountText;
@@ -186,6 +187,7 @@ fn write_lesson_lines(
         for aim in &goal.aims {
             writeln!(f, "when {aim}")?;
         }
+        write_puzzle(f, scenario)?;
         write_wrapped(f, "then", &goal.reason)?;
         write_wrong_choices(f, scenario)?;
     }
@@ -194,14 +196,9 @@ fn write_lesson_lines(
 
 /// The buttons of the goal. A run that has gone on after it cannot have any, and keeps them as comments.
 fn write_buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
-    let prefix = if scenario.is_operated() { "" } else { "# " };
+    let prefix = if scenario.waits_at_goal() { "" } else { "# " };
     for button in scenario.teaching.buttons() {
-        for language in Language::ALL.iter().copied() {
-            if let Some(label) = button.label.get(language) {
-                f.write_str(prefix)?;
-                write_line(f, "button", language, label)?;
-            }
-        }
+        write_unwrapped(f, &format!("{prefix}button"), &button.label)?;
         for act in &button.acts {
             writeln!(f, "{prefix}do {}", written_among(act, &scenario.script.settings.sites))?;
         }
@@ -209,9 +206,22 @@ fn write_buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result
     Ok(())
 }
 
+/// The lines of a puzzle, which are comments wherever the buttons are.
+fn write_puzzle(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
+    let Some(puzzle) = scenario.teaching.puzzle() else { return Ok(()) };
+    let prefix = if scenario.waits_at_goal() { "" } else { "# " };
+
+    let kinds: Vec<&str> = puzzle.kinds.iter().map(|kind| kind.id()).collect();
+    writeln!(f, "{prefix}moves {}", kinds.join(" "))?;
+    for hint in &puzzle.hints {
+        write_unwrapped(f, &format!("{prefix}hint"), hint)?;
+    }
+    writeln!(f, "{prefix}solution {}", Move::list(&puzzle.solution))
+}
+
 /// The wrong choices, which are comments wherever the buttons are.
 fn write_wrong_choices(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
-    let prefix = if scenario.is_operated() { "" } else { "# " };
+    let prefix = if scenario.waits_at_goal() { "" } else { "# " };
     for choice in scenario.teaching.wrong_choices() {
         for condition in &choice.conditions {
             writeln!(f, "{prefix}if {condition}")?;
@@ -254,6 +264,16 @@ fn one_word_answer(choice: &Choice) -> Option<String> {
         Choice::No => "no".into(),
         Choice::Phrase(_) => return None,
     })
+}
+
+/// A text in all its languages, each in one line, because a further line would start another text.
+fn write_unwrapped(f: &mut fmt::Formatter<'_>, head: &str, text: &Text) -> fmt::Result {
+    for language in Language::ALL.iter().copied() {
+        if let Some(text) = text.get(language) {
+            write_line(f, head, language, text)?;
+        }
+    }
+    Ok(())
 }
 
 /// A text in all its languages, each in as many lines as it needs.

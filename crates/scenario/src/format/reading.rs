@@ -3,6 +3,7 @@
 use crate::language::Language;
 use crate::language::phrase::{Phrase, phrase};
 use crate::language::text::Text;
+use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::LONGEST_TEXT;
 use crate::syntax::words::Words;
@@ -17,6 +18,16 @@ pub(crate) fn too_many_error(words: &Words<'_>, expected: Phrase) -> ParseError 
 pub(crate) fn duplicate_error(words: &Words<'_>, name: &str) -> ParseError {
     let error = words.error(words.beginning().peek(), phrase!("wants-once", name = name));
     error.with_found(phrase!("found-second"))
+}
+
+/// The error, at the place of the given one, of a scenario that cannot be played in turns.
+pub(crate) fn turn_error(scenario: &Scenario, place: ParseError) -> Option<ParseError> {
+    let (expected, found) = match &scenario.teaching.goals[..] {
+        [_, _, ..] => (phrase!("wants-one-goal"), phrase!("found-second")),
+        [goal] if scenario.end == goal.moment.at => (phrase!("wants-turn"), phrase!("found-none")),
+        [] | [_] => return None,
+    };
+    Some(place.with_expected(expected).with_found(found))
 }
 
 /// Reads the language code before a text. A text without one is English.

@@ -41,9 +41,9 @@ pub fn tidy(text: &str) -> Result<String, Mistakes> {
 }
 
 /// The keywords of lines whose rest is prose. That may contain `#`, and is left as it is.
-const PROSE_KEYWORDS: [&str; 12] = [
+const PROSE_KEYWORDS: [&str; 13] = [
     "label", "title", "note", "about", "see", "ask", "right", "wrong", "goal", "then", "button",
-    "explain",
+    "explain", "hint",
 ];
 
 /// One line, with its comment.

@@ -32,6 +32,8 @@ pub struct Attempt {
     pub clicks: Vec<usize>,
     /// The number of clicks after which the goal first held.
     pub won_after: Option<usize>,
+    /// The time and the record at which it did.
+    pub won_at: Option<(Time, u64)>,
     /// For each condition of the goal, true if it has held at some time.
     pub(crate) aims_held: Vec<bool>,
     /// True if a turn reached the limit of records.
@@ -54,9 +56,11 @@ impl Attempt {
     /// The start of a scenario's task; none unless it is operated by buttons.
     #[must_use]
     pub fn start(scenario: &Scenario) -> Option<Self> {
-        if !scenario.is_operated() {
-            return None;
-        }
+        if scenario.is_operated() { Self::at_goal(scenario) } else { None }
+    }
+
+    /// The run at the scenario's first goal.
+    pub(crate) fn at_goal(scenario: &Scenario) -> Option<Self> {
         let goal = scenario.teaching.goals.first()?.clone();
         let script = scenario.script.clone();
 
@@ -68,6 +72,7 @@ impl Attempt {
             wrong_choices: scenario.teaching.wrong_choices().cloned().collect(),
             clicks: Vec::new(),
             won_after: None,
+            won_at: None,
             aims_held: alloc::vec![false; goal.aims.len()],
             is_cut_short: run.world().now() < goal.moment.at,
             turn: scenario.end.since(goal.moment.at),
@@ -123,6 +128,11 @@ impl Attempt {
             return None;
         }
         let acts = self.buttons.get(position)?.acts.clone();
+        Some(self.take_turn(position, acts))
+    }
+
+    /// Counts a click, performs those of its actions that are possible, and plays a turn. Returns those actions.
+    pub(crate) fn take_turn(&mut self, position: usize, acts: Vec<Act>) -> Vec<Act> {
         self.clicks.push(position);
 
         let mut performed = Vec::new();
@@ -136,7 +146,7 @@ impl Attempt {
         }
 
         self.play_turn();
-        Some(performed)
+        performed
     }
 
     /// Every sequence of up to so many further clicks, the shortest first. None goes on after a win.
@@ -192,6 +202,7 @@ impl Attempt {
 
         if is_reached && self.won_after.is_none() {
             self.won_after = Some(self.clicks.len());
+            self.won_at = Some((self.world().now(), self.world().record().number));
         }
     }
 }

@@ -40,7 +40,10 @@ pub fn blind_spots(text: &str, language: Language) -> Vec<(u32, String)> {
     // The end of a task is that of each turn, and `check` fails a task whose turns are too short.
     if let Some(solutions) = Solutions::of(&scenario) {
         all.extend(violation_without_win(&scenario, &solutions, language));
-    } else if !has_end && let Some(elected) = late_election(&scenario) {
+    } else if !has_end
+        && !scenario.is_puzzle()
+        && let Some(elected) = late_election(&scenario)
+    {
         let second = Scenario::AFTERMATH.0;
         let later = Time((elected.0 + second).next_multiple_of(second)).min(LATEST);
         let warning = say!(language, "warn-early-end", end = scenario.end, later = later);

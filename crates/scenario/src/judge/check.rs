@@ -1,8 +1,10 @@
 //! Checks the expectations of a scenario.
 
 use crate::explain::cause::explain_violation_in;
+use crate::judge::attempt::Attempt;
 use crate::judge::facts::against_any;
-use crate::judge::solutions::Solutions;
+use crate::judge::puzzle::proof::{CHECKED_MOVES, Proof};
+use crate::judge::solutions::{Flaw, Solutions};
 use crate::model::expect::{Claim, Expect};
 use crate::model::scenario::Scenario;
 use crate::play::Play;
@@ -65,20 +67,23 @@ pub fn verdicts(scenario: &Scenario) -> Vec<Verdict> {
     verdicts_after_wins(scenario).unwrap_or_else(|| verdicts_within(scenario, MAX_RECORDS).0)
 }
 
-/// The verdicts of an operated scenario. A failure names the fewest clicks that lead to it.
+/// The verdicts of a task or a puzzle. A failure names the fewest clicks that lead to it.
 fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
+    if scenario.is_puzzle() {
+        return Some(match Proof::of(scenario, CHECKED_MOVES) {
+            Ok(proof) => verdicts_after(&proof.solved.attempt, scenario),
+            Err(flaw) => verdicts_of_flaw(flaw, scenario),
+        });
+    }
+
     let solutions = Solutions::of(scenario)?;
-    if let Some((line, expected, found)) = solutions.flaw(&scenario.teaching) {
-        return Some(Vec::from([Verdict { line, expected, at: scenario.end, found: Some(found) }]));
+    if let Some(flaw) = solutions.flaw(&scenario.teaching) {
+        return Some(verdicts_of_flaw(flaw, scenario));
     }
 
     let mut verdicts: Vec<Verdict> = Vec::new();
     for (clicks, win) in solutions.wins() {
-        let won =
-            Scenario { script: win.script.clone(), end: win.world().now(), ..scenario.clone() };
-        for (position, mut verdict) in verdicts_within(&won, MAX_RECORDS).0.into_iter().enumerate()
-        {
-            verdict.at = verdict.at.min(scenario.end);
+        for (position, mut verdict) in verdicts_after(win, scenario).into_iter().enumerate() {
             verdict.found = verdict.found.map(|found| format!("{found}, after clicking {clicks}"));
             match verdicts.get_mut(position) {
                 None => verdicts.push(verdict),
@@ -95,6 +100,21 @@ fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
         verdicts.insert(position, Verdict { line, expected, at: scenario.end, found: Some(found) });
     }
     Some(verdicts)
+}
+
+fn verdicts_of_flaw(flaw: Flaw, scenario: &Scenario) -> Vec<Verdict> {
+    let Flaw { line, expected, found } = flaw;
+    Vec::from([Verdict { line, expected, at: scenario.end, found: Some(found) }])
+}
+
+/// The verdicts of the scenario's expectations, in the run of a win.
+fn verdicts_after(win: &Attempt, scenario: &Scenario) -> Vec<Verdict> {
+    let won = Scenario { script: win.script.clone(), end: win.world().now(), ..scenario.clone() };
+    let (mut verdicts, _) = verdicts_within(&won, MAX_RECORDS);
+    for verdict in &mut verdicts {
+        verdict.at = verdict.at.min(scenario.end);
+    }
+    verdicts
 }
 
 /// A scenario played to its end.

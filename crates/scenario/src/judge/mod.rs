@@ -7,6 +7,7 @@ mod detail;
 mod facts;
 pub(crate) mod idle;
 pub(crate) mod progress;
+pub(crate) mod puzzle;
 pub(crate) mod solutions;
 pub(crate) mod text_warnings;
 pub(crate) mod trace;

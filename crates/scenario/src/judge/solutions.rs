@@ -11,6 +11,21 @@ use alloc::vec::Vec;
 /// The length of the longest sequence that is tried.
 const MAX_CLICKS: usize = 4;
 
+/// A mistake in a task or a puzzle that only playing it reveals.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flaw {
+    pub(crate) line: u32,
+    pub(crate) expected: String,
+    /// The actual behaviour, and a fix.
+    pub(crate) found: String,
+}
+
+impl Flaw {
+    pub(crate) fn new(line: u32, expected: impl Into<String>, found: impl Into<String>) -> Self {
+        Self { line, expected: expected.into(), found: found.into() }
+    }
+}
+
 /// The sequences of clicks that a figure allows.
 #[derive(Clone, Debug)]
 pub struct Solutions {
@@ -42,20 +57,20 @@ impl Solutions {
         others.map(|attempt| (labels(attempt), attempt))
     }
 
-    /// The line of the expectation that the task itself fails, that expectation, and what was found.
-    pub(crate) fn flaw(&self, teaching: &Teaching) -> Option<(u32, String, String)> {
+    /// The reason why the task cannot be played as it is meant.
+    pub(crate) fn flaw(&self, teaching: &Teaching) -> Option<Flaw> {
         let start = &self.attempts[0];
         if self.attempts.iter().any(|attempt| attempt.is_cut_short) {
             let expected = format!("turns of at most {MAX_TURN_RECORDS} events");
-            return Some((
+            return Some(Flaw::new(
                 start.buttons[0].line.0,
                 expected,
-                "a longer one; write an earlier end".into(),
+                "a longer one; write an earlier end",
             ));
         }
         if self.needs_no_click {
             let found = "that it holds without one; add a when line that only a button makes true";
-            return Some((teaching.when_line(0), "a goal that needs a click".into(), found.into()));
+            return Some(Flaw::new(teaching.when_line(0), "a goal that needs a click", found));
         }
         if self.wins().next().is_some() {
             return None;
@@ -66,7 +81,7 @@ impl Solutions {
             Some(position) => format!("\"{}\" never holds", start.goal.aims[position]),
             None => "its conditions never hold together".into(),
         };
-        Some((
+        Some(Flaw::new(
             teaching.when_line(impossible.unwrap_or(0)),
             format!("the goal to be reached within {MAX_CLICKS} clicks"),
             format!("that {obstacle}; check the when lines, or write a later end for longer turns"),

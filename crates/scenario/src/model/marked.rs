@@ -4,6 +4,7 @@ use crate::language::phrase::phrase;
 use crate::model::button::{Button, WrongChoice};
 use crate::model::expect::SourceLine;
 use crate::model::pin::Pin;
+use crate::model::puzzle::PuzzleLines;
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
 use crate::syntax::verb;
@@ -45,6 +46,9 @@ pub enum Marked {
     /// The line of one of the task's `when` conditions.
     #[doc(hidden)]
     When(SourceLine),
+    /// The lines that make the task a puzzle.
+    #[doc(hidden)]
+    Puzzle(PuzzleLines),
 }
 
 /// A part of the stage whose default is guessed from the words of a lesson.
@@ -96,7 +100,7 @@ impl Marked {
     #[doc(hidden)]
     #[must_use]
     pub const fn is_of_task(&self) -> bool {
-        matches!(self, Self::Button(_) | Self::WrongChoice(_) | Self::When(_))
+        matches!(self, Self::Button(_) | Self::WrongChoice(_) | Self::When(_) | Self::Puzzle(_))
     }
 
     /// Reads one item of the line.
@@ -165,6 +169,7 @@ impl fmt::Display for Marked {
             Self::Show(detail) => f.write_str(detail.name()),
             Self::Hide(detail) => write!(f, "no {}", detail.name()),
             Self::Nothing | Self::Pin(None) => f.write_str("none"),
+            Self::Puzzle(_) => f.write_str("moves"),
             Self::When(_) => f.write_str("when"),
             Self::Pin(Some(pin)) => pin.fmt(f),
             Self::WrongChoice(choice) => f.write_str(choice.text.read(crate::Language::ENGLISH)),

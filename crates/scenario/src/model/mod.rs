@@ -9,6 +9,7 @@ pub(crate) mod expect;
 pub(crate) mod marked;
 pub(crate) mod moment;
 pub(crate) mod pin;
+pub(crate) mod puzzle;
 pub(crate) mod require;
 pub(crate) mod scenario;
 pub(crate) mod teaching;

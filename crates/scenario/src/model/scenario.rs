@@ -61,12 +61,25 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn is_operated(&self) -> bool {
+        self.teaching.buttons().next().is_some()
+            && self.teaching.puzzle().is_none()
+            && self.waits_at_goal()
+    }
+
+    /// True if it has moves, and leaves everything after its goal to them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_puzzle(&self) -> bool {
+        self.teaching.puzzle().is_some() && self.waits_at_goal()
+    }
+
+    /// True if it has one goal, after which the clock runs and no action is written.
+    pub(crate) fn waits_at_goal(&self) -> bool {
         let [goal] = &self.teaching.goals[..] else { return false };
         let acts = &self.script.acts;
         let last_switch = acts.iter().rev().find_map(|timed| switches_manual(&timed.act));
 
-        self.teaching.buttons().next().is_some()
-            && acts.iter().all(|timed| Moment::from(timed) <= goal.moment)
+        acts.iter().all(|timed| Moment::from(timed) <= goal.moment)
             && !last_switch.unwrap_or(self.script.settings.manual)
     }
 

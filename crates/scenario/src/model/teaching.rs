@@ -7,6 +7,7 @@ use crate::model::comparison::Comparison;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::pin::Pin;
+use crate::model::puzzle::PuzzleLines;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeId;
@@ -107,6 +108,13 @@ impl Teaching {
     pub fn wrong_choices(&self) -> impl Iterator<Item = &WrongChoice> {
         self.marks.iter().filter_map(|(_, marked)| {
             if let Marked::WrongChoice(choice) = marked { Some(choice) } else { None }
+        })
+    }
+
+    /// The lines that make the goal a puzzle.
+    pub(crate) fn puzzle(&self) -> Option<&PuzzleLines> {
+        self.marks.iter().find_map(|(_, marked)| {
+            if let Marked::Puzzle(lines) = marked { Some(lines) } else { None }
         })
     }
 

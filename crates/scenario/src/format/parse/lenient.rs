@@ -2,6 +2,7 @@
 
 use super::{LineKind, Progress, Reader};
 use crate::format::lesson_lines::LessonLine;
+use crate::format::puzzle::PuzzleLine;
 use crate::language::phrase::phrase;
 use crate::syntax::advice::advise;
 use crate::syntax::error::{ParseError, Severity};
@@ -45,6 +46,7 @@ impl Reader {
                     | LineKind::Lesson(_)
                     | LineKind::Button
                     | LineKind::Explain
+                    | LineKind::Puzzle(PuzzleLine::Hint)
             )
         )
     }
@@ -84,7 +86,15 @@ impl Reader {
             return Err(error.with_hint(phrase!("hint-examples", examples = examples)));
         }
         if self.is_prose(words)
-            || matches!(head, Some(LineKind::Initial(_) | LineKind::Site | LineKind::RoundTrip))
+            || matches!(
+                head,
+                Some(
+                    LineKind::Initial(_)
+                        | LineKind::Site
+                        | LineKind::RoundTrip
+                        | LineKind::Puzzle(_)
+                )
+            )
         {
             return Err(error);
         }

@@ -2,6 +2,7 @@
 
 use super::{EndLine, Reader};
 use crate::format::lesson_lines::LessonLine;
+use crate::format::puzzle::PuzzleLine;
 use crate::format::reading::{
     add_text, duplicate_error, insert_by_line, read_language, too_many_error,
 };
@@ -68,7 +69,7 @@ impl Reader {
     /// Adds the action of a line to the script. One on a site or on several servers expands into several.
     fn read_actions(&mut self, words: Words<'_>, moment: Moment) -> Result<(), ParseError> {
         let acts = self.parse_actions(&words)?;
-        if !self.buttons.is_empty() {
+        if self.is_task() {
             let error = words.error(words.beginning().peek(), phrase!("wants-no-later-action"));
             return Err(error.with_hint(phrase!("hint-later-action")));
         }
@@ -180,10 +181,24 @@ impl Reader {
 
     pub(super) fn read_button(&mut self, words: Words<'_>) -> Result<(), ParseError> {
         self.buttons.read_label(words.clone())?;
+        self.require_playable_goal(&words)
+    }
+
+    pub(super) fn read_puzzle_line(
+        &mut self,
+        kind: PuzzleLine,
+        words: Words<'_>,
+    ) -> Result<(), ParseError> {
+        self.puzzle.read(kind, words.clone(), self.servers())?;
+        self.require_playable_goal(&words)
+    }
+
+    /// Fails unless there is a goal at this moment, and a clock that plays its turns.
+    fn require_playable_goal(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
         if self.is_manual() {
             return Err(words.error(words.beginning().peek(), phrase!("wants-running-clock")));
         }
-        self.lesson.require_goal(&words, self.progress.moment.unwrap_or_default())
+        self.lesson.require_goal(words, self.progress.moment.unwrap_or_default())
     }
 
     pub(super) fn read_button_action(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
@@ -198,7 +213,7 @@ impl Reader {
 
     /// Reads an `if` line.
     pub(super) fn read_condition(&mut self, words: Words<'_>) -> Result<(), ParseError> {
-        if self.buttons.is_empty() {
+        if !self.is_task() {
             return Err(words.error(words.beginning().peek(), phrase!("wants-button")));
         }
         let conditions = self.parse_conditions(words.clone());

@@ -179,7 +179,7 @@ fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String
     let mut warnings = all_warnings(text, language);
 
     // A task fails at its own lines too, and at no particular time.
-    if scenario.is_operated() {
+    if scenario.is_operated() || scenario.is_puzzle() {
         for failure in scenario::check(&scenario) {
             warnings.push((failure.line, scenario::Failure { line: 0, ..failure }.to_string()));
         }

@@ -1,0 +1,85 @@
+//! A scenario that can be played as a puzzle.
+
+use crate::judge::attempt::Attempt;
+use crate::language::phrase::phrase;
+use crate::model::puzzle::{Move, MoveKind, PuzzleLines};
+use crate::model::scenario::Scenario;
+use crate::syntax::error::ParseError;
+use alloc::boxed::Box;
+use alloc::vec::Vec;
+use raft::{Rule, RuleSet};
+
+/// A puzzle before its first move.
+#[derive(Clone, Debug)]
+pub struct Level {
+    /// The set-up and the texts.
+    pub scenario: Scenario,
+    /// The moves, the hints and the solution.
+    pub lines: PuzzleLines,
+    /// The rule that is disabled.
+    pub rule: Rule,
+    pub(super) start: Box<Attempt>,
+    /// The same with that rule.
+    pub(super) correct_start: Box<Attempt>,
+    /// Every move that it may offer: the buttons, then those of each server.
+    pub(super) moves: Vec<Move>,
+}
+
+impl Level {
+    /// Plays a scenario up to its goal.
+    ///
+    /// # Errors
+    /// It has no moves, or does not disable exactly one rule of the built-in Raft.
+    pub fn new(scenario: Scenario) -> Result<Self, ParseError> {
+        let no_moves = ParseError::new(1, 1, phrase!("wants-moves"), phrase!("found-none"));
+        let lines = match scenario.teaching.puzzle() {
+            Some(lines) if scenario.is_puzzle() => lines.clone(),
+            Some(_) | None => return Err(no_moves),
+        };
+        let rule = disabled_rule(&scenario, lines.moves_line.0)?;
+
+        let mut correct = scenario.clone();
+        correct.script.settings.raft.off = RuleSet::NONE;
+        let starts =
+            Attempt::at_goal(&scenario).map(Box::new).zip(Attempt::at_goal(&correct).map(Box::new));
+        let (start, correct_start) = starts.ok_or(no_moves)?;
+
+        let moves = all_moves(&start, &lines.kinds);
+        Ok(Self { scenario, lines, rule, start, correct_start, moves })
+    }
+
+    /// The length of the author's solution.
+    #[must_use]
+    pub const fn par(&self) -> usize {
+        self.lines.solution.len()
+    }
+}
+
+fn disabled_rule(scenario: &Scenario, line: u32) -> Result<Rule, ParseError> {
+    let disabled: Vec<Rule> = scenario.script.settings.raft.off.iter().collect();
+    let found = match disabled[..] {
+        _ if !scenario.program.is_empty() => ParseError::quote("program"),
+        [rule] => return Ok(rule),
+        [] => phrase!("found-none"),
+        [_, _, ..] => phrase!("found-second"),
+    };
+    Err(ParseError::new(line, 1, phrase!("wants-one-rule"), found))
+}
+
+fn all_moves(start: &Attempt, written: &[MoveKind]) -> Vec<Move> {
+    let mut kinds = written.to_vec();
+    for inverse in written.iter().filter_map(|kind| kind.inverse()) {
+        if !kinds.contains(&inverse) {
+            kinds.push(inverse);
+        }
+    }
+
+    let added = start.buttons.iter().flat_map(|button| &button.acts).filter_map(sim::Act::joins);
+    let servers = start.world().all().or(added.collect());
+
+    let mut moves: Vec<Move> = (0..start.buttons.len()).map(Move::Button).collect();
+    for server in servers.iter() {
+        moves.extend(kinds.iter().map(|kind| Move::On(*kind, server)));
+    }
+    moves
+}
