@@ -163,8 +163,13 @@ impl Toolbox {
 
 /// The longest election timeout, if even the shortest is a second or more, as in real systems.
 fn long_timeout(play: &Playback) -> Option<Span> {
-    let timeout = play.timeline().world().settings().election_timeout;
-    if timeout.least >= Span::ms(1_000) { Some(timeout.most) } else { None }
+    /// A timeout of more heartbeats only keeps elections from starting by themselves, as in a puzzle.
+    const MAX_HEARTBEATS: u64 = 500;
+
+    let settings = play.timeline().world().settings();
+    let timeout = settings.election_timeout;
+    let sets_pace = timeout.least.0 <= MAX_HEARTBEATS * settings.heartbeat.0;
+    if timeout.least >= Span::ms(1_000) && sets_pace { Some(timeout.most) } else { None }
 }
 
 impl Store {
