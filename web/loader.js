@@ -180,6 +180,7 @@ async function installWorker(script) {
 /** The download that the address needs beside the first, if any. `view/src/route.rs` decides; this only saves a round trip. */
 function firstDownload() {
   if (/^#own\b/.test(location.hash)) return 'exercises';
+  if (/^#puzzle\b/.test(location.hash)) return 'puzzles';
   const isFront = !isFramed && !query.has('embed') && /^#start\b/.test(location.hash);
   return 'waits' in root.dataset && !isFront ? 'player' : undefined;
 }

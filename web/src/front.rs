@@ -195,9 +195,7 @@ impl Component for Front {
                                 <span>{ say!(language, "scene.slow") }</span>
                             }
                             if view.button.as_ref().is_some_and(|button| button.address.is_some()) {
-                                <a href={say!(language, "scene.without-a-rule")}>
-                                    { say!(language, "scene.or-without") }
-                                </a>
+                                <a href="#own">{ say!(language, "own-rules") }</a>
                             }
                             <span class="front-spring" />
                             if view.is_touched {

@@ -18,6 +18,7 @@ mod page;
 mod panel;
 mod ports;
 mod preferences;
+mod puzzle;
 mod root;
 mod scene;
 mod screen;

@@ -1,11 +1,11 @@
-//! The choice between the first screen, the lab and the exercises, by the address.
+//! The choice between the first screen, the lab, the puzzles and the exercises, by the address.
 
 use crate::downloads::{self, Failure, Request};
 use crate::front::{self, Front};
 use crate::ports::{self, Listener};
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
-use crate::{flight, own, page, shell, tools, workers};
+use crate::{flight, own, page, puzzle, shell, tools, workers};
 use gloo_timers::callback::Timeout;
 use scenario::internal::has_lessons;
 use std::cell::{Cell, RefCell};
@@ -25,6 +25,18 @@ split!(
     player,
     fn lab_needs_lessons() -> bool {
         page::needs_lessons()
+    }
+);
+split!(
+    player,
+    fn puzzle_redirect() -> fn() {
+        page::redirect_to_puzzle
+    }
+);
+split!(
+    puzzles,
+    fn puzzles() -> Entry {
+        puzzle::open
     }
 );
 split!(
@@ -60,6 +72,8 @@ pub fn run() {
             screen: RefCell::default(),
             lab: Cell::default(),
             exercises: Cell::default(),
+            puzzles: Cell::default(),
+            redirect: Cell::default(),
             request: RefCell::default(),
             dropped: RefCell::default(),
         });
@@ -79,6 +93,9 @@ struct Root {
     /// The screens that have been downloaded.
     lab: Cell<Option<Entry>>,
     exercises: Cell<Option<Entry>>,
+    puzzles: Cell<Option<Entry>>,
+    /// The function that recognizes a teacher's puzzle. It arrives with the lab, which has the parser.
+    redirect: Cell<Option<fn()>>,
     /// The download of the screen that the address asks for. The previous screen stays meanwhile.
     request: RefCell<Option<Request>>,
     /// The files that wait for the lab.
@@ -115,6 +132,10 @@ impl Root {
 
     fn follow_address(self: &Rc<Self>) {
         self.request.take();
+        if let Some(redirect) = self.redirect.get() {
+            redirect();
+        }
+
         let route = shell::route();
         if self.screen.borrow().as_ref().is_some_and(|it| it.follow(route)) {
             return;
@@ -124,6 +145,7 @@ impl Root {
             Route::Lab if self.screen.borrow().is_some() && !has_lessons() => None,
             Route::Lab => self.lab.get(),
             Route::Exercise => self.exercises.get(),
+            Route::Puzzle => self.puzzles.get(),
         };
         let Some(entry) = entry else { return self.download(route) };
         let root = Rc::clone(self);
@@ -144,9 +166,11 @@ impl Root {
     }
 
     async fn load(self: Rc<Self>, route: Route) -> Result<(), Failure> {
-        // Only a page that opens in the lab can do without the lessons.
+        // Only a puzzle, and a page that opens in the lab, can do without the lessons.
         let opens_in_lab = route == Route::Lab && self.screen.borrow().is_none();
-        if !opens_in_lab || lab_needs_lessons().await? {
+        let needs_lessons =
+            if opens_in_lab { lab_needs_lessons().await? } else { route != Route::Puzzle };
+        if needs_lessons {
             // The lessons arrive together with the program, not after it.
             downloads::prefetch(if route == Route::Exercise { "exercises" } else { "player" });
             downloads::lessons().await?;
@@ -154,7 +178,15 @@ impl Root {
 
         match route {
             Route::Front => {}
-            Route::Lab => self.lab.set(Some(lab().await?)),
+            Route::Lab => {
+                self.redirect.set(Some(puzzle_redirect().await?));
+                self.lab.set(Some(lab().await?));
+            }
+            Route::Puzzle => {
+                downloads::prefetch("puzzles");
+                downloads::fetch("puzzle-styles").await?;
+                self.puzzles.set(Some(puzzles().await?));
+            }
             Route::Exercise => self.exercises.set(Some(exercises().await?)),
         }
         Ok(())

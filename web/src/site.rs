@@ -2,7 +2,7 @@
 
 use crate::ports;
 use scenario::say;
-use view::internal::Section;
+use view::internal::{Route, Section};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -22,6 +22,20 @@ pub(crate) fn navigation(current: Option<Section>, preferences: Html, language: 
             </div>
             { link(Section::Search, current, "site-search", language) }
         </>
+    }
+}
+
+/// The two parts of Practice.
+pub(crate) fn practice_tabs(current: Route, language: Language) -> Html {
+    html! {
+        <div class="site-tabs">
+            <a href="#puzzle" aria-current={(current == Route::Puzzle).then_some("true")}>
+                { say!(language, "practice-puzzles") }
+            </a>
+            <a href="#own" aria-current={(current == Route::Exercise).then_some("true")}>
+                { say!(language, "practice-exercises") }
+            </a>
+        </div>
     }
 }
 

@@ -9,6 +9,7 @@ use scenario::internal::{Severity, graded_warnings};
 use view::embed::Embed;
 use view::frame::Frame;
 use view::internal::TaskView;
+use view::internal::puzzle::Address;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::{self, Language};
@@ -129,7 +130,7 @@ impl Figure {
             let embed = figure.options.embed().map_err(Error::of_block)?;
             store = open(run, &embed, language).map_err(Error::of_block)?;
         }
-        let mut link = store.link().ok();
+        let mut link = if Address::parse(run).is_some() { None } else { store.link().ok() };
         if let (Some(link), Some(word)) = (&mut link, store.algorithm_word()) {
             *link += &format!(";{word}");
         }
@@ -207,6 +208,9 @@ impl Figure {
 
 /// The state with which the player starts, paused.
 fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
+    let puzzle = Address::parse(run).map(|address| address.text(language)).transpose()?;
+    let run = puzzle.as_deref().unwrap_or(run);
+
     let mut store = Store::embedded("", run, (embed.clone(), Vec::new()), language);
     // Distant moments are reached piece by piece.
     while store.is_on_its_way() {

@@ -99,6 +99,9 @@ pub(crate) enum Command {
     /// Create a commented scenario template, or a JavaScript server.
     #[command(after_help = "Example: raft-lab new my-lesson.raft")]
     New(New),
+    /// Play a puzzle, or list the built-in ones.
+    #[command(after_help = "Example: raft-lab puzzle longer-log --moves 'isolate S1, write S1'")]
+    Puzzle(Puzzle),
     /// List the built-in lessons.
     #[command(after_help = "Example: raft-lab lessons --lang ko")]
     Lessons(LanguageOption),
@@ -108,6 +111,20 @@ pub(crate) enum Command {
         /// The folder.
         folder: PathBuf,
     },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Puzzle {
+    /// The name of a built-in level, a scenario file, a link, or - for standard input.
+    pub(crate) level: Option<String>,
+    /// The moves to play, with commas between them. They follow those of a link.
+    #[arg(long, requires = "level")]
+    pub(crate) moves: Option<String>,
+    /// Print the game as JSON.
+    #[arg(long)]
+    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) language: LanguageOption,
 }
 
 #[derive(Debug, Args)]

@@ -7,6 +7,7 @@ use scenario::{Language, OpenError, OpenedRun, Run, Scenario};
 use std::fs;
 use std::io::{Read, stdin};
 use std::path::{Path, PathBuf};
+use view::internal::puzzle::Address;
 
 /// The contents of a file, the standard input or a link.
 #[derive(Clone, Debug)]
@@ -31,7 +32,13 @@ impl Source {
                 Err(format!("{argument}: expected a file, found a folder"))
             }
             Ok(_) => Self::file(Path::new(argument)),
-            Err(_) => Ok(Self { name: argument.to_owned(), bytes: argument.into(), file: None }),
+            Err(_) => {
+                let run = match Address::parse(argument) {
+                    Some(address) => address.text(Language::ENGLISH)?,
+                    None => argument.to_owned(),
+                };
+                Ok(Self { name: argument.to_owned(), bytes: run.into(), file: None })
+            }
         }
     }
 

@@ -39,6 +39,7 @@ mod new;
 mod own;
 mod page;
 mod parallel;
+mod puzzle;
 mod render;
 mod run;
 mod shiviz;
@@ -101,6 +102,7 @@ fn run_command(command: Command) -> Result<ExitCode> {
         Command::Picture { arguments } => Ok(picture::command("raft-lab picture", &arguments)),
         Command::Render(args) => render::render(&args),
         Command::New(args) => new::new(&args),
+        Command::Puzzle(args) => puzzle::puzzle(&args),
         Command::Lessons(language) => lessons::list(language.value),
         Command::Generate { folder } => generate::generate(&folder),
     }

@@ -117,6 +117,11 @@ pub fn dormant(node: &Node, term: Term) -> Node {
     Node { commit_index, last_applied, ..Node::new(node.id, node.config, disk) }
 }
 
+/// Disables a rule without a step, for a copy of a server that shows what the rule decides.
+pub fn disable_rule(node: &mut Node, rule: crate::Rule) {
+    node.config.off = node.config.off.with(rule);
+}
+
 /// Makes a candidate win without counting its votes. A step must follow, which sends its first requests.
 pub fn force_win(node: &mut Node, out: &mut impl Out) {
     node.become_leader(out);

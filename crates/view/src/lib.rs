@@ -60,6 +60,7 @@ pub mod geometry;
 mod host;
 mod page;
 pub mod portable;
+mod puzzle;
 mod route;
 mod site;
 pub mod stage;
@@ -100,6 +101,11 @@ pub mod internal {
         pub use crate::drawing::*;
     }
 
+    /// The puzzles of Break it.
+    pub mod puzzle {
+        pub use crate::puzzle::*;
+    }
+
     pub use crate::frame::details::PanelDetails;
     pub use crate::frame::entries::CarriedEntry;
     pub use crate::frame::headline::Headline;
@@ -112,8 +118,8 @@ pub mod internal {
     pub use crate::geometry::sites::SiteBox;
     pub use crate::host::task::{ButtonView, TaskRequest, TaskView};
     pub use crate::page::{ComparedRun, Page, panels};
-    pub use crate::route::{Location, Route};
-    pub use crate::site::Section;
+    pub use crate::route::{Location, Route, puzzle_fragment};
+    pub use crate::site::{PUZZLES, Section};
     pub use crate::stage::clients::{ClientCard, Clients};
     pub use crate::stage::clusters::Cluster;
     pub use crate::stage::details::StageDetails;

@@ -1,7 +1,9 @@
 //! The screen that an address asks for.
 
+use crate::site::PUZZLES;
 use crate::state::embed::Embed;
 use crate::{start, state::user_code};
+use scenario::internal::{open_built_in, puzzle_in};
 
 /// A screen of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,6 +14,8 @@ pub enum Route {
     Lab,
     /// An exercise.
     Exercise,
+    /// A puzzle.
+    Puzzle,
 }
 
 /// The facts that decide the route.
@@ -42,10 +46,24 @@ impl Route {
             Self::Front
         } else if fragment.strip_prefix(user_code::ADDRESS).is_some_and(ends_word) {
             Self::Exercise
+        } else if fragment.strip_prefix(PUZZLES).is_some_and(ends_word) {
+            Self::Puzzle
         } else {
             Self::Lab
         }
     }
+}
+
+/// The fragment on the puzzle screen, if this one opens a teacher's level.
+#[must_use]
+pub fn puzzle_fragment(fragment: &str) -> Option<String> {
+    puzzle_in(open_built_in(fragment.as_bytes()).ok()?.run)?;
+
+    // A slash would start the moves.
+    Some(match fragment.strip_prefix("scenario/") {
+        Some(text) => format!("{PUZZLES}/scenario/{}", text.replace('/', "%2F")),
+        None => format!("{PUZZLES}/{fragment}"),
+    })
 }
 
 #[cfg(test)]
@@ -70,6 +88,8 @@ mod tests {
             (at("start/5"), Route::Lab),
             (at("started"), Route::Lab),
             (at("owner"), Route::Lab),
+            (at("puzzle"), Route::Puzzle),
+            (Location { query: "?embed", ..at("puzzle/figure-8") }, Route::Puzzle),
             (at("own"), Route::Exercise),
             (at("own/2;lab"), Route::Exercise),
         ] {

@@ -3,6 +3,9 @@
 use crate::text::words::Language;
 use scenario::say;
 
+/// The first word in the address of a puzzle.
+pub const PUZZLES: &str = "puzzle";
+
 /// A link of the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
@@ -10,8 +13,8 @@ pub enum Section {
     Learn,
     /// The lab.
     Lab,
-    /// The exercises.
-    Exercises,
+    /// The puzzles and the exercises.
+    Practice,
     /// The log import.
     Import,
     /// The manual.
@@ -23,7 +26,7 @@ pub enum Section {
 impl Section {
     /// The sections beside the product's name, in order.
     pub const MAIN: [Self; 5] =
-        [Self::Learn, Self::Lab, Self::Exercises, Self::Import, Self::Manual];
+        [Self::Learn, Self::Lab, Self::Practice, Self::Import, Self::Manual];
 
     /// The text of the link.
     #[must_use]
@@ -31,7 +34,7 @@ impl Section {
         match self {
             Self::Learn => say!(language, "scene.site-learn"),
             Self::Lab => say!(language, "scene.site-lab"),
-            Self::Exercises => say!(language, "scene.site-exercises"),
+            Self::Practice => say!(language, "scene.site-practice"),
             Self::Import => say!(language, "scene.site-import"),
             Self::Manual => say!(language, "scene.site-manual"),
             Self::Search => say!(language, "scene.site-search"),
@@ -45,7 +48,7 @@ impl Section {
             Self::Learn => Some("how-raft-works.html"),
             Self::Manual => Some("../../manual/"),
             Self::Search => Some("#search"),
-            Self::Lab | Self::Exercises | Self::Import => None,
+            Self::Lab | Self::Practice | Self::Import => None,
         }
     }
 
@@ -55,7 +58,7 @@ impl Section {
         match self {
             Self::Learn => Some("#lab;lessons"),
             Self::Lab => Some("#lab"),
-            Self::Exercises => Some("#own"),
+            Self::Practice => Some("#puzzle"),
             Self::Import => Some("#lab;log"),
             Self::Manual | Self::Search => None,
         }

@@ -8,6 +8,7 @@ use std::fs;
 pub(crate) fn write() -> Outcome {
     add("tool-styles", "tools.css", &styles::of_tools()?)?;
     add("algorithm-styles", "algorithm.css", &styles::of_algorithm()?)?;
+    add("puzzle-styles", "puzzles.css", &styles::of_puzzles()?)?;
 
     let lessons = lessons()?;
     let mut all = Map::new();

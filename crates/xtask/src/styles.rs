@@ -57,6 +57,14 @@ pub(crate) fn of_algorithm() -> Outcome<String> {
     join("web/styles/algorithm", &OF_ALGORITHM)
 }
 
+/// The files in `puzzles`.
+const OF_PUZZLES: [&str; 2] = ["screen", "board"];
+
+/// The styles of the puzzle screen, which shows a listing too.
+pub(crate) fn of_puzzles() -> Outcome<String> {
+    Ok(of_algorithm()? + &join("web/styles/puzzles", &OF_PUZZLES)?)
+}
+
 /// Concatenates and minifies these files of a folder.
 fn join(folder: &str, names: &[&str]) -> Outcome<String> {
     let mut all = String::new();
@@ -86,10 +94,11 @@ pub(crate) fn write() -> Outcome {
 mod tests {
     use super::*;
 
-    const FOLDERS: [(&str, &[&str]); 3] = [
+    const FOLDERS: [(&str, &[&str]); 4] = [
         ("web/styles", &FILES),
         ("web/styles/tools", &OF_TOOLS),
         ("web/styles/algorithm", &OF_ALGORITHM),
+        ("web/styles/puzzles", &OF_PUZZLES),
     ];
 
     #[test]

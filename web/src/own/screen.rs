@@ -11,7 +11,7 @@ use gloo_timers::callback::Timeout;
 use playback::Playback;
 use scenario::{Line, key, say};
 use view::choice::Theme;
-use view::internal::Section;
+use view::internal::{Route, Section};
 use view::user_code::UserCode;
 use view::words::Language;
 use workshop::{Msg, Request, ViewModel, Workshop};
@@ -183,7 +183,8 @@ impl Component for Own {
         html! {
             <div class={page_class} key={language.code()}>
                 <header class="site front-bar has-tools has-tabs">
-                    { site::navigation(Some(Section::Exercises), preferences, language) }
+                    { site::navigation(Some(Section::Practice), preferences, language) }
+                    { site::practice_tabs(Route::Exercise, language) }
                     if let Ok(workshop) = workshop {
                         { draw::exercises(workshop.exercise(), language) }
                     }

@@ -124,7 +124,7 @@ fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
 }
 
 /// The sections of the website outside the lab.
-const ELSEWHERE: [Section; 3] = [Section::Exercises, Section::Manual, Section::Search];
+const ELSEWHERE: [Section; 3] = [Section::Practice, Section::Manual, Section::Search];
 
 /// The less frequent commands, and on a phone all that the bar has no room for. Each closes the menu, or opens another dialog in its place.
 fn menu(props: &Props) -> Html {

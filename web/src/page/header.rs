@@ -153,7 +153,7 @@ impl Header {
                 Section::Search => site::link(section, None, "site-search", language),
                 // The header has this link also where the others lack room.
                 Section::Learn => Html::default(),
-                Section::Exercises | Section::Manual => site::link(section, None, "", language),
+                Section::Practice | Section::Manual => site::link(section, None, "", language),
             });
         html! { <nav class="site-links" aria-label={say!(language, "scene.site")}>{ for links }</nav> }
     }

@@ -4,6 +4,7 @@
 //! the port that the window around it hands over, and no other window can.
 
 use crate::ports::{self, Listener};
+use gloo_timers::callback::Timeout;
 use serde::{Deserialize, Serialize};
 use view::events::{Teller, Told};
 use view::frame::Frame;
@@ -59,7 +60,7 @@ pub(crate) struct Host {
 
 impl Host {
     /// Announces the playground. The window that answers with a port controls it.
-    pub(super) fn new(notify: yew::Callback<FromHost>) -> Self {
+    pub(crate) fn new(notify: yew::Callback<FromHost>) -> Self {
         let around = ports::window().parent().ok().flatten();
         let met = notify.clone();
         let parent = around.clone();
@@ -101,25 +102,36 @@ impl Host {
         }
     }
 
-    /// Accepts a port, and closes an earlier one.
-    pub(super) fn connect(&mut self, port: MessagePort, store: &Store, frame: &Frame) {
+    /// Accepts a port, and reports the run.
+    pub(crate) fn connect(&mut self, port: MessagePort, store: &Store, frame: &Frame) {
+        let end = frame.embed.as_ref().map_or(0.0, |embed| view::queries::ms(embed.to));
+        self.accept(port, frame.header.title.clone(), end);
+        self.send_events(store, frame);
+    }
+
+    /// Accepts a port, and reports why there is no run.
+    pub(crate) fn connect_without_run(&mut self, port: MessagePort, why: &str) {
+        self.accept(port, String::new(), 0.0);
+        self.say(&Told::Error { says: why.to_owned() });
+    }
+
+    /// Replaces any earlier port, and reports that the player is ready.
+    fn accept(&mut self, port: MessagePort, title: String, end: f64) {
         port.set_onmessage(Some(self.hears.as_ref().unchecked_ref()));
         if let Some(old) = self.port.replace(port) {
             old.close();
         }
         self.teller = Teller::default();
         self.task = TaskView::default();
-        let title = frame.header.title.clone();
-        let end = frame.embed.as_ref().map(|it| it.to);
-        self.say(&Told::Ready { title, end: end.map_or(0.0, view::queries::ms) });
-        if 0.0 < self.height {
+
+        self.say(&Told::Ready { title, end });
+        if self.height > 0.0 {
             self.say(&Told::Resize { height: self.height });
         }
-        self.send_events(store, frame);
     }
 
     /// Reports the new events.
-    pub(super) fn send_events(&mut self, store: &Store, frame: &Frame) {
+    pub(crate) fn send_events(&mut self, store: &Store, frame: &Frame) {
         let task = TaskView::of(store).unwrap_or_default();
         if task != self.task {
             self.say(&task);
@@ -138,7 +150,7 @@ impl Host {
     }
 
     /// Reports the current height, if it changed.
-    pub(super) fn report_height(&mut self, height: f64) {
+    pub(crate) fn report_height(&mut self, height: f64) {
         if height != self.height {
             self.height = height;
             self.say(&Told::Resize { height });
@@ -146,12 +158,23 @@ impl Host {
     }
 
     /// Sends the answer to a query.
-    pub(super) fn answer(&self, id: u32, text: Result<Option<State>, &str>) {
+    pub(crate) fn answer(&self, id: u32, text: Result<Option<State>, &str>) {
         let (value, error) = match text {
             Ok(value) => (value, None),
             Err(error) => (None, Some(error)),
         };
         self.say(&Answer { id, value, error });
+    }
+
+    /// Accepts a query to open a run that this screen cannot show. The next screen greets the host anew.
+    pub(crate) fn open_other_screen(&self, query: &Asked) {
+        // That greeting cancels open queries, so the answer must arrive first.
+        const ANSWER_MS: u32 = 50;
+
+        self.answer(query.id, Ok(None));
+        let address = format!("#{}", fragment_of(&query.with));
+        Timeout::new(ANSWER_MS, move || drop(ports::window().location().replace(&address)))
+            .forget();
     }
 
     fn say(&self, what: &impl Serialize) {
@@ -163,6 +186,14 @@ impl Host {
     }
 }
 
+impl Drop for Host {
+    fn drop(&mut self) {
+        if let Some(port) = &self.port {
+            port.set_onmessage(None);
+        }
+    }
+}
+
 fn task_request(message: &JsValue) -> Option<TaskRequest> {
     let field = |name: &str| js_sys::Reflect::get(message, &name.into()).ok();
     Some(TaskRequest {
@@ -170,4 +201,12 @@ fn task_request(message: &JsValue) -> Option<TaskRequest> {
         ask: field("ask")?.as_string()?,
         with: field("with")?.as_string().unwrap_or_default(),
     })
+}
+
+/// The fragment of a run that the host has given as a scenario's text, a fragment or a whole link.
+pub(crate) fn fragment_of(run: &str) -> String {
+    if run.trim().contains('\n') {
+        return format!("scenario/{}", String::from(js_sys::encode_uri_component(run)));
+    }
+    run.split_once('#').map_or(run, |(_, fragment)| fragment).trim().to_owned()
 }

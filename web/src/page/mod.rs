@@ -16,16 +16,16 @@ mod events;
 mod figure;
 mod frames;
 mod header;
-mod host;
+pub(crate) mod host;
 mod keys;
 mod lab;
 mod learn;
-mod motion;
+pub(crate) mod motion;
 mod notice;
 mod opening;
 mod other;
 mod panels;
-mod panes;
+pub(crate) mod panes;
 mod recent_runs;
 mod stage;
 pub(crate) mod stage_parts;
@@ -34,7 +34,7 @@ mod tabs;
 mod texts;
 mod waiting;
 
-pub(crate) use opening::needs_lessons;
+pub(crate) use opening::{needs_lessons, redirect_to_puzzle};
 
 use crate::screen::{DroppedFile, Screen};
 use app::App;

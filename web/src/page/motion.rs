@@ -41,7 +41,13 @@ impl Mover {
 
     /// Draws one animation frame.
     pub(crate) fn show(&mut self, scene: &Scene) {
-        self.place_messages(scene);
+        self.place_messages(
+            scene.motion,
+            scene.ring,
+            scene.selected,
+            !scene.is_playing,
+            scene.language,
+        );
         self.show_timers(scene);
         self.show_time(scene);
     }
@@ -54,23 +60,30 @@ impl Mover {
         self.messages.retain(|_, drawn| drawn.is_connected());
     }
 
-    fn place_messages(&mut self, scene: &Scene) {
+    /// Moves only the messages. `are_targets` is true if the keyboard can reach them.
+    pub(crate) fn place_messages(
+        &mut self,
+        motion: &Motion,
+        ring: &Ring,
+        selected: Option<MessageId>,
+        are_targets: bool,
+        language: Language,
+    ) {
         let Some(layer) = ports::element(&self.playground, cluster::MESSAGES) else { return };
 
         self.messages.retain(|id, drawn| {
-            let is_in_flight = scene.motion.messages.iter().any(|moving| moving.id == *id);
+            let is_in_flight = motion.messages.iter().any(|moving| moving.id == *id);
             if !is_in_flight {
                 drawn.remove();
             }
             is_in_flight
         });
 
-        for moving in &scene.motion.messages {
-            let Some(drawing) = MessageDrawing::of(moving, scene.ring) else { continue };
-            let drawn =
-                self.messages.entry(moving.id, || Drawn::new(&layer, moving, scene.language));
-            let is_selected = scene.selected == Some(moving.id);
-            drawn.show(drawing, is_selected, !scene.is_playing);
+        for moving in &motion.messages {
+            let Some(drawing) = MessageDrawing::of(moving, ring) else { continue };
+            let drawn = self.messages.entry(moving.id, || Drawn::new(&layer, moving, language));
+            let is_selected = selected == Some(moving.id);
+            drawn.show(drawing, is_selected, are_targets);
         }
     }
 

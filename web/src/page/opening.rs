@@ -3,7 +3,7 @@
 use crate::{downloads, ports, single_file};
 use scenario::Run;
 use view::embed::Embed;
-use view::internal::Toolbox;
+use view::internal::{PUZZLES, Toolbox, puzzle_fragment};
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::visit::Visit;
@@ -44,6 +44,20 @@ pub(super) fn run_at(fragment: &str) -> &str {
 pub(crate) fn needs_lessons() -> bool {
     let (_, fragment) = ports::address();
     ports::has_history_state() || is_recent_run(&fragment) || names_lesson(&fragment)
+}
+
+/// Gives a teacher's level the address of the puzzle screen. Its author's visit to the lab stays there.
+pub(crate) fn redirect_to_puzzle() {
+    if !ports::has_history_state()
+        && let Some(fragment) = puzzle_fragment(&ports::address().1)
+    {
+        ports::replace_fragment(&fragment);
+    }
+}
+
+/// True if a fragment opens on the puzzle screen.
+pub(super) fn names_puzzle(fragment: &str) -> bool {
+    fragment.split('/').next() == Some(PUZZLES) || puzzle_fragment(fragment).is_some()
 }
 
 /// True if a run is a lesson of the course, or a share link into one.

@@ -1,6 +1,6 @@
 //! The logs: a table of servers and indexes.
 
-mod table;
+pub(crate) mod table;
 
 use super::button::{button, on_click};
 use super::drawing::Drawing;
@@ -123,7 +123,11 @@ impl Drawing for Logs {
 
 /// A handler that opens a stack, explains an overwrite, asks about an entry, or else selects the row's server. One
 /// for the whole table keeps its cells cheap to draw.
-fn on_table_click(table: &Table, can_ask: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
+pub(crate) fn on_table_click(
+    table: &Table,
+    can_ask: bool,
+    dispatch: &Dispatch,
+) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     let columns = table.columns.clone();
     Callback::from(move |event: MouseEvent| {

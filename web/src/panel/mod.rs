@@ -14,6 +14,7 @@ pub(crate) mod handle;
 pub(crate) mod headline;
 mod legend;
 pub(crate) mod lesson;
+pub(crate) mod listing;
 pub(crate) mod logs;
 pub(crate) mod note;
 mod pair;

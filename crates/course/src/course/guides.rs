@@ -1,8 +1,9 @@
-//! The guides and tools that continue the subject of an article.
+//! The puzzles, guides and tools that continue the subject of an article.
 
 use super::site::HOME;
 use crate::texts::Texts;
 use maud::{Markup, html};
+use view::internal::puzzle::{Address, LEVELS};
 
 /// The key of each link's text, its address, and the articles that have it.
 const GUIDES: [(&str, &str, &[&str]); 4] = [
@@ -23,6 +24,13 @@ const GUIDES: [(&str, &str, &[&str]); 4] = [
 pub(super) fn link(article: &str, texts: &Texts) -> Markup {
     let guide = GUIDES.iter().find(|(.., articles)| articles.contains(&article));
     html! {
+        @for level in LEVELS.iter().filter(|level| level.lesson == article) {
+            p.guide {
+                a href={ (HOME) "#" (Address::new(level.name, &[]).to_string()) } {
+                    (texts.with("guide-puzzle", &[("title", &level.title(texts.language))]))
+                }
+            }
+        }
         @if let Some((key, address, _)) = guide {
             p.guide { a href={ (HOME) (address) } { (texts.get(key)) } }
         }

@@ -22,6 +22,7 @@ mod prints;
 mod procedures;
 mod profiles;
 mod properties;
+mod puzzles;
 mod readings;
 mod show;
 mod sites;

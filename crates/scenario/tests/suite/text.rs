@@ -546,6 +546,11 @@ fn the_example_of_the_format_is_a_scenario_that_comes_out_as_it_says() {
                 "explain" => {
                     format!("goal Do it.\nwhen no leader\nbutton Go\ndo heal\nif no leader\n{text}")
                 }
+                "moves" | "hint" | "solution" => {
+                    let others = ["moves crash", "solution crash S1"]
+                        .map(|line| if line[..4] == text[..4] { "" } else { line });
+                    format!("goal Do it.\nwhen no leader\n{}\n{text}", others.join("\n"))
+                }
                 "then" => format!("goal Do it.\nwhen all logs equal\n{text}"),
                 _ => text,
             };

@@ -104,7 +104,7 @@ impl View {
         let is_of_cut = door.is_some_and(|open| open.number == 1 && !open.is_over);
         let place = if is_of_cut { Place::Cut(CUT) } else { place };
         let is_broken = door.is_some_and(|open| open.is_over && matches!(open.room, Room::Free(_)));
-        let address = is_broken.then(|| format!("#{}", crate::state::user_code::ADDRESS));
+        let address = is_broken.then(|| format!("#{}", crate::site::PUZZLES));
         let is_free = live.is_some() && !door.is_some_and(|open| open.is_over);
         Self {
             language,

@@ -20,6 +20,7 @@ mod measures;
 mod painted;
 mod pair;
 mod pins;
+mod puzzles;
 mod questions;
 mod quorum;
 mod recent;

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 /// Draws the log table: a row per server, a column per visible index, and the side columns. `asked` is the server
 /// and the log index of the entry that the user asked about.
-pub(super) fn draw(
+pub(crate) fn draw(
     drawing: &LogsDrawing,
     selected: Option<NodeId>,
     asked: Option<(NodeId, usize)>,

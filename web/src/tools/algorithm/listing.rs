@@ -4,14 +4,12 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
+use crate::panel::listing::{facts, line_class, line_text};
 use crate::panel::reason::paragraph;
-use crate::panel::term_class;
 use scenario::say;
 use view::frame::Reason;
 use view::intent::Intent;
-use view::internal::{
-    AlgorithmMsg, AlgorithmView, Fact, FactPart, Handler, LineView, ListingView, Purpose, State,
-};
+use view::internal::{AlgorithmMsg, AlgorithmView, Handler, LineView, ListingView, Purpose, State};
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -99,20 +97,7 @@ impl Listings<'_> {
         let name = line.id.to_string();
         let is_chosen = line.reason.is_some();
         let choice = if is_chosen { line.id.handler.id().to_owned() } else { name.clone() };
-        let class = classes!(
-            format!("is-{}", line.state.id()),
-            line.line.is_replacement.then_some("is-replacement"),
-            line.is_lit.then_some("is-lit"),
-            line.can_fold.then_some("can-fold"),
-            ends_path.then_some("ends-path"),
-        );
-
-        let spoken_state = match line.state {
-            State::Struck => say!(language, "algorithm-struck"),
-            State::Skipped if has_values => say!(language, "algorithm-skipped"),
-            _ => "",
-        };
-        let [keyword, evaluated, not_run] = line.parts();
+        let class = line_class(line, ends_path);
         let pointed = Some((position, line.id));
 
         html! {
@@ -127,8 +112,7 @@ impl Listings<'_> {
                     onfocus={dispatch.reform(move |_| Intent::Algorithm(AlgorithmMsg::Point(pointed)))}
                     onblur={dispatch.reform(|_| Intent::Algorithm(AlgorithmMsg::Point(None)))}
                 >
-                    <code lang="en"><b>{ keyword }</b>{ evaluated }<i>{ not_run }</i></code>
-                    <samp><b>{ &line.verdict }</b>{ &line.says }<span class="unseen">{ spoken_state }</span></samp>
+                    { line_text(line, has_values, language) }
                 </button>
                 if let Some(reason) = &line.reason { { self.actions(line, reason) } }
             </li>
@@ -163,17 +147,5 @@ impl Listings<'_> {
                 { paragraph(&reason.text, Some(reason.rule), language, dispatch) }
             </div>
         }
-    }
-}
-
-fn facts(facts: &[Fact]) -> Html {
-    let fact = |fact: &Fact| html! { <span>{ fact.name }{ " " }{ for fact.parts.iter().map(fact_part) }</span> };
-    html! { if !facts.is_empty() { <p class="handler-facts" translate="no">{ for facts.iter().map(fact) }</p> } }
-}
-
-fn fact_part(part: &FactPart) -> Html {
-    match part {
-        FactPart::Text(text) => html! { <b>{ text }</b> },
-        FactPart::Entry(term) => html! { <samp class={term_class(*term)}>{ term.0 }</samp> },
     }
 }

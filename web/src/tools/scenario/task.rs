@@ -49,11 +49,15 @@ pub(crate) fn Task(props: &Props) -> Html {
             <ul class={classes!("task-check", (!preview.passes).then_some("is-failed"))}>
                 { for preview.check.iter().map(|line| html! { <li>{ line }</li> }) }
             </ul>
-            <details open={!props.is_folded}>
-                <summary>{ say!(language, "task-try") }</summary>
-                { controls(&preview.task(), &send) }
-                { stage(&preview) }
-            </details>
+            if let Some(link) = &preview.puzzle_link {
+                <a href={format!("#{link}")} target="_blank">{ say!(language, "puzzle-play") }</a>
+            } else {
+                <details open={!props.is_folded}>
+                    <summary>{ say!(language, "task-try") }</summary>
+                    { controls(&preview.task(), &send) }
+                    { stage(&preview) }
+                </details>
+            }
         </div>
     }
 }

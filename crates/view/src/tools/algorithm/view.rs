@@ -248,7 +248,7 @@ fn fired_by(listing: &Listing, position: usize) -> Option<&Fired> {
     })
 }
 
-fn with_values(
+pub(crate) fn with_values(
     (record, listing): Step<'_>,
     chosen: Option<LineId>,
     language: Language,
@@ -279,7 +279,11 @@ fn with_values(
     }
 }
 
-fn without_values(handler: Handler, chosen: Option<LineId>, store: &Store) -> ListingView {
+pub(crate) fn without_values(
+    handler: Handler,
+    chosen: Option<LineId>,
+    store: &Store,
+) -> ListingView {
     let rows = Row::without_values(handler, store.timeline().world().settings());
     ListingView {
         handler,

@@ -7,7 +7,7 @@ use crate::stage::narration::captioned;
 use crate::state::embed::Embed;
 use crate::state::intent::Intent;
 use crate::state::store::{Store, Toolbox};
-use scenario::internal::Solutions;
+use scenario::internal::{CHECKED_MOVES, Proof, Solutions};
 use scenario::{Failure, Language, say};
 
 /// An operable figure, with the result of its check.
@@ -18,14 +18,20 @@ pub struct TaskPreview {
     pub passes: bool,
     /// The verdict, followed by the failures and the remarks of that check.
     pub check: Vec<String>,
+    /// The fragment that opens a puzzle, which needs a screen of its own; none for a task with buttons.
+    pub puzzle_link: Option<String>,
 }
 
 impl TaskPreview {
-    /// The preview of a scenario; none unless it is operated by buttons.
+    /// The preview of a scenario; none unless it is operated by buttons or moves.
     #[must_use]
     pub fn of(text: &str, language: Language) -> Option<Self> {
         let scenario = scenario::parse(text).ok().filter(|it| it.program.is_empty())?;
-        let solutions = Solutions::of(&scenario)?;
+        let remarks = if scenario.is_puzzle() {
+            Proof::of(&scenario, CHECKED_MOVES).iter().map(Proof::remark).collect()
+        } else {
+            Solutions::of(&scenario)?.remarks()
+        };
         let failures = scenario::check(&scenario);
 
         let passes = failures.is_empty();
@@ -33,11 +39,12 @@ impl TaskPreview {
             if passes { say!(language, "task-passes") } else { say!(language, "task-fails") };
         let mut check = vec![verdict.to_owned()];
         check.extend(failures.into_iter().map(|failure| quoted(failure, text)));
-        check.extend(solutions.remarks());
+        check.extend(remarks);
 
         let options = (Embed::default(), Vec::new());
         let store = Store::embedded_with("", text, options, language, Toolbox::default());
-        Some(Self { store, passes, check })
+        let puzzle_link = if scenario.is_puzzle() { store.link().ok() } else { None };
+        Some(Self { store, passes, check, puzzle_link })
     }
 
     /// Passes on a click, or the time that has passed.

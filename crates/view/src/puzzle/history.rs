@@ -1,0 +1,118 @@
+//! The moves of a game, each with the story of its turn.
+
+use super::buttons;
+use playback::internal::Narrator;
+use raft::Fired;
+use scenario::internal::typography::colon;
+use scenario::internal::{Game, Move, Turn, explain_violation_in};
+use scenario::{Aim, Language, say};
+use sim::internal::story::{EventKind, Row, Step};
+use sim::{Property, Timeline};
+
+/// The maximum number of sentences about one turn.
+const MAX_SENTENCES: usize = 8;
+
+/// A move and its consequences.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoveRow {
+    /// The name of the move.
+    pub name: String,
+    /// The sentences about its turn, each with its record.
+    pub events: Vec<(u64, String)>,
+}
+
+/// Tells each turn of a game as it looked at its end, but not beyond the record `last`.
+#[must_use]
+pub fn history(game: &Game, last: u64, language: Language) -> Vec<MoveRow> {
+    let mut timeline = Timeline::new(game.scenario().script);
+    let mut rows = Vec::new();
+    for (position, turn) in game.turns.iter().enumerate() {
+        let (_, before) = turn.start;
+        let end =
+            game.turns.get(position + 1).map_or(game.world().record().number, |next| next.start.1);
+        timeline.play_to_record(end.min(last));
+
+        let mut events = sentences_of(turn, &Narrator::of_run(&timeline, language), game, language);
+        if turn.is_skipped {
+            events.insert(0, (before, say!(language, "puzzle-skipped").to_owned()));
+        }
+        rows.push(MoveRow { name: buttons::name(turn.played, game, language), events });
+    }
+    rows
+}
+
+/// The story's rows about a turn, the oldest first.
+fn sentences_of(
+    turn: &Turn,
+    narrator: &Narrator<'_>,
+    game: &Game,
+    language: Language,
+) -> Vec<(u64, String)> {
+    let (_, record) = turn.start;
+    let story = narrator.story;
+    let mut rows = narrator.rows(MAX_SENTENCES);
+    rows.retain(|row| row.event.record > record);
+
+    // The move's name tells its actions, so those on a server stay only if nothing else has happened.
+    if matches!(turn.played, Move::Button(_)) || !rows.iter().all(is_action) {
+        rows.retain(|row| !is_action(row));
+    }
+
+    let mut sentences = Vec::new();
+    for mut row in rows.into_iter().rev() {
+        // A folded row would repeat earlier turns.
+        if row.count > 1 && story.event(row.first).is_some_and(|first| first.record <= record) {
+            row = story.single(row.position);
+        }
+
+        if let Some(sentence) = sentence(&row, narrator, game, language) {
+            sentences.push((row.event.record, sentence));
+        }
+    }
+    sentences
+}
+
+/// The story's sentence, unless it is about the level's rule or about a violation that is not its goal.
+fn sentence(
+    row: &Row<'_>,
+    narrator: &Narrator<'_>,
+    game: &Game,
+    language: Language,
+) -> Option<String> {
+    if let EventKind::Server(server, _, Step::Decided(Fired::Disregards { .. }, _)) =
+        &row.event.kind
+    {
+        return Some(say!(language, "puzzle-rule-missed", server = server));
+    }
+
+    if let EventKind::Violation(violation, _) = &row.event.kind
+        && !game.attempt.goal.aims.contains(&Aim::Broken(violation.property))
+    {
+        let is_in_last_turn = game.turns.last().is_some_and(|turn| row.event.record > turn.start.1);
+        if game.is_won() && is_in_last_turn {
+            return None;
+        }
+        return Some(say!(
+            language,
+            "puzzle-other-violation",
+            property = name(violation.property, language)
+        ));
+    }
+    Some(narrator.sentence(row))
+}
+
+fn is_action(row: &Row<'_>) -> bool {
+    matches!(&row.event.kind, EventKind::Action(action) if !action.is_random)
+}
+
+/// The property that a won game has violated, and how.
+#[must_use]
+pub fn violation(game: &Game, language: Language) -> Option<String> {
+    let (record, violation) = game.winning_violation()?;
+    let sentence = explain_violation_in(game.world(), *record, violation, language);
+    Some([name(violation.property, language), colon(language), &sentence].concat())
+}
+
+fn name(property: Property, language: Language) -> &'static str {
+    language.part("property", property.id(), 0)
+}

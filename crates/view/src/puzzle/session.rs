@@ -1,0 +1,268 @@
+//! The state of the puzzle screen.
+
+use super::address::Address;
+use super::history::{MoveRow, history};
+use super::rescue::Rescue;
+use crate::state::choice::Theme;
+use crate::state::embed::{Embed, Embedded};
+use crate::state::intent::Intent;
+use crate::state::msg::Msg;
+use crate::state::player::Speed;
+use crate::state::store::{Store, Toolbox};
+use playback::{Opening, Playback};
+use scenario::Language;
+use scenario::internal::{BadMove, Game, Move};
+use sim::Time;
+use std::rc::Rc;
+
+/// The factor by which a turn plays faster than in a figure, because a puzzle takes many.
+const HASTE: f64 = 2.0;
+
+/// An input of the puzzle screen.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PuzzleMsg {
+    /// Completes the current turn, and plays this move.
+    Play(Move),
+    /// Takes back the last move, or Start again.
+    Undo,
+    /// Takes back all moves.
+    StartAgain,
+    /// Shows the next hint, and after the last one the solution.
+    Hint,
+    /// Shows the run of the reader's win.
+    ShowBroken,
+    /// Replays the winning moves on correct Raft.
+    ShowCorrect,
+    /// Lets so many milliseconds pass.
+    Tick(f64),
+    /// Goes to the end of the turn or the replay.
+    Skip,
+    /// Changes the language and the colours.
+    Preferences(Language, Theme),
+}
+
+/// A reader's visit to a level.
+#[derive(Debug)]
+pub struct Session {
+    /// The level's part of the address.
+    pub(super) level: String,
+    pub(super) game: Game,
+    /// The moves that Start again has taken back, until the next move.
+    pub(super) abandoned: Vec<Move>,
+    pub(super) hints_shown: usize,
+    /// The move at which the address had to be cut.
+    pub(super) bad_move: Option<BadMove>,
+    /// The replay on correct Raft, while it is shown.
+    pub(super) replay: Option<Replay>,
+    /// The run on the screen.
+    pub(super) store: Box<Store>,
+    /// The time and the record at which that run rests.
+    end: (Time, u64),
+    pub(super) history: Vec<MoveRow>,
+    /// The fragment that opens that moment in the lab.
+    pub(super) lab_link: String,
+}
+
+#[derive(Debug)]
+pub(super) struct Replay {
+    pub(super) game: Game,
+    pub(super) rescue: Option<Rescue>,
+}
+
+impl Session {
+    /// Opens a level after the moves of its address, as far as they are offered.
+    ///
+    /// # Errors
+    /// The reason why the address has no level, as a sentence.
+    pub fn open(address: &Address, language: Language, theme: Theme) -> Result<Self, String> {
+        let mut game = Game::new(Rc::new(address.open(language)?));
+        let store = store_of(&game, language, theme);
+        let bad_move = game.play_list(&address.moves).err();
+
+        let mut session = Self {
+            level: address.level.clone(),
+            game,
+            abandoned: Vec::new(),
+            hints_shown: 0,
+            bad_move,
+            replay: None,
+            store,
+            end: Default::default(),
+            history: Vec::new(),
+            lab_link: String::new(),
+        };
+        session.show();
+        Ok(session)
+    }
+
+    /// The address of the reader's game.
+    #[must_use]
+    pub fn address(&self) -> Address {
+        Address::new(&self.level, &self.game.moves())
+    }
+
+    /// The reader's game, at the end of its last turn.
+    #[must_use]
+    pub const fn game(&self) -> &Game {
+        &self.game
+    }
+
+    /// The run on the screen.
+    #[must_use]
+    pub const fn store(&self) -> &Store {
+        &self.store
+    }
+
+    /// Handles an input. One that does not apply now is ignored.
+    pub fn update(&mut self, msg: PuzzleMsg) {
+        match msg {
+            PuzzleMsg::Play(next) => self.play(next),
+            PuzzleMsg::Undo => self.undo(),
+            PuzzleMsg::StartAgain => self.start_again(),
+            PuzzleMsg::Hint => self.hints_shown += 1,
+            PuzzleMsg::ShowBroken => {
+                self.replay = None;
+                self.show();
+            }
+            PuzzleMsg::ShowCorrect => self.replay_on_correct_raft(),
+            PuzzleMsg::Tick(ms) => self.tick(ms),
+            PuzzleMsg::Skip => self.rest(),
+            PuzzleMsg::Preferences(language, theme) => {
+                self.store.language = language;
+                self.store.theme = theme;
+                self.show();
+            }
+        }
+    }
+
+    /// Passes on an intent of the log table. Only moves change the run.
+    pub fn adjust_table(&mut self, intent: Intent) {
+        if matches!(
+            intent,
+            Intent::SetLogWidth(_) | Intent::OpenStack(_) | Intent::Msg(Msg::ScrollLogs(_))
+        ) {
+            self.store.dispatch(intent);
+        }
+    }
+
+    pub(super) fn shown_game(&self) -> &Game {
+        self.replay.as_ref().map_or(&self.game, |replay| &replay.game)
+    }
+
+    pub(super) fn rescue(&self) -> Option<&Rescue> {
+        self.replay.as_ref()?.rescue.as_ref()
+    }
+
+    fn play(&mut self, next: Move) {
+        let start = self.game.world().now();
+        if self.game.play(next).is_err() {
+            return;
+        }
+
+        self.abandoned.clear();
+        self.bad_move = None;
+        self.show();
+        self.play_from(start);
+    }
+
+    fn undo(&mut self) {
+        let mut moves = self.game.moves();
+        if moves.pop().is_none() {
+            moves = core::mem::take(&mut self.abandoned);
+        }
+        self.replace_moves(&moves);
+    }
+
+    fn start_again(&mut self) {
+        if !self.game.turns.is_empty() {
+            self.abandoned = self.game.moves();
+        }
+        self.replace_moves(&[]);
+    }
+
+    fn replace_moves(&mut self, moves: &[Move]) {
+        self.game = Game::new(Rc::clone(&self.game.level));
+        self.game.replay(moves);
+        self.bad_move = None;
+        self.replay = None;
+        self.show();
+    }
+
+    fn replay_on_correct_raft(&mut self) {
+        if !self.game.is_won() {
+            return;
+        }
+
+        let mut game = Game::with_all_rules(Rc::clone(&self.game.level));
+        let start = game.world().now();
+        game.replay(&self.game.moves());
+
+        self.replay = Some(Replay { game, rescue: Rescue::of(&self.game) });
+        self.show();
+        self.play_from(start);
+    }
+
+    /// Shows the game or its replay at rest: at the saving line, at the win, or else at the end of the last turn.
+    fn show(&mut self) {
+        let game = self.shown_game();
+        let last = (game.world().now(), game.world().record().number);
+        let saved_at = self.rescue().map(|rescue| (rescue.record.time, rescue.record.number));
+        let (time, record) = saved_at.or(game.attempt.won_at).unwrap_or(last);
+
+        let mut store = store_of(game, self.store.language, self.store.theme);
+        store.layout.log_width = self.store.layout.log_width;
+        let options = Embed { end: Some(time), speed: Some(Speed::Fit), ..Embed::default() };
+        store.embedded = Some(Embedded::new(options, ""));
+
+        self.history = history(game, record, store.language);
+        self.store = store;
+        self.end = (time, record);
+        self.rest();
+        self.lab_link = self.store.play.fragment();
+    }
+
+    fn play_from(&mut self, start: Time) {
+        let (end, _) = self.end;
+        if start >= end {
+            return;
+        }
+
+        self.store.play.leap_to(start);
+        self.store.play.forget_explanation();
+        if let Some(embedded) = &mut self.store.embedded {
+            embedded.acted_at = Some(start);
+        }
+        self.store.player.choose_speed(Speed::Fit);
+        self.store.player.play();
+    }
+
+    fn tick(&mut self, ms: f64) {
+        self.store.tick(ms * HASTE);
+        if !self.store.is_moving() {
+            self.rest();
+        }
+    }
+
+    fn rest(&mut self) {
+        let (time, record) = self.end;
+        self.store.player.pause();
+        self.store.play.arrive_at(time, record);
+        if self.shown_game().is_won() {
+            self.store.play.explain();
+        }
+
+        // An embed that is moved within its page opens this link again.
+        let link = self.address().to_string();
+        if let Some(embedded) = &mut self.store.embedded {
+            embedded.link = link;
+        }
+    }
+}
+
+fn store_of(game: &Game, language: Language, theme: Theme) -> Box<Store> {
+    let mut play = Playback::open(Opening::scenario(game.scenario())).playback;
+    if let Some((_, pins)) = game.level.scenario.teaching.pins_at(game.attempt.goal.moment) {
+        play.set_pins(pins);
+    }
+    Box::new(Store::playing(play, String::new(), language, theme, Toolbox::default()))
+}

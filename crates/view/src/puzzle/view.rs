@@ -1,0 +1,288 @@
+//! The view model of the puzzle screen.
+
+use super::buttons::{self, MoveButton};
+use super::hidden::hidden_state;
+use super::history::violation;
+use super::levels::LEVELS;
+use super::rescue::Rescue;
+use super::session::Session;
+use crate::drawing::{LanesDrawing, ScreenSpeed};
+use crate::frame::Frame;
+use crate::frame::details::PanelDetails;
+use crate::frame::listing::ListingView;
+use crate::frame::pins::Pinned;
+use crate::frame::table::Table;
+use crate::page::panels;
+use crate::tools::algorithm::view::{with_values, without_values};
+use listing::internal::{Handler, Row, State};
+use playback::internal::refusal_of;
+use raft::NodeId;
+use scenario::internal::typography::join;
+use scenario::internal::{Game, MAX_MOVES, Obstacle};
+use scenario::{Language, say};
+
+/// The part of a visit that is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// The game, until its winning turn has played out.
+    Playing,
+    /// The moment of the win.
+    Won,
+    /// The same moves on correct Raft.
+    Replay,
+}
+
+/// Everything that the puzzle screen shows.
+#[derive(Clone, Debug)]
+pub struct PuzzleView {
+    /// The part of the visit.
+    pub phase: Phase,
+    /// The position of a built-in level.
+    pub position: Option<usize>,
+    /// The goal, or the result.
+    pub heading: String,
+    /// The set-up, or the reason for the result.
+    pub text: String,
+    /// The violation of a win.
+    pub violation: Option<String>,
+    /// A mistake in the address, the limit of moves, or the author's sentence about a wrong choice.
+    pub notice: Option<String>,
+    /// The number of moves, and the par.
+    pub score: String,
+    /// The struck handler, or the step that saves correct Raft.
+    pub listing: Option<ListingView>,
+    /// The behaviour of a server without the rule; none on correct Raft.
+    pub without_rule: Option<String>,
+    /// The state that the board does not draw; may be empty.
+    pub hidden_state: String,
+    /// The buttons of each server.
+    pub servers: Vec<(NodeId, Vec<MoveButton>)>,
+    /// The level's own buttons.
+    pub buttons: Vec<MoveButton>,
+    /// The name of each move so far, and what has followed it.
+    pub moves: Vec<(String, String)>,
+    /// The hints that the reader has asked for. The solution is the last.
+    pub hints: Vec<String>,
+    /// The label of the button for the next one.
+    pub next_hint: Option<&'static str>,
+    /// True if there is something to undo.
+    pub can_undo: bool,
+    /// The fragment that continues the run in the lab.
+    pub lab_link: String,
+    /// The ring and the logs.
+    pub frame: Frame,
+    /// The rest of what those draw.
+    pub details: PanelDetails,
+    /// The layout of the log table.
+    pub table: Table,
+    /// The lanes below its rows.
+    pub lanes: LanesDrawing,
+    /// The variables that the level pins.
+    pub pinned: Pinned,
+}
+
+impl PuzzleView {
+    /// The screen at the session's current moment.
+    #[must_use]
+    pub fn of(session: &Session) -> Self {
+        let Session { game, store, .. } = session;
+        let language = store.language;
+        let phase = session.phase();
+        let [heading, text] = session.heading();
+        let (hints, next_hint) = session.hints();
+        let instead = language.part("off", game.level.rule.id(), 0);
+
+        let offered = game.offered();
+        let mut servers = Vec::new();
+        for id in store.timeline().world().all().iter() {
+            servers.push((id, buttons::of_server(id, game, &offered, language)));
+        }
+
+        let frame = panels(store);
+        let table = Table::of(store, &frame.logs);
+        Self {
+            phase,
+            position: LEVELS.iter().position(|level| level.name == session.level),
+            heading,
+            text,
+            violation: if phase == Phase::Won { violation(game, language) } else { None },
+            notice: session.notice(),
+            score: score(game, phase, language),
+            listing: session.listing(),
+            without_rule: match phase {
+                Phase::Playing | Phase::Won => {
+                    Some(say!(language, "algorithm-without", instead = instead))
+                }
+                Phase::Replay => None,
+            },
+            hidden_state: join(hidden_state(store.timeline().world(), language)),
+            servers,
+            buttons: buttons::of_level(game, &offered, language),
+            moves: session.moves_so_far(),
+            hints,
+            next_hint,
+            can_undo: !game.turns.is_empty() || !session.abandoned.is_empty(),
+            lab_link: session.lab_link.clone(),
+            details: session.details(),
+            lanes: LanesDrawing::of(store, &table, ScreenSpeed::of(store)),
+            pinned: Pinned::of(store).unwrap_or_default(),
+            frame,
+            table,
+        }
+    }
+}
+
+impl Session {
+    /// The part of the visit that is shown.
+    #[must_use]
+    pub fn phase(&self) -> Phase {
+        if self.replay.is_some() {
+            Phase::Replay
+        } else if self.game.is_won() && !self.store.is_moving() {
+            Phase::Won
+        } else {
+            Phase::Playing
+        }
+    }
+
+    /// The saving step, once the replay has reached it.
+    fn reached_rescue(&self) -> Option<&Rescue> {
+        if self.store.is_moving() { None } else { self.rescue() }
+    }
+
+    /// The heading, and the text below it.
+    fn heading(&self) -> [String; 2] {
+        let language = self.store.language;
+        let goal = &self.game.attempt.goal;
+        let note = self.game.level.scenario.notes.iter().rfind(|note| !note.text.is_empty());
+
+        let text = match self.phase() {
+            Phase::Playing => note.map_or(String::new(), |note| {
+                say!(language, "puzzle-start", note = note.text.read(language))
+            }),
+            Phase::Won => goal.reason.read(language).to_owned(),
+            Phase::Replay => return self.replay_heading(),
+        };
+        [goal.text.read(language).to_owned(), text]
+    }
+
+    fn replay_heading(&self) -> [String; 2] {
+        let language = self.store.language;
+        let rule = say!(
+            language,
+            "puzzle-rule",
+            rule = language.part("keeps", self.game.level.rule.id(), 0)
+        );
+
+        let heading = if let Some(rescue) = self.reached_rescue() {
+            // The step can lie before the turn in which its effect shows, and even in the set-up.
+            let turns = self.shown_game().turns.iter();
+            match turns.filter(|turn| turn.start.1 < rescue.record.number).count() {
+                0 => say!(language, "puzzle-saved-early").to_owned(),
+                number => say!(language, "puzzle-saved", number = number),
+            }
+        } else if self.store.is_moving() {
+            say!(language, "puzzle-replaying").to_owned()
+        } else if self.shown_game().is_won() {
+            say!(language, "puzzle-not-saved").to_owned()
+        } else {
+            say!(language, "puzzle-saved-somehow").to_owned()
+        };
+        [heading, rule]
+    }
+
+    fn notice(&self) -> Option<String> {
+        let language = self.store.language;
+        if let Some(bad_move) = &self.bad_move {
+            return Some(say!(language, "puzzle-cut", mistake = bad_move.say(language)));
+        }
+        if self.game.is_won() || self.store.is_moving() {
+            return None;
+        }
+        if self.game.turns.len() == MAX_MOVES {
+            return Some(say!(language, "puzzle-limit", most = MAX_MOVES));
+        }
+        if let Some((button, Obstacle::Refused(act, why))) = self.game.lost_button() {
+            let name = buttons::name(button, &self.game, language);
+            return Some(say!(
+                language,
+                "puzzle-lost-button",
+                name = name,
+                reason = refusal_of(&act, &why, language)
+            ));
+        }
+        Some(self.game.attempt.wrong_choice()?.text.read(language).to_owned())
+    }
+
+    fn listing(&self) -> Option<ListingView> {
+        let language = self.store.language;
+        if let Some(rescue) = self.reached_rescue() {
+            return Some(with_values(
+                (&rescue.record, &rescue.listing),
+                Some(rescue.line),
+                language,
+            ));
+        }
+
+        let settings = self.game.world().settings();
+        let handler = Handler::ALL.into_iter().find(|handler| {
+            Row::without_values(*handler, settings).iter().any(|row| row.state == State::Struck)
+        })?;
+        let title = say!(language, "puzzle-handler", handler = handler.id());
+        Some(ListingView { title, ..without_values(handler, None, &self.store) })
+    }
+
+    /// The details of the panels, with the cells that the saving line reads.
+    fn details(&self) -> PanelDetails {
+        let mut details = PanelDetails::of(&self.store);
+        if let Some(rescue) = self.reached_rescue()
+            && let Some(row) = rescue.listing.rows.iter().find(|row| row.line.id == rescue.line.id)
+        {
+            details.pointed.cells.clone_from(&row.cells);
+        }
+        details
+    }
+
+    fn moves_so_far(&self) -> Vec<(String, String)> {
+        let now = self.store.play.now();
+        let current = self.store.play.record();
+
+        let mut moves = Vec::new();
+        for (turn, row) in self.shown_game().turns.iter().zip(&self.history) {
+            if turn.start.0 <= now {
+                let past = row.events.iter().filter(|(record, _)| *record <= current);
+                moves.push((row.name.clone(), join(past.map(|(_, sentence)| sentence))));
+            }
+        }
+        moves
+    }
+
+    /// The hints that are shown, and the label of the button for the next one.
+    fn hints(&self) -> (Vec<String>, Option<&'static str>) {
+        let language = self.store.language;
+        let lines = &self.game.level.lines;
+        let solution: Vec<String> =
+            lines.solution.iter().map(|it| buttons::name(*it, &self.game, language)).collect();
+
+        let mut hints: Vec<String> =
+            lines.hints.iter().map(|hint| hint.read(language).to_owned()).collect();
+        hints.push(say!(language, "puzzle-solution", moves = solution.join(" → ")));
+
+        let next = match hints.len().saturating_sub(self.hints_shown) {
+            0 => None,
+            1 => Some(say!(language, "puzzle-show-solution")),
+            _ => Some(say!(language, "puzzle-hint")),
+        };
+        hints.truncate(self.hints_shown);
+        (hints, next)
+    }
+}
+
+fn score(game: &Game, phase: Phase, language: Language) -> String {
+    let count = game.turns.len();
+    let par = game.level.par();
+    match phase {
+        Phase::Playing => say!(language, "puzzle-score", count = count, par = par),
+        Phase::Won | Phase::Replay => say!(language, "puzzle-solved-in", count = count, par = par),
+    }
+}

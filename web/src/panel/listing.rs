@@ -1,0 +1,48 @@
+//! The parts of a handler's listing, for the algorithm in Why and for the puzzles.
+
+use super::term_class;
+use scenario::say;
+use view::internal::{Fact, FactPart, LineView, State};
+use view::words::Language;
+use yew::prelude::*;
+
+/// The classes of a line. `ends_path` is true for the last one that the step reached.
+pub(crate) fn line_class(line: &LineView, ends_path: bool) -> Classes {
+    classes!(
+        format!("is-{}", line.state.id()),
+        line.line.is_replacement.then_some("is-replacement"),
+        line.is_lit.then_some("is-lit"),
+        line.can_fold.then_some("can-fold"),
+        ends_path.then_some("ends-path"),
+    )
+}
+
+/// The pseudocode of a line, and its values.
+pub(crate) fn line_text(line: &LineView, has_values: bool, language: Language) -> Html {
+    let spoken_state = match line.state {
+        State::Struck => say!(language, "algorithm-struck"),
+        State::Skipped if has_values => say!(language, "algorithm-skipped"),
+        State::Skipped | State::Yes | State::No | State::Ran | State::Waits => "",
+    };
+
+    let [keyword, evaluated, not_run] = line.parts();
+    html! {
+        <>
+            <code lang="en"><b>{ keyword }</b>{ evaluated }<i>{ not_run }</i></code>
+            <samp><b>{ &line.verdict }</b>{ &line.says }<span class="unseen">{ spoken_state }</span></samp>
+        </>
+    }
+}
+
+/// The fields of an input, or the variables that changed.
+pub(crate) fn facts(facts: &[Fact]) -> Html {
+    let fact = |fact: &Fact| html! { <span>{ fact.name }{ " " }{ for fact.parts.iter().map(fact_part) }</span> };
+    html! { if !facts.is_empty() { <p class="handler-facts" translate="no">{ for facts.iter().map(fact) }</p> } }
+}
+
+fn fact_part(part: &FactPart) -> Html {
+    match part {
+        FactPart::Text(text) => html! { <b>{ text }</b> },
+        FactPart::Entry(term) => html! { <samp class={term_class(*term)}>{ term.0 }</samp> },
+    }
+}

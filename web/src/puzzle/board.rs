@@ -1,0 +1,103 @@
+//! The ring, the logs, and the moves beside them.
+
+use crate::dispatch::Dispatch;
+use crate::panel::button::button;
+use crate::panel::drawing::drawn;
+use crate::panel::{cluster, logs, shape};
+use raft::NodeId;
+use scenario::say;
+use view::geometry::{Ring, Round, Size, translate};
+use view::internal::drawing::{LogsDrawing, RingDrawing};
+use view::internal::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
+use view::msg::Msg;
+use yew::prelude::*;
+
+pub(super) fn ring_of(view: &PuzzleView, size: Size) -> Ring {
+    let servers = view.frame.cluster.servers.iter().map(|server| server.id).collect();
+    Ring::with_sites(servers, &view.details.sites.settings, size)
+}
+
+/// Draws the board, with a ring of this size. `dispatch` takes the intents of the log table.
+pub(super) fn board(
+    view: &PuzzleView,
+    size: Size,
+    dispatch: &Dispatch,
+    send: &Callback<PuzzleMsg>,
+) -> Html {
+    html! {
+        <div class="puzzle-board">
+            { ring(view, size) }
+            { log_table(view, dispatch) }
+            <div class="puzzle-servers">
+                { for view.servers.iter().map(|(server, buttons)| server_moves(*server, buttons, send)) }
+                <div class="puzzle-buttons">{ for view.buttons.iter().map(|it| move_button(it, send)) }</div>
+            </div>
+            <p class="puzzle-state">{ &view.hidden_state }</p>
+        </div>
+    }
+}
+
+fn ring(view: &PuzzleView, size: Size) -> Html {
+    let frame = &view.frame;
+    let RingDrawing { network, servers } =
+        RingDrawing::of(&frame.cluster, &view.details, &ring_of(view, size), &[], frame.language);
+    let descriptions: Vec<&str> =
+        servers.iter().map(|server| server.description.as_str()).collect();
+
+    html! {
+        <div data-name={cluster::STAGE} class="stage" translate="no">
+            <svg
+                viewBox={format!("0 0 {} {}", size.width.px(), size.height.px())}
+                role="img"
+                aria-label={descriptions.join("; ")}
+            >
+                { drawn("network", network) }
+                <g>
+                    for server in &servers {
+                        <g class="server" transform={translate(server.place)}>{ shape::draw(&server.shape) }</g>
+                    }
+                </g>
+                <g data-name={cluster::MESSAGES} aria-hidden="true" />
+            </svg>
+        </div>
+    }
+}
+
+fn log_table(view: &PuzzleView, dispatch: &Dispatch) -> Html {
+    let PuzzleView { table, details, lanes, pinned, .. } = view;
+    let language = view.frame.language;
+    let drawing = LogsDrawing { table, details, pinned: &pinned.variables, lanes, language };
+
+    html! {
+        <section class="panel logs" aria-label={say!(language, "panel.logs")}>
+            <div data-name={logs::TABLE} class="log-scroll">
+                { logs::table::draw(&drawing, None, None, logs::on_table_click(table, false, dispatch), dispatch) }
+            </div>
+            if table.is_opened { { button("small", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) } }
+        </section>
+    }
+}
+
+fn server_moves(server: NodeId, buttons: &[MoveButton], send: &Callback<PuzzleMsg>) -> Html {
+    html! {
+        <div role="group" aria-label={server.to_string()}>
+            <b aria-hidden="true">{ server.to_string() }</b>
+            { for buttons.iter().map(|it| move_button(it, send)) }
+        </div>
+    }
+}
+
+/// A button that is not offered keeps the keyboard's focus, so it is only marked as disabled.
+fn move_button(button: &MoveButton, send: &Callback<PuzzleMsg>) -> Html {
+    let action = button.action;
+    html! {
+        <button
+            data-move={action.to_string()}
+            title={button.help.clone()}
+            aria-disabled={(!button.is_offered).to_string()}
+            onclick={send.reform(move |_| PuzzleMsg::Play(action))}
+        >
+            { &button.label }
+        </button>
+    }
+}

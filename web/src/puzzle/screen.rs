@@ -1,0 +1,370 @@
+//! The component that owns a session, and connects it to the address, the storage and an embedding page.
+
+use super::board::{board, ring_of};
+use super::progress;
+use super::side::{HEADING, Side, levels};
+use crate::dispatch::Dispatch;
+use crate::page::host::{FromHost, Host};
+use crate::page::motion::Mover;
+use crate::page::panes::{Pane, Sizes, Watch};
+use crate::panel::scrubber::EMBED;
+use crate::ports::{self, Listener};
+use crate::preferences::{colours, languages};
+use crate::shell::Shell;
+use crate::{downloads, site};
+use scenario::say;
+use view::choice::Theme;
+use view::embed::Embed;
+use view::frame::Motion;
+use view::geometry::Size;
+use view::intent::Intent;
+use view::internal::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
+use view::internal::{Route, Section, is_local};
+use view::queries::{Asked, Question, State};
+use view::words::Language;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(super) playground: Element,
+}
+
+pub(crate) enum Msg {
+    Input(PuzzleMsg),
+    /// An intent of the log table.
+    Table(Intent),
+    /// The browser draws a frame at this time.
+    Frame(f64),
+    Measured(Pane, Size),
+    Preferences(Language, Theme),
+    Share,
+    Copied,
+    /// Another tab has changed the storage.
+    Stored,
+    Host(FromHost),
+}
+
+pub(crate) struct Puzzle {
+    /// The session and its view model, or the reason why the address has no level.
+    open: Result<(Session, PuzzleView), String>,
+    titles: Vec<String>,
+    language: Language,
+    theme: Theme,
+    /// The link that Share shows, and true if it was copied.
+    shared: Option<(String, bool)>,
+    /// The phase that was drawn last.
+    drawn_phase: Option<Phase>,
+    /// The connection to the embedding page; none outside an embed.
+    host: Option<Host>,
+    sizes: Sizes,
+    watch: Option<Watch>,
+    mover: Mover,
+    shell: Shell,
+    _storage: Listener,
+}
+
+impl Component for Puzzle {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let link = ctx.link();
+        let embed = Embed::of(&ports::query()).map(|(embed, _)| embed);
+        let language = embed
+            .as_ref()
+            .and_then(|it| it.language)
+            .map_or_else(downloads::language, downloads::usable);
+        let theme = embed.as_ref().map_or_else(ports::theme, |it| it.theme);
+        ports::apply_preferences(language, theme);
+        ports::save_last_screen(false);
+
+        let on_storage = link.callback(|_| Msg::Stored);
+        Self {
+            open: open_address(language, theme),
+            titles: titles(language),
+            language,
+            theme,
+            shared: None,
+            drawn_phase: None,
+            host: embed.map(|_| Host::new(link.callback(Msg::Host))),
+            sizes: Sizes::default(),
+            watch: None,
+            mover: Mover::new(ctx.props().playground.clone()),
+            shell: Shell::new(link.callback(Msg::Frame), link.batch_callback(shortcut)),
+            _storage: Listener::new(ports::window().into(), "storage", move |event| {
+                on_storage.emit(event)
+            }),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Input(input) => self.handle(input),
+            Msg::Table(intent) => self.adjust_table(intent),
+            Msg::Frame(now) => {
+                let elapsed = self.shell.elapsed(now);
+                self.handle(PuzzleMsg::Tick(elapsed));
+            }
+            Msg::Measured(pane, size) => self.resize(pane, size),
+            Msg::Preferences(language, theme) => self.set_preferences(language, theme),
+            Msg::Share => self.share(ctx),
+            Msg::Copied => self.shared.iter_mut().for_each(|(_, is_copied)| *is_copied = true),
+            Msg::Stored => {}
+            Msg::Host(message) => self.on_host_message(ctx, message),
+        }
+
+        if let Ok((session, view)) = &mut self.open {
+            *view = PuzzleView::of(session);
+            if let Some(host) = &mut self.host {
+                host.send_events(session.store(), &view.frame);
+            }
+        }
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        let playground = &ctx.props().playground;
+        if self.watch.as_ref().is_none_or(|watch| !watch.is_current()) {
+            let link = ctx.link().clone();
+            self.watch = Some(Watch::new(playground, move |pane, size| {
+                link.send_message(Msg::Measured(pane, size))
+            }));
+        }
+        let Ok((session, view)) = &self.open else { return };
+        let store = session.store();
+
+        self.mover.redrawn();
+        self.mover.place_messages(
+            &Motion::of(store),
+            &ring_of(view, self.sizes.stage),
+            None,
+            false,
+            self.language,
+        );
+        self.shell.animate(store.is_moving());
+
+        // The button that led here is gone, and on a phone the heading may be out of view.
+        let is_new_phase = self.drawn_phase.replace(view.phase) != Some(view.phase);
+        let keeps_focus = ports::focus_is_within(".puzzle-switch, .puzzle-controls");
+        if is_first {
+            ports::window().scroll_to_with_x_and_y(0.0, 0.0);
+        } else if is_new_phase
+            && !keeps_focus
+            && let Some(heading) = ports::element(playground, HEADING)
+        {
+            drop(heading.unchecked_into::<HtmlElement>().focus());
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let language = self.language;
+        html! {
+            <div data-name={EMBED} class="puzzle">
+                if self.host.is_none() { { self.header(ctx) } }
+                if let Some((url, is_copied)) = &self.shared {
+                    <label class="puzzle-shared">
+                        <b role="status">{ if *is_copied { say!(language, "copied") } else { say!(language, "share") } }</b>
+                        <input type="text" readonly=true value={url.clone()} />
+                        if is_local(url) { { say!(language, "link-local") } }
+                    </label>
+                }
+                { self.main(ctx) }
+            </div>
+        }
+    }
+}
+
+impl Puzzle {
+    fn handle(&mut self, input: PuzzleMsg) {
+        let Ok((session, _)) = &mut self.open else { return };
+        let previous = session.game().moves();
+        session.update(input);
+        if ports::prefers_reduced_motion() {
+            session.update(PuzzleMsg::Skip);
+        }
+
+        if session.game().moves() != previous && !ports::is_embedded() {
+            ports::replace_fragment(&session.address().to_string());
+            progress::save(session);
+            self.shared = None;
+        }
+    }
+
+    fn adjust_table(&mut self, intent: Intent) {
+        if let Ok((session, _)) = &mut self.open {
+            session.adjust_table(intent);
+        }
+    }
+
+    fn resize(&mut self, pane: Pane, size: Size) {
+        self.sizes.set(pane, size);
+        self.adjust_table(Intent::SetLogWidth(self.sizes.logs.width as u32));
+        if let (Pane::Embed, Some(host)) = (pane, &mut self.host) {
+            host.report_height((size.height * ports::unit()).ceil());
+        }
+    }
+
+    fn set_preferences(&mut self, language: Language, theme: Theme) {
+        if self.host.is_none() {
+            ports::remember(language, theme);
+        }
+        ports::apply_preferences(language, theme);
+        self.language = language;
+        self.theme = theme;
+        self.titles = titles(language);
+
+        match &mut self.open {
+            Ok((session, _)) => {
+                session.update(PuzzleMsg::Preferences(language, theme));
+                ports::apply_frame(&PuzzleView::of(session).frame);
+            }
+            Err(_) => self.open = open_address(language, theme),
+        }
+    }
+
+    /// Shows the link and copies it, or hides it again.
+    fn share(&mut self, ctx: &Context<Self>) {
+        let (Ok((session, _)), None) = (&self.open, self.shared.take()) else { return };
+        let url = format!("{}#{}", ports::share_address(), session.address());
+        let link = ctx.link().clone();
+        ports::copy(&url, move || link.send_message(Msg::Copied), || {});
+        self.shared = Some((url, false));
+    }
+
+    fn on_host_message(&mut self, ctx: &Context<Self>, message: FromHost) {
+        let Some(host) = &mut self.host else { return };
+        match (message, &self.open) {
+            (FromHost::Connected(port), Ok((session, view))) => {
+                host.connect(port, session.store(), &view.frame)
+            }
+            (FromHost::Connected(port), Err(why)) => host.connect_without_run(port, why),
+            (FromHost::Query(query), _) => self.answer(ctx, &query),
+            (FromHost::Task(request), _) if request.ask == "reset" => {
+                host.answer(request.id, Ok(None));
+                self.handle(PuzzleMsg::StartAgain);
+            }
+            (FromHost::Task(request), _) => {
+                host.answer(request.id, Err(say!(self.language, "puzzle-only-moves")))
+            }
+        }
+    }
+
+    fn answer(&self, ctx: &Context<Self>, query: &Asked) {
+        let Some(host) = &self.host else { return };
+        let response = match (query.ask, &self.open) {
+            (Question::Open, _) => return host.open_other_screen(query),
+            (Question::Set, _) => {
+                self.set_option(ctx, &query.with);
+                Ok(None)
+            }
+            (_, Err(why)) => Err(why.as_str()),
+            (Question::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
+            (Question::Play | Question::Pause, Ok(_)) => Ok(None),
+            (Question::Seek | Question::Act, Ok(_)) => {
+                Err(say!(self.language, "puzzle-only-moves"))
+            }
+        };
+        host.answer(query.id, response);
+    }
+
+    /// Follows the host's `theme=…` or `lang=…`. The other options do not apply to a puzzle.
+    fn set_option(&self, ctx: &Context<Self>, option: &str) {
+        let Some((embed, _)) = Embed::of(&format!("?embed&{option}")) else { return };
+        let language = embed.language.unwrap_or(self.language);
+        let theme = if option.starts_with("theme=") { embed.theme } else { self.theme };
+
+        let link = ctx.link().clone();
+        downloads::with_language(language, move || {
+            link.send_message(Msg::Preferences(language, theme))
+        });
+    }
+
+    fn header(&self, ctx: &Context<Self>) -> Html {
+        let Self { language, theme, .. } = *self;
+        let link = ctx.link();
+        let preferences = html! {
+            <>
+                { languages(language, say!(language, "language"), &link.callback(move |it| Msg::Preferences(it, theme))) }
+                { colours(theme, say!(language, "colours"), &link.callback(move |it| Msg::Preferences(language, it))) }
+            </>
+        };
+
+        html! {
+            <header class="site front-bar has-tools">
+                { site::navigation(Some(Section::Practice), preferences, language) }
+                { site::practice_tabs(Route::Puzzle, language) }
+                <span class="puzzle-spring" />
+                if self.open.is_ok() {
+                    <button class="plain" onclick={link.callback(|_| Msg::Share)}>{ say!(language, "share") }</button>
+                }
+                { site::manual_link("puzzles.html", language) }
+            </header>
+        }
+    }
+
+    fn main(&self, ctx: &Context<Self>) -> Html {
+        let language = self.language;
+        let view = match &self.open {
+            Ok((_, view)) => view,
+            Err(why) => return self.error(why),
+        };
+
+        let send = &ctx.link().callback(Msg::Input);
+        let link = ctx.link().clone();
+        let dispatch = Dispatch::new(move |intent| link.send_message(Msg::Table(intent)));
+        let side =
+            Side { view, titles: &self.titles, is_embedded: self.host.is_some(), language, send };
+        let class = match view.phase {
+            Phase::Playing => "is-unsolved",
+            Phase::Won => "is-won",
+            Phase::Replay => "is-replay",
+        };
+
+        html! {
+            <main {class}>
+                { side.task() }
+                { board(view, self.sizes.stage, &dispatch, send) }
+                { side.game() }
+            </main>
+        }
+    }
+
+    fn error(&self, why: &str) -> Html {
+        html! {
+            <main class="puzzle-error">
+                <p role="alert">{ why }</p>
+                if self.host.is_none() { { levels(None, &self.titles, self.language) } }
+            </main>
+        }
+    }
+}
+
+/// Opens the level in the address. A reload then gives the same game, whatever another tab has stored since.
+fn open_address(language: Language, theme: Theme) -> Result<(Session, PuzzleView), String> {
+    let (_, fragment) = ports::address();
+    let address =
+        progress::resume(Address::parse(&fragment).unwrap_or_else(|| Address::new(&fragment, &[])));
+    let session = Session::open(&address, language, theme)?;
+    ports::replace_fragment(&address.to_string());
+
+    let view = PuzzleView::of(&session);
+    ports::apply_frame(&view.frame);
+    Ok((session, view))
+}
+
+fn titles(language: Language) -> Vec<String> {
+    LEVELS.iter().map(|level| level.title(language)).collect()
+}
+
+/// Undo, for Ctrl+Z or Cmd+Z.
+fn shortcut(event: KeyboardEvent) -> Option<Msg> {
+    let has_modifier = (event.ctrl_key() || event.meta_key()) && !event.shift_key();
+    if !has_modifier || view::keys::name(&event.key(), &event.code(), false) != "z" {
+        return None;
+    }
+
+    event.prevent_default();
+    Some(Msg::Input(PuzzleMsg::Undo))
+}

@@ -1,0 +1,219 @@
+//! The texts and controls around the board.
+
+use super::progress;
+use crate::panel::listing::{facts, line_class, line_text};
+use crate::ports;
+use scenario::say;
+use view::internal::ListingView;
+use view::internal::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView};
+use view::words::Language;
+use yew::prelude::*;
+
+/// The name of the heading, which takes the focus when the buttons go.
+pub(super) const HEADING: &str = "puzzle-heading";
+
+#[derive(Clone, Copy)]
+pub(super) struct Side<'a> {
+    pub(super) view: &'a PuzzleView,
+    /// The titles of the built-in levels.
+    pub(super) titles: &'a [String],
+    pub(super) is_embedded: bool,
+    pub(super) language: Language,
+    pub(super) send: &'a Callback<PuzzleMsg>,
+}
+
+impl Side<'_> {
+    /// The level's name, the goal or the result, and the handler.
+    pub(super) fn task(self) -> Html {
+        let Self { view, language, .. } = self;
+        html! {
+            <div class="puzzle-task">
+                <div class="puzzle-name">
+                    <p>
+                        if let Some(position) = view.position {
+                            { say!(language, "puzzle-number", number = position + 1) }{ " · " }
+                        }
+                        { &view.frame.header.title }
+                    </p>
+                    if view.position.is_some() && !self.is_embedded { { levels(view.position, self.titles, language) } }
+                </div>
+                <div class="puzzle-goal" aria-live="polite">
+                    <h1 data-name={HEADING} tabindex="-1">{ &view.heading }</h1>
+                    if let Some(violation) = &view.violation { <p class="puzzle-violation">{ "✗ " }{ violation }</p> }
+                    <p class="puzzle-text">{ &view.text }</p>
+                    if let (Some((name, story)), Phase::Playing) = (view.moves.last(), view.phase) {
+                        <p class="puzzle-latest" aria-hidden="true"><b>{ name }</b>{ " · " }{ story }</p>
+                    }
+                </div>
+                if view.phase != Phase::Playing { { self.switch() } }
+                <div class="puzzle-rule algorithm">
+                    if let Some(listing) = &view.listing { { handler(listing, language) } }
+                    if let Some(sentence) = &view.without_rule { <p>{ sentence }</p> }
+                </div>
+            </div>
+        }
+    }
+
+    /// The moves so far, the hints, and the buttons that are no moves.
+    pub(super) fn game(self) -> Html {
+        let Self { view, language, .. } = self;
+        html! {
+            <div class="puzzle-game">
+                <h2>{ say!(language, "puzzle-moves") }</h2>
+                <p class="puzzle-score">{ &view.score }</p>
+                <div class="puzzle-history" role="log" tabindex="0" aria-label={say!(language, "puzzle-moves")}>
+                    if view.moves.is_empty() { { self.instructions() } }
+                    <ol>
+                        for (number, (name, story)) in (1..).zip(&view.moves) {
+                            <li><span>{ number }</span><b>{ name }</b><span>{ story }</span></li>
+                        }
+                    </ol>
+                </div>
+                <div class="puzzle-hints" role="status">
+                    if let Some(notice) = &view.notice { <p class="is-notice">{ notice }</p> }
+                    if view.phase == Phase::Playing {
+                        { for view.hints.iter().map(|hint| html! { <p>{ hint }</p> }) }
+                    }
+                </div>
+                { self.controls() }
+                { self.links() }
+            </div>
+        }
+    }
+
+    fn instructions(self) -> Html {
+        let buttons = self.view.servers.last().into_iter().flat_map(|(_, buttons)| buttons);
+        html! {
+            <div class="puzzle-help">
+                <p>{ say!(self.language, "puzzle-how") }</p>
+                <dl>
+                    for button in buttons {
+                        <dt>{ &button.label }</dt>
+                        <dd>{ &button.help }</dd>
+                    }
+                </dl>
+            </div>
+        }
+    }
+
+    fn switch(self) -> Html {
+        let is_correct = self.view.phase == Phase::Replay;
+        html! {
+            <div class="puzzle-switch">
+                <button aria-pressed={(!is_correct).to_string()} onclick={self.on_click(PuzzleMsg::ShowBroken)}>
+                    { say!(self.language, "puzzle-broken") }
+                </button>
+                <button aria-pressed={is_correct.to_string()} onclick={self.on_click(PuzzleMsg::ShowCorrect)}>
+                    { say!(self.language, "puzzle-correct") }
+                </button>
+            </div>
+        }
+    }
+
+    fn controls(self) -> Html {
+        let Self { view, language, .. } = self;
+        let hint = view.next_hint.unwrap_or(say!(language, "puzzle-show-solution"));
+        html! {
+            <div class="puzzle-controls">
+                { self.button(say!(language, "undo"), PuzzleMsg::Undo, view.can_undo) }
+                { self.button(say!(language, "start-again"), PuzzleMsg::StartAgain, !view.moves.is_empty()) }
+                if view.phase == Phase::Playing { { self.button(hint, PuzzleMsg::Hint, view.next_hint.is_some()) } }
+            </div>
+        }
+    }
+
+    /// The ways on: to the lab and the article, and after a win to the replay and the next level.
+    fn links(self) -> Html {
+        let Self { view, language, is_embedded, .. } = self;
+        let target = is_embedded.then_some("_blank");
+        let home = if is_embedded { ports::share_address() } else { String::new() };
+        let lab = format!("{}#{}", home.split('?').next().unwrap_or_default(), view.lab_link);
+
+        html! {
+            <div class="puzzle-links">
+                <a href={lab} {target}>{ say!(language, "puzzle-lab") }</a>
+                if let (Some(position), false) = (view.position, is_embedded) {
+                    <a href={article(LEVELS[position].lesson, language)}>{ say!(language, "puzzle-article") }</a>
+                    if view.phase == Phase::Replay { { onward(position, language) } }
+                }
+                if view.phase == Phase::Won {
+                    <button class="primary puzzle-onward" onclick={self.on_click(PuzzleMsg::ShowCorrect)}>
+                        { say!(language, "puzzle-replay") }
+                    </button>
+                }
+            </div>
+        }
+    }
+
+    fn button(self, label: &str, msg: PuzzleMsg, is_enabled: bool) -> Html {
+        html! { <button aria-disabled={(!is_enabled).to_string()} onclick={self.on_click(msg)}>{ label }</button> }
+    }
+
+    fn on_click(self, msg: PuzzleMsg) -> Callback<MouseEvent> {
+        self.send.reform(move |_| msg.clone())
+    }
+}
+
+/// The link to the next level, and from the last one to the exercises.
+fn onward(position: usize, language: Language) -> Html {
+    let (href, label) = match LEVELS.get(position + 1) {
+        Some(next) => (format!("#{}", Address::new(next.name, &[])), say!(language, "puzzle-next")),
+        None => ("#own".to_owned(), say!(language, "own-rules")),
+    };
+    html! { <a class="puzzle-onward" {href}>{ label }</a> }
+}
+
+/// The address of a lesson's article, or without the articles that of the lesson.
+fn article(lesson: &str, language: Language) -> String {
+    match ports::reachable_course(language) {
+        Some(folder) => format!("{folder}{lesson}.html"),
+        None => format!("#lesson/{lesson}"),
+    }
+}
+
+/// The links to all built-in levels.
+pub(super) fn levels(current: Option<usize>, titles: &[String], language: Language) -> Html {
+    let mut links = Vec::new();
+    for (position, (level, title)) in LEVELS.iter().zip(titles).enumerate() {
+        let is_solved = progress::is_solved(level.name);
+        let mut label =
+            format!("{} · {title}", say!(language, "puzzle-number", number = position + 1));
+        if is_solved {
+            label += &format!(" · {}", say!(language, "puzzle-solved"));
+        }
+
+        links.push(html! {
+            <a
+                href={format!("#{}", Address::new(level.name, &[]))}
+                class={is_solved.then_some("is-solved")}
+                aria-current={(current == Some(position)).then_some("page")}
+                aria-label={label.clone()}
+                title={label}
+            >
+                { position + 1 }
+            </a>
+        });
+    }
+    html! { <nav class="puzzle-levels" aria-label={say!(language, "puzzle-list")}>{ for links }</nav> }
+}
+
+fn handler(listing: &ListingView, language: Language) -> Html {
+    let end = listing.lines.iter().rposition(|line| line.state.is_reached());
+    html! {
+        <div class={classes!("handler", listing.has_values.then_some("has-values"))}>
+            <div class="handler-head"><b>{ &listing.title }</b></div>
+            { facts(&listing.input) }
+            <ol translate="no">
+                for (row, line) in listing.lines.iter().enumerate() {
+                    <li
+                        class={line_class(line, end == Some(row))}
+                        data-line={line.id.to_string()}
+                        data-depth={line.line.depth.to_string()}
+                    >
+                        <div class="handler-line">{ line_text(line, listing.has_values, language) }</div>
+                    </li>
+                }
+            </ol>
+        </div>
+    }
+}
