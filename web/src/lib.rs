@@ -27,6 +27,7 @@ mod single_file;
 mod site;
 mod split;
 mod tools;
+mod whole_player;
 mod workers;
 
 pub use root::run;

@@ -5,7 +5,7 @@ use crate::front::{self, Front};
 use crate::ports::{self, Listener};
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
-use crate::{flight, own, page, puzzle, shell, tools, workers};
+use crate::{flight, own, page, puzzle, shell, tools, whole_player, workers};
 use gloo_timers::callback::Timeout;
 use scenario::internal::has_lessons;
 use std::cell::{Cell, RefCell};
@@ -60,6 +60,7 @@ split!(
 
 /// Starts every playground of the document; in a worker, its task.
 pub fn run() {
+    whole_player::claim();
     if let Some(worker) = workers::Scope::current() {
         return spawn_local(async move {
             let work = if worker.has_engine() { user_server().await } else { search().await };

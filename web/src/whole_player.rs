@@ -1,0 +1,44 @@
+//! Keeps the player in few files.
+//!
+//! The splitter writes one file for each set of downloads that share code, and many small files compress badly. A
+//! download that is only used with the player therefore claims all of it. `tools` does not, because a search worker
+//! loads that alone.
+
+use crate::page;
+use crate::screen::Entry;
+use crate::split::split;
+use std::hint::black_box;
+
+const PLAYER: Entry = |element, _| page::open(element, None);
+
+split!(
+    card,
+    fn with_card() -> Entry {
+        PLAYER
+    }
+);
+split!(
+    algorithm,
+    fn with_algorithm() -> Entry {
+        PLAYER
+    }
+);
+split!(
+    import,
+    fn with_import() -> Entry {
+        PLAYER
+    }
+);
+split!(
+    puzzles,
+    fn with_puzzles() -> Entry {
+        PLAYER
+    }
+);
+
+/// Keeps the claims in the program. They never run, so nothing is downloaded.
+pub(crate) fn claim() {
+    let claims: [&dyn Future<Output = _>; 4] =
+        [&with_card(), &with_algorithm(), &with_import(), &with_puzzles()];
+    black_box(claims);
+}
