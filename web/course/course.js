@@ -102,7 +102,7 @@
   /** Lets the figures play, and fetches the player into the browser's cache, unless the reader saves data. */
   const loadPlayer = () => {
     const savesData = Reflect.get(navigator, 'connection')?.saveData || window.matchMedia('(prefers-reduced-data: reduce)').matches;
-    if (savesData || !document.querySelector('main:not(.manual) .steps') || location.protocol === 'file:') return;
+    if (savesData || !document.querySelector('main:not(.manual) .steps, .example raft-playground') || location.protocol === 'file:') return;
     loadElement();
     for (const file of ['', ...root.dataset.player?.split(' ') ?? []]) {
       fetch(HOME + file, { priority: 'low' }).then((response) => response.blob()).catch(() => {});
@@ -120,6 +120,21 @@
     });
   };
 
+  /** Copies a block of the manual; of a terminal's, only the commands. @param {HTMLElement} button */
+  const copy = async (button) => {
+    const code = button.closest('.source')?.querySelector('code');
+    if (!code) return;
+    const commands = [...code.querySelectorAll('.command')].map((it) => it.textContent);
+    try {
+      await navigator.clipboard.writeText(commands.join('\n') || code.innerText);
+      button.textContent = 'Copied';
+    } catch {
+      window.getSelection()?.selectAllChildren(code);
+      button.textContent = 'Press Ctrl+C';
+    }
+    setTimeout(() => button.replaceChildren('Copy'), 2000);
+  };
+
   const toggleTheme = () => {
     const isDark = root.dataset.theme === 'dark' || root.dataset.theme !== 'light' && window.matchMedia('(prefers-color-scheme: dark)').matches;
     root.dataset.theme = isDark ? 'light' : 'dark';
@@ -132,6 +147,7 @@
     const { target } = event;
     if (!(target instanceof HTMLElement)) return;
     if (target.matches('.theme')) toggleTheme();
+    if (target.matches('.copy')) copy(target);
     if (target.matches('.side a')) closeMenu();
     if (target.matches('dialog') || target.closest('dialog :is(a, button)')) target.closest('dialog')?.close();
     if (target.closest('.site-search')) {

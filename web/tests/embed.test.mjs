@@ -576,7 +576,7 @@ test('the gallery shows what it says, names every panel and lesson, and its form
   assert.deepEqual(options.filter((name) => !attributes.includes(name)), []);
   const same = await page.evaluate(() => [...document.querySelectorAll('section raft-playground')].every((element) => {
     const made = Object.assign(document.createElement('template'), { innerHTML: element.nextElementSibling.textContent }).content.firstChild;
-    return [...made.attributes].every(({ name, value }) => element.getAttribute(name) === value) && made.innerHTML === element.innerHTML;
+    return [...made.attributes].every(({ name, value }) => element.getAttribute(name) === value) && made.innerHTML === element.innerHTML.replace(element.querySelector('.raft-task')?.outerHTML, '');
   }));
   assert.ok(same);
   // The form knows as many panels and lessons as the page.

@@ -52,7 +52,7 @@ pub fn build(folder: &Path, url: Option<&str>) -> Outcome {
     write(folder, "index.html", site.playground()?.as_bytes())
 }
 
-/// Writes one article, the manual and the indexes again.
+/// Writes one article or the `manual`, and the indexes, again.
 ///
 /// # Errors
 /// The mistakes in that article, each with its file and line.
@@ -73,7 +73,10 @@ fn write_pages(
     manual: &Manual,
     only: Option<&str>,
 ) -> Outcome {
-    manual.write(folder, catalog, site)?;
+    // The manual's plots take seconds, for which the author of an article need not wait.
+    if only.is_none_or(|name| name == "manual") {
+        manual.write(folder, catalog, site)?;
+    }
     for edition in &catalog.0 {
         let path = site::page_address(edition.texts.language, None) + "search.json";
         write(folder, &path, search::index(edition, manual).as_bytes())?;

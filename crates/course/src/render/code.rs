@@ -1,7 +1,5 @@
-//! Code blocks: the name of a file, the link that opens a scenario, and the pseudocode of a handler.
+//! Code blocks: the name of a file, and the pseudocode of a handler.
 
-use super::context::Context;
-use figure::internal::percent_encode;
 use listing::internal::{Handler, Row};
 use maud::{Markup, html};
 use sim::Settings;
@@ -10,19 +8,6 @@ use sim::Settings;
 pub(super) fn file_name(info: &str) -> Markup {
     let quoted = info.split_once("title=\"").and_then(|(_, rest)| rest.split_once('"'));
     html! { @if let Some((name, _)) = quoted { p.file-name { (name) } } }
-}
-
-/// The link to the lab, if the block holds a complete scenario: alone, or in an example of Markdown.
-pub(super) fn lab_link(code: &str, context: Context<'_>) -> Markup {
-    let lines = code.lines().skip_while(|line| line.trim() != "raft-scenario 1");
-    let lines: Vec<&str> = lines.take_while(|line| !line.trim().starts_with("```")).collect();
-    let text = lines.join("\n");
-    if !context.is_manual || scenario::internal::parse_built_in(&text).is_err() {
-        return html! {};
-    }
-
-    let address = context.playground(&format!("scenario/{};text", percent_encode(&text)));
-    html! { p.in-lab { a href=(address) { (context.texts.get("open-lab")) } } }
 }
 
 /// The lines that the lab shows for a handler, with the default settings.

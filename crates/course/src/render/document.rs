@@ -16,6 +16,8 @@ const HEADER: &str = include_str!("../../../../web/styles/site.css");
 const WEBSITE: &str = include_str!("../../../../web/course/website.css");
 const FIGURES: &str = include_str!("../../../../web/course/figures.css");
 const SCRIPT: &str = include_str!("../../../../web/course/course.js");
+/// The additions for the pages of the manual.
+const MANUAL_STYLE: &str = include_str!("../../../../web/course/manual.css");
 const ICON: &str = "data:image/svg+xml,%3Csvg%20xmlns='http://www.w3.org/2000/svg'%20viewBox='0%200%2032%2032'%3E\
     %3Cpath%20fill='none'%20stroke='%238a9099'%20stroke-width='2'%20d='M16%208%207%2024h18Z'/%3E\
     %3Cg%20fill='%2356b4e9'%3E%3Ccircle%20cx='7'%20cy='24'%20r='5'/%3E%3Ccircle%20cx='25'%20cy='24'%20r='5'/%3E%3C/g%3E\
@@ -35,12 +37,16 @@ pub(crate) struct Head<'a> {
 }
 
 pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
-    let style = compact(TOKENS)
+    let mut style = compact(TOKENS)
         + &compact(STYLE)
         + &compact(HEADER)
         + &compact(WEBSITE)
         + &compact(FIGURES)
         + &adaptive_colours(&body.0, figure::CLASS);
+    if body.0.contains("<main class=\"manual") {
+        style += &compact(MANUAL_STYLE);
+    }
+
     let script = compact(SCRIPT);
     let page = html! {
         (DOCTYPE)

@@ -1,6 +1,7 @@
 //! Markdown as HTML, with each link checked.
 
 use super::context::Context;
+use super::example::example;
 use super::{code, runs};
 use crate::article::{Text, decoded};
 use crate::{Outcome, files, lesson};
@@ -17,22 +18,22 @@ const EXTERNAL: [&str; 3] = ["https://", "http://", "mailto:"];
 
 pub(super) fn markup(text: &Text, context: Context<'_>) -> Outcome<Markup> {
     let mut events = Vec::new();
-    let mut code_start = 0;
-    for (position, (event, line)) in text.0.iter().enumerate() {
-        if let Event::Start(Tag::CodeBlock(kind)) = event {
-            code_start = position;
-            if let CodeBlockKind::Fenced(info) = kind {
-                events.push(Event::Html(code::file_name(info).0.into()));
+    let mut written = text.0.iter();
+    while let Some((event, line)) = written.next() {
+        if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = event {
+            if context.is_manual {
+                let inside = written
+                    .by_ref()
+                    .take_while(|(event, _)| *event != Event::End(TagEnd::CodeBlock));
+                let code = Text(inside.cloned().collect()).plain();
+                events.push(Event::Html(example(info, &code, *line, context)?.0.into()));
+                continue;
             }
+            events.push(Event::Html(code::file_name(info).0.into()));
         }
 
         let translated = translate(event.clone(), context);
         events.push(translated.map_err(|why| context.article.error(*line, why))?);
-
-        if *event == Event::End(TagEnd::CodeBlock) {
-            let code = Text(text.0[code_start..position].to_vec()).plain();
-            events.push(Event::Html(code::lab_link(&code, context).0.into()));
-        }
     }
 
     let mut html = String::new();

@@ -12,12 +12,23 @@ use view::internal::failover::{Options, Report, Study, obstacle_reason};
 use view::internal::measures::figure::{NARROW, WIDE};
 
 /// The studies so far. All languages of an article have the same, and each takes seconds in a development build.
-static STUDIES: Mutex<Vec<(Scenario, Arc<Study>)>> = Mutex::new(Vec::new());
+static STUDIES: Mutex<Vec<(Scenario, u32, Arc<Study>)>> = Mutex::new(Vec::new());
 
 /// The figure for a scenario file. Its `compare` line gives a second curve.
 pub(super) fn figure(file: &str, caption: Option<Markup>, context: Context<'_>) -> Outcome<Markup> {
     let path = context.article.beside(file);
-    let study = study(checked_scenario(&read_text(&path)?, &path, 0)?)?;
+    let scenario = checked_scenario(&read_text(&path)?, &path, 0)?;
+    of_scenario(scenario, Options::default().seeds, caption, context)
+}
+
+/// The figure for so many runs of a scenario.
+pub(super) fn of_scenario(
+    scenario: Scenario,
+    seeds: u32,
+    caption: Option<Markup>,
+    context: Context<'_>,
+) -> Outcome<Markup> {
+    let study = study(scenario, seeds)?;
     let fragment = study.fragment().ok_or("expected a run that fits into a link")?;
 
     let language = context.texts.language;
@@ -44,27 +55,29 @@ pub(super) fn figure(file: &str, caption: Option<Markup>, context: Context<'_>) 
 }
 
 /// The study of a scenario, with the trials of its variants. A figure has no table of sites.
-fn study(scenario: Scenario) -> Outcome<Arc<Study>> {
+fn study(scenario: Scenario, seeds: u32) -> Outcome<Arc<Study>> {
     let mut studies = STUDIES.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some((_, study)) = studies.iter().find(|(known, _)| *known == scenario) {
+    if let Some((.., study)) =
+        studies.iter().find(|(known, count, _)| *known == scenario && *count == seeds)
+    {
         return Ok(Arc::clone(study));
     }
 
-    let mut options = Options::default();
+    let mut options = Options { seeds, ..Options::default() };
     if let Some(comparison) = scenario.teaching.comparison {
         options.changes.push(comparison.change);
         options.from = comparison.from;
     }
-    let seeds = options.seeds as usize;
     let mut study =
         Study::new(&scenario, options).map_err(|it| obstacle_reason(it, Language::ENGLISH))?;
 
     study.series.truncate(study.variants().len());
     for series in &mut study.series {
-        series.trials = (0..seeds).map(|position| series.plan.play(position, false)).collect();
+        series.trials =
+            (0..seeds as usize).map(|position| series.plan.play(position, false)).collect();
     }
 
     let study = Arc::new(study);
-    studies.push((scenario, Arc::clone(&study)));
+    studies.push((scenario, seeds, Arc::clone(&study)));
     Ok(study)
 }

@@ -24,7 +24,6 @@ impl Job {
         if SHARED.iter().any(|folder| file.starts_with(folder)) {
             return Some(Self::All);
         }
-        // Every job writes the manual, so this one needs no article.
         if file.starts_with("docs") {
             return Some(Self::One("manual".to_owned()));
         }
