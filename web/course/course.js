@@ -141,6 +141,12 @@
     keep('raft-playground.theme', root.dataset.theme);
   };
 
+  /** Goes on to the page that now has the text of this address. */
+  const followMove = () => {
+    const link = document.getElementById(location.hash.slice(1))?.closest('.moved') ?? document.querySelector('.successor');
+    if (link instanceof window.HTMLAnchorElement) location.replace(link.pathname + location.hash);
+  };
+
   const closeMenu = () => document.querySelector('.site-menu')?.removeAttribute('open');
 
   addEventListener('click', (event) => {
@@ -169,6 +175,7 @@
     for (const fold of document.querySelectorAll('.steps .fold')) fold.toggleAttribute('open', true);
   });
   addEventListener('click', keepEarlyClick);
+  for (const type of ['DOMContentLoaded', 'hashchange']) addEventListener(type, followMove);
   addEventListener('pageshow', markFinished);
   addEventListener('load', () => {
     watchSteps();

@@ -1,4 +1,4 @@
-//! Code in a link: its differences from the template. `docs/link-format.md` has the format.
+//! Code in a link: its differences from the template. `docs/link-encoding.md` has the format.
 
 /// The most bytes of code.
 pub(crate) const LONGEST_CODE: usize = 1 << 16;

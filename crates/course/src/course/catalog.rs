@@ -111,7 +111,7 @@ impl Edition {
             name: "glossary",
             chapter,
             lesson: None,
-            article: glossary::article(&texts),
+            article: glossary::article(&texts)?,
         });
         Ok(Self { texts, entries })
     }

@@ -1,15 +1,20 @@
 //! The glossary of a language, as an article.
 
+use super::site::docs_folder;
+use crate::Outcome;
 use crate::article::{Article, Block, Heading, Kind, Text};
 use crate::render::term_name;
 use crate::texts::Texts;
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use scenario::{Language, Word};
 
+/// The glossary for readers of the repository. A test writes its Raft terms from the same table.
+pub(super) const FILE: &str = "glossary.md";
+
 /// The terms that the articles use, but the lab does not explain.
 const FURTHER_TERMS: [&str; 4] = ["commit index", "quorum", "lease", "linearizability"];
 
-pub(super) fn article(texts: &Texts) -> Article {
+pub(super) fn article(texts: &Texts) -> Outcome<Article> {
     let language = texts.language;
     let mut terms = Vec::new();
     for word in Word::ALL {
@@ -40,8 +45,20 @@ pub(super) fn article(texts: &Texts) -> Article {
         blocks.push(Block { line: 0, kind: Kind::Prose(paragraph(definition)) });
     }
 
+    if language == Language::ENGLISH {
+        blocks.extend(playground_terms()?);
+    }
+
     let title = texts.get("short.glossary").to_owned();
-    Article { file: None, title, opening: Text::literal(texts.get("glossary-about")), blocks }
+    Ok(Article { file: None, title, opening: Text::literal(texts.get("glossary-about")), blocks })
+}
+
+/// The terms that only the manual uses, which is English.
+fn playground_terms() -> Outcome<impl Iterator<Item = Block>> {
+    let blocks = Article::read(&docs_folder().join(FILE))?.blocks.into_iter();
+    Ok(blocks.skip_while(
+        |block| !matches!(&block.kind, Kind::Heading(heading) if heading.id == "playground-terms"),
+    ))
 }
 
 fn paragraph(words: &str) -> Text {

@@ -1,8 +1,10 @@
 //! The manual: the files that `docs/README.md` lists, as pages of the website.
 
 use super::catalog::Catalog;
+use super::glossary;
 use super::header::{Header, side_link};
-use super::site::{Site, repository};
+use super::moved::{self, MOVED};
+use super::site::{Site, docs_folder};
 use crate::article::{Article, Kind, Text, decoded};
 use crate::render::document::{self, Head};
 use crate::render::{self, Context};
@@ -10,15 +12,18 @@ use crate::texts::Texts;
 use crate::{Outcome, files};
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Event, Tag, TagEnd};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use view::internal::Section;
 
 /// The way from a page to the playground.
 const HOME: &str = "../";
 /// The list of contents.
 const CONTENTS: &str = "README.md";
+/// The id of its heading above the pages that users do not need.
+const CONTRIBUTORS: &str = "for-contributors";
 /// The links out of `docs` that have a page on the website.
 const GALLERY: &str = "../web/gallery";
+const TYPES: &str = "../web/embed.d.ts";
 const ARTICLES: &str = "../crates/scenario/lessons/";
 
 /// The pages, with the list of contents first.
@@ -28,11 +33,16 @@ pub(super) struct Manual(Vec<Guide>);
 pub(super) struct Guide {
     file: String,
     pub(super) article: Article,
+    pub(super) is_for_contributors: bool,
 }
 
 impl Guide {
-    fn read(file: &str) -> Outcome<Self> {
-        Ok(Self { file: file.to_owned(), article: Article::read(&folder().join(file))? })
+    fn read(file: &str, is_for_contributors: bool) -> Outcome<Self> {
+        Ok(Self {
+            file: file.to_owned(),
+            article: Article::read(&docs_folder().join(file))?,
+            is_for_contributors,
+        })
     }
 
     /// The paths of its pictures, below `docs`.
@@ -61,12 +71,19 @@ impl Guide {
 
 impl Manual {
     pub(super) fn read() -> Outcome<Self> {
-        let contents = Guide::read(CONTENTS)?;
+        let contents = Guide::read(CONTENTS, false)?;
         let mut guides = Vec::new();
+        let mut is_for_contributors = false;
         for block in &contents.article.blocks {
+            if let Kind::Heading(heading) = &block.kind {
+                is_for_contributors = heading.id == CONTRIBUTORS;
+            }
             let Kind::Prose(text) = &block.kind else { continue };
-            for (_, file) in links(text).into_iter().filter(|(_, file)| file != GALLERY) {
-                guides.push(Guide::read(&file)?);
+            for (_, file) in links(text)
+                .into_iter()
+                .filter(|(_, file)| file != GALLERY && file != glossary::FILE)
+            {
+                guides.push(Guide::read(&file, is_for_contributors)?);
             }
         }
 
@@ -87,10 +104,11 @@ impl Manual {
                 files::write(
                     to,
                     &format!("manual/{picture}"),
-                    &files::read(&folder().join(picture))?,
+                    &files::read(&docs_folder().join(picture))?,
                 )?;
             }
         }
+        files::write(to, "manual/glossary.html", self.former_glossary(catalog)?.as_bytes())?;
         files::write(to, "manual/gallery.html", self.gallery(to, catalog)?.as_bytes())
     }
 
@@ -109,13 +127,30 @@ impl Manual {
 
         let body = html! {
             (self.header(&guide.file, article, catalog)?)
-            main.manual { (render::body(context, &html! {})?) }
+            main.manual { (render::body(context, &html! {})?) (self.moved_links(&guide.file, article)) }
             footer { p { (texts.get("source-file")) " " code { "docs/" (guide.file) } } }
         };
         let extra = html! {
             @if let Some(address) = site.absolute(&guide.path()) { link rel="canonical" href=(address); }
         };
         Ok(framed(&article.title, &article.opening.plain(), texts, extra, &body))
+    }
+
+    fn moved_links(&self, file: &str, article: &Article) -> Markup {
+        let successor = self.0.iter().find(|guide| MOVED.contains(&(file, &guide.file)));
+        html! { @if let Some(new) = successor { (moved::links(article, &new.article, &new.page_name())) } }
+    }
+
+    /// The page at a released address, which leads to the website's one glossary.
+    fn former_glossary(&self, catalog: &Catalog) -> Outcome<String> {
+        let body = html! {
+            main.manual {
+                a.successor href=(self.resolve(glossary::FILE, catalog)?) { "Open the glossary" }
+                (self.moved_links(glossary::FILE, &Article::default()))
+            }
+        };
+        let extra = html! { meta name="robots" content="noindex"; };
+        Ok(framed("Moved", "", &catalog.0[0].texts, extra, &body))
     }
 
     /// The player's gallery, within the website. The player keeps its own, which needs no other page.
@@ -126,7 +161,7 @@ impl Manual {
 
         let body = html! {
             (self.header(GALLERY, &Article::default(), catalog)?)
-            main.manual.gallery { (PreEscaped(main.replace("href=\"./\"", "href=\"../\""))) }
+            main.manual.gallery { (PreEscaped(main.replace("href=\"./", "href=\"../"))) }
         };
         let extra = html! {
             // The names of its files have the version of the build.
@@ -156,12 +191,16 @@ impl Manual {
             .markup())
     }
 
-    /// The address of a link in `docs`. It is empty for a file of the repository whose address is not known.
+    /// The address of a link in `docs`. A file of the repository that the website lacks is an error.
     fn resolve(&self, link: &str, catalog: &Catalog) -> Outcome<String> {
         if link == GALLERY {
             return Ok("gallery.html".to_owned());
         }
-        if let Some(article) = link.strip_prefix(ARTICLES).filter(|it| it.contains(".md")) {
+        if link == TYPES {
+            return Ok(format!("{HOME}embed.d.ts"));
+        }
+        if link.starts_with(ARTICLES) || link.starts_with(glossary::FILE) {
+            let article = link.trim_start_matches(ARTICLES);
             return Ok(format!("{HOME}course/en/{}", catalog.resolve(article, &catalog.0[0])?));
         }
 
@@ -173,18 +212,11 @@ impl Manual {
             {
                 Ok(guide.page_name() + fragment)
             }
-            None if folder().join(file).exists() => Ok(repository()
-                .map(|url| format!("{url}/blob/HEAD/docs/{link}"))
-                .unwrap_or_default()),
             Some(_) | None => {
                 Err(format!("expected a file or its section, such as lab.md#install, found {link}"))
             }
         }
     }
-}
-
-fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs")
 }
 
 fn framed(title: &str, description: &str, texts: &Texts, extra: Markup, body: &Markup) -> String {
@@ -219,17 +251,17 @@ mod tests {
             manual.page(guide, &catalog, &Site::new(String::new(), None).unwrap()).unwrap();
         }
 
-        let files = std::fs::read_dir(folder())
+        let files = std::fs::read_dir(docs_folder())
             .unwrap()
             .map(|it| it.unwrap().file_name().into_string().unwrap());
         let mut omitted: Vec<_> = files
             .filter(|file| file.ends_with(".md") && manual.0.iter().all(|it| it.file != *file))
             .collect();
         omitted.sort();
-        assert_eq!(omitted, ["layout.md", "map.md"]);
+        assert_eq!(omitted, ["glossary.md", "layout.md", "map.md"]);
 
         assert_eq!(manual.resolve("embed.md#mkdocs", &catalog).unwrap(), "embed.html#mkdocs");
-        for link in ["embed.md#mkdoc", "embeds.md", "../crates/nothing"] {
+        for link in ["embed.md#mkdoc", "embeds.md", "../crates/nothing", "../README.md"] {
             assert!(manual.resolve(link, &catalog).is_err(), "{link}");
         }
     }

@@ -6,6 +6,7 @@ mod guides;
 mod header;
 mod index;
 mod manual;
+mod moved;
 mod pages;
 mod preview;
 mod search;

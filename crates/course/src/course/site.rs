@@ -5,6 +5,7 @@ use maud::html;
 use scenario::Language;
 use static_host::internal::folder_url;
 use std::env;
+use std::path::{Path, PathBuf};
 
 /// The way from a page to the playground.
 pub(crate) const HOME: &str = "../../";
@@ -34,6 +35,11 @@ pub(crate) fn page_address(language: Language, lesson: Option<&str>) -> String {
 /// The file of a lesson's preview image, or of the playground's.
 pub(crate) fn preview_path(lesson: Option<&str>) -> String {
     format!("course/previews/{}.png", lesson.unwrap_or("playground"))
+}
+
+/// The folder with the files of the manual.
+pub(super) fn docs_folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs")
 }
 
 /// The address of the repository, if GitHub Actions builds the site.

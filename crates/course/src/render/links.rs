@@ -41,7 +41,7 @@ pub(super) fn markup(text: &Text, context: Context<'_>) -> Outcome<Markup> {
     Ok(PreEscaped(if context.is_manual { for_manual(html, text, context) } else { html }))
 }
 
-/// Adds what the library has no events for: tables scroll, pictures load lazily, and a link may lack an address.
+/// Adds what the library has no events for: tables scroll, and pictures load lazily.
 fn for_manual(mut html: String, text: &Text, context: Context<'_>) -> String {
     for (event, _) in &text.0 {
         if let Event::Start(Tag::Image { dest_url, .. }) = event
@@ -56,7 +56,6 @@ fn for_manual(mut html: String, text: &Text, context: Context<'_>) -> String {
 
     html.replace("<table>", "<div class=\"scrolls\" tabindex=\"0\"><table>")
         .replace("</table>", "</table></div>")
-        .replace("<a href=\"\">", "<a>")
 }
 
 #[allow(clippy::wildcard_enum_match_arm, reason = "the library's other events need no change")]

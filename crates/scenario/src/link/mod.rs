@@ -1,4 +1,4 @@
-//! A script and a moment of its run as the fragment of a URL; `docs/link-format.md` specifies it.
+//! A script and a moment of its run as the fragment of a URL; `docs/link-encoding.md` specifies it.
 //!
 //! Invariant: a link says all that its run depends on. What it leaves out is what format 1 says it
 //! is, not what an engine's defaults happen to be.

@@ -254,8 +254,8 @@ fn the_tables_are_what_the_rows_say() {
         ("scenario-format.md", "verbs", verbs()),
         ("scenario-format.md", "facts", facts()),
         ("scenario-format.md", "properties", properties()),
-        ("link-format.md", "settings", fields()),
-        ("link-format.md", "verbs", weights()),
+        ("link-encoding.md", "settings", fields()),
+        ("link-encoding.md", "verbs", weights()),
         ("rules.md", "rules", rules()),
         ("glossary.md", "words", words()),
     ] {

@@ -135,7 +135,7 @@ fn of_base64(text: &str) -> Vec<u8> {
     bytes
 }
 
-/// CRC-16/IBM-3740, as `docs/link-format.md` says: damage behind it must be seen by the reader itself.
+/// CRC-16/IBM-3740, as `docs/link-encoding.md` says: damage behind it must be seen by the reader itself.
 fn checked(body: &[u8]) -> Vec<u8> {
     let sum = body.iter().fold(0xffff_u16, |sum, byte| {
         (0..8).fold(sum ^ u16::from(*byte) << 8, |sum, _| {

@@ -366,7 +366,7 @@ fn corpus_line(link: &ShareLink) -> String {
     format!("{text} {:08x} {}", link.digest, link.script.acts.len())
 }
 
-/// The example that `docs/link-format.md` works out.
+/// The example that `docs/link-encoding.md` works out.
 #[test]
 fn the_example_of_the_specification_is_this_link() {
     let scenario =
@@ -376,7 +376,7 @@ fn the_example_of_the_specification_is_this_link() {
     let link = ShareLink { script, moment, engine: 1, digest: 0x0123_abcd, lesson: None };
     let text = link::encode(&link).unwrap();
     let hex: Vec<String> = opened(&text).iter().map(|byte| format!("{byte:02x}")).collect();
-    let name = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/link-format.md");
+    let name = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/link-encoding.md");
     let specification = std::fs::read_to_string(name).unwrap();
     for part in [&hex.join(" "), &text] {
         assert!(specification.contains(part.as_str()), "the specification should say {part}");

@@ -1,7 +1,7 @@
 //! The promise to programs that were written against the last release: they still compile.
 //!
 //! The `api` crate compares the public items with those of the release, and the integration tests of the
-//! release are compiled against today's crates. `docs/compatibility.md` has the rules.
+//! release are compiled against today's crates. `docs/api-rules.md` has the rules.
 
 use super::verdict::Verdict;
 use crate::tree::Tree;
