@@ -207,7 +207,8 @@ try {
   await start({ module_or_path: program });
   const { pressed } = root.dataset;
   if (pressed) /** @type {HTMLElement | undefined} */ (document.querySelectorAll('.front button')[Number(pressed)])?.click();
-  // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so it needs an opt-in.
+  // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so a test opts in
+  // by setting `offlineWorker` to `worker.js?offline`.
   const worker = location.protocol === 'https:' ? 'worker.js' : Reflect.get(globalThis, 'offlineWorker');
   if (worker && !isFramed && !run) installWorker(url(worker)).catch(() => {});
 } catch (error) {
