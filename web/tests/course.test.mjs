@@ -226,7 +226,7 @@ test('the first screen and Share link to the course, and a copy of the player do
     await page.route('**/index.htm', (route) => route.fulfill({ contentType: 'text/html', body: read('index.htm') }));
     await page.goto(`${here.dist.url}${file}#start`);
     await page.locator('.front:not(.is-painted)').waitFor();
-    assert.equal(await page.getByRole('link', { name: 'Manual' }).count(), count);
+    assert.equal(await page.getByRole('link', { name: 'Docs' }).count(), count);
     await page.evaluate(() => { location.hash = '#lesson/snapshots'; });
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     await page.getByRole('textbox', { name: 'Link', exact: true }).waitFor();
