@@ -149,20 +149,47 @@
 
   const closeMenu = () => document.querySelector('.site-menu')?.removeAttribute('open');
 
+  /** Opens the search for the playground, which has none of its own. Closing it without a result returns there. */
+  const openLinkedSearch = () => {
+    const dialog = document.querySelector('dialog');
+    if (!dialog || location.hash !== '#search' || document.getElementById('search')) return;
+    dialog.addEventListener('close', () => dialog.returnValue || history.back(), { once: true });
+    openSearch();
+  };
+
+  /** @param {KeyboardEvent} event */
+  const onKey = (event) => {
+    const { key, target } = event;
+    if (key === 'Escape') closeMenu();
+    if (event.isComposing || !document.querySelector('dialog')) return;
+
+    if (target instanceof window.HTMLInputElement) {
+      // Enter opens the first result, as soon as there is one.
+      const dialog = target.closest('dialog');
+      if (key !== 'Enter' || !dialog) return;
+      event.preventDefault();
+      dialog.dataset.entered = target.value;
+      target.dispatchEvent(new window.Event('input'));
+    } else if (key === '/' || key === 'k' && (event.ctrlKey || event.metaKey)) {
+      event.preventDefault();
+      openSearch();
+    }
+  };
+
   addEventListener('click', (event) => {
     const { target } = event;
     if (!(target instanceof HTMLElement)) return;
     if (target.matches('.theme')) toggleTheme();
     if (target.matches('.copy')) copy(target);
     if (target.matches('.side a')) closeMenu();
-    if (target.matches('dialog') || target.closest('dialog :is(a, button)')) target.closest('dialog')?.close();
+    if (target.matches('dialog') || target.closest('dialog :is(a, button)')) target.closest('dialog')?.close(target.closest('a')?.href);
     if (target.closest('.site-search')) {
       event.preventDefault();
       openSearch();
     }
   });
-  addEventListener('keydown', ({ key }) => key === 'Escape' && closeMenu());
-  addEventListener('DOMContentLoaded', () => location.hash === '#search' && !document.getElementById('search') && openSearch());
+  addEventListener('keydown', onKey);
+  addEventListener('DOMContentLoaded', openLinkedSearch);
 
   root.dataset.theme = recall('raft-playground.theme') ?? '';
   // The playground opens in the language of the page, also in a new tab.

@@ -23,12 +23,6 @@ function load(language) {
   return search;
 }
 
-/** The results in the page's language; without any, the English ones, which include the manual. @param {string} query */
-async function find(query) {
-  const results = (await load(document.documentElement.lang))(query);
-  return results.length > 0 || !/[a-z]{2}/i.test(query) ? results : (await load('en'))(query);
-}
-
 /** @param {string} tag @param {(Node | string)[]} children */
 function element(tag, ...children) {
   const created = document.createElement(tag);
@@ -58,7 +52,7 @@ function link(result) {
   return created;
 }
 
-/** Moves the focus between the field and the results, or opens the first. @param {KeyboardEvent} event @param {HTMLElement[]} stops */
+/** Moves the focus between the field and the results. @param {KeyboardEvent} event @param {HTMLElement[]} stops */
 function navigate(event, stops) {
   // These keys also choose the letters of Chinese and Korean input.
   if (event.isComposing) return;
@@ -67,9 +61,6 @@ function navigate(event, stops) {
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
     event.preventDefault();
     stops.at((position + (event.key === 'ArrowDown' ? 1 : -1)) % stops.length)?.focus();
-  } else if (event.key === 'Enter' && position === 0) {
-    event.preventDefault();
-    stops[1]?.click();
   }
 }
 
@@ -83,13 +74,17 @@ export function connect(dialog) {
 
   const update = async () => {
     const query = input.value;
-    const results = await find(query).catch(() => undefined);
+    const results = await load(document.documentElement.lang).then((search) => search(query)).catch(() => undefined);
     if (query !== input.value) return;
 
     list.replaceChildren(...(results ?? []).slice(0, MAX_RESULTS).map(link));
     if (!results) status.textContent = failed;
     else if (results.length > 0) status.textContent = `${count} ${list.childElementCount}`;
     else status.textContent = query.trim() ? none : '';
+
+    // `course.js` notes an Enter that came before the results.
+    if (dialog.dataset.entered === query) list.querySelector('a')?.click();
+    delete dialog.dataset.entered;
   };
 
   input.oninput = update;

@@ -1,7 +1,7 @@
 // The header, the manual and the search, which join the screens into one website.
 
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { DIST, openPage, together } from './support/browser.mjs';
@@ -77,7 +77,7 @@ test('each link from a tool has its section in the manual', () => {
 test('the manual fits a phone, and its scenarios open in the lab', async (t) => {
   const watched = await open(t, 'manual/', { width: 390 });
   const { page } = watched;
-  for (const file of readdirSync(join(DIST, 'manual')).filter((it) => it.endsWith('.html') && it !== 'gallery.html')) {
+  for (const file of readdirSync(join(DIST, 'manual')).filter((it) => it.endsWith('.html') && !['gallery.html', 'glossary.html'].includes(it))) {
     await page.goto(`${here.dist.url}manual/${file}`);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, file);
   }
@@ -90,7 +90,7 @@ test('the manual fits a phone, and its scenarios open in the lab', async (t) => 
   assert.deepEqual([watched.consoleErrors, watched.violations], [[], []]);
 });
 
-test('the search loads only when it opens, works by keyboard, and falls back to English', async (t) => {
+test('the search loads only when it opens, works by keyboard, and includes the manual', async (t) => {
   const watched = await open(t, 'course/ko/');
   const { page, requests } = watched;
   assert.deepEqual(requests.filter((it) => it.url.includes('search')), []);
@@ -120,4 +120,86 @@ test('at least 33 of 36 typical queries have their page among the first three re
 
   t.diagnostic(`missed: ${missed.map((it) => it[1])}`);
   assert.ok(queries.length - missed.length >= 33);
+});
+
+test('the search takes synonyms and half words, and ranks the pages for contributors last', async () => {
+  const { searchIn } = await import(`data:text/javascript,${encodeURIComponent(read('course/search.js'))}`);
+  const [english, chinese] = ['en', 'zh'].map((code) => searchIn(JSON.parse(read(`course/${code}/search.json`))));
+  const ids = (query) => english(query).map(({ section }) => section.id);
+
+  assert.deepEqual(ids('node failure'), ids('server failure'));
+  for (const query of ['datacenter', 'data centers', 'datacen']) assert.match(ids(query)[0], /two-data-centres/, query);
+  for (const word of ['availability', 'linearizability', 'installation', 'configuration', 'behavior']) {
+    for (let length = 4; length <= word.length; length += 1) assert.ok(ids(word.slice(0, length)).length > 0, word.slice(0, length));
+  }
+  assert.match(chinese('raft-lab')[0].section.id, /^manual\/lab\.html/);
+  assert.match(ids('checksum').at(-1), /link-encoding/);
+});
+
+test('a slash opens the search, and an early Enter waits for its result', async (t) => {
+  const { page } = await open(t, 'manual/scenario-format.html#limits');
+  assert.equal((await page.locator('.site').boundingBox()).y, 0);
+
+  let release;
+  const held = new Promise((resolve) => { release = resolve; });
+  await page.route('**/search.js', (route) => held.then(() => route.continue()));
+  await page.keyboard.type('/mkdocs\n');
+  release();
+  await page.waitForURL(/embed\.html#mkdocs$/);
+});
+
+test('Escape returns from the search to the lesson view', async (t) => {
+  const { page } = await open(t, '#lesson/snapshots;step.2', { ready: '.is-lesson' });
+  await page.getByRole('link', { name: 'Search' }).click();
+  await page.locator('dialog.search[open]').waitFor();
+  await page.keyboard.press('Escape');
+  await page.locator('.is-lesson').getByText('2 of 6').waitFor();
+});
+
+test('no static page has a dead link', () => {
+  const pages = readdirSync(DIST, { recursive: true }).filter((it) => /^(course|manual)\/.*\.html$/.test(it));
+  const texts = new Map(pages.map((path) => [path, read(path)]));
+  const isAlive = (link, from) => {
+    const { origin, pathname, hash } = new URL(link, `http://site/${from}`);
+    const path = pathname.replace(/\/$/, '/index.html').slice(1);
+    if (origin !== 'http://site') return true;
+    if (!texts.has(path)) return existsSync(join(DIST, path));
+    return ['', '#search'].includes(hash) || texts.get(path).includes(`id="${decodeURIComponent(hash.slice(1))}"`);
+  };
+  assert.deepEqual(['lab.html#install', 'lab.html#instal', 'embed.d.ts'].map((it) => isAlive(it, 'manual/')), [true, false, false]);
+
+  const dead = [];
+  for (const [path, text] of texts) {
+    for (const [tag] of text.matchAll(/<(a|img)( [^>]*)?>/g)) {
+      const link = / (?:href|src)="([^"]+)"/.exec(tag)?.[1];
+      if (!link || !isAlive(link, path)) dead.push(`${path}: ${tag}`);
+    }
+  }
+  assert.deepEqual(dead, []);
+});
+
+test('the released address of a moved section leads to its text', async (t) => {
+  const { page } = await open(t, 'manual/');
+  for (const [old, heading] of [
+    ['link-format.html#bytes', 'Bytes'], ['compatibility.html#how-it-is-checked', 'How it is checked'],
+    ['glossary.html#translations', 'Translations'], ['glossary.html#playground-terms', 'Playground terms'],
+  ]) {
+    await page.goto(`${here.dist.url}manual/${old}`, { waitUntil: 'commit' });
+    await page.locator('h2:target').getByText(heading).waitFor();
+  }
+});
+
+test('an example is copied as it is written, and its task is played beside it', async (t) => {
+  const watched = await open(t, 'manual/embed.html', { width: 1440 });
+  const { page } = watched;
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const example = page.locator('.example', { has: page.locator('.raft-task') });
+
+  await example.getByRole('button', { name: 'Copy' }).click();
+  await example.getByText('Copied').waitFor();
+  assert.ok(source('../../docs/embed.md').includes(`md live\n${await page.evaluate(() => navigator.clipboard.readText())}\`\`\`\``));
+
+  for (const name of ['Crash the leader', 'Write x = 1']) await example.getByRole('button', { name }).click();
+  await example.getByRole('status').getByText('Two of three servers are enough.').waitFor();
+  assert.deepEqual([watched.consoleErrors, watched.violations], [[], []]);
 });

@@ -5,11 +5,10 @@ use super::manual::Manual;
 use super::site::page_path;
 use crate::article::{Article, Kind, Text};
 use pulldown_cmark::{Event, TagEnd};
-use scenario::Language;
 use serde_json::{Value, json};
 use view::internal::Section;
 
-/// The sections of an edition. The manual is English, and the other languages fall back to that.
+/// The sections of an edition, and those of the manual, which is English in all.
 pub(super) fn index(edition: &Edition, manual: &Manual) -> String {
     let language = edition.texts.language;
     let mut all = Vec::new();
@@ -20,11 +19,9 @@ pub(super) fn index(edition: &Edition, manual: &Manual) -> String {
         all.extend(sections(&entry.article, &address, &page));
     }
 
-    if language == Language::ENGLISH {
-        for guide in manual.guides() {
-            let page = json!({ "area": Section::Manual.label(language) });
-            all.extend(sections(&guide.article, &guide.path(), &page));
-        }
+    for guide in manual.guides() {
+        let page = json!({ "area": Section::Manual.label(language), "isForContributors": guide.is_for_contributors });
+        all.extend(sections(&guide.article, &guide.path(), &page));
     }
     Value::from(all).to_string()
 }
