@@ -9,6 +9,11 @@ import { click } from './support/lab.mjs';
 /** @typedef {import('playwright-core').Page} Page */
 
 const RUN = '#servers=5&seed=7&at=1s';
+/** An isolated leader returns with two entries that the new leader replaces. */
+const REPAIR = [
+  'servers 5', 'seed 7', 'at 0us timeout S1', 'at 300ms put x 1', 'at 500ms partition S1', 'at 550ms put x 2 to S1',
+  'at 600ms put x 3 to S1', 'at 1.2s put y 1', 'at 1.6s heal',
+];
 
 /** The address of a scenario with these lines. @param {string[]} lines */
 const scenario = (...lines) => `#scenario/${encodeURIComponent(['raft-scenario 1', ...lines].join('\n'))}`;
@@ -30,7 +35,16 @@ async function replaceLeader(page) {
 
 /** `part` is the selector of the element to capture. @type {{ file: string, address: string, ready?: string, part?: string, width?: number, act: (page: Page) => Promise<void> }[]} */
 const SHOTS = [
-  { file: 'playground.png', address: '#lesson/cut-off-leader;lab', act: notes(4) },
+  {
+    file: 'playground.png', address: scenario(...REPAIR),
+    async act(page) {
+      await page.keyboard.press('Home');
+      await page.waitForURL((url) => !url.hash.includes('scenario/'));
+      await page.goto(`${page.url()};line.append-entries.truncate`);
+      await page.locator('.has-values .is-lit').waitFor();
+    },
+  },
+  { file: 'guide/puzzle.png', address: '#puzzle/longer-log/isolate.S1,write.S1,timeout.S2', act: async () => {} },
   { file: 'lesson.png', address: '#lesson/old-entry', ready: '.telling', act: notes(2) },
   {
     file: 'guide/faults.png', address: RUN, part: '.panels',

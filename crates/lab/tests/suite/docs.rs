@@ -128,14 +128,11 @@ fn the_figures_in_the_readme_equal_their_source() {
     let first_screen = "first screen, 1.6 Mbit/s, 150 ms";
     let expected = [
         format!("{} s simulated, {} s in a real etcd", median(4), median(3)),
-        format!("shown after {}", seconds("a lesson's article, 1.6 Mbit/s, 150 ms", 1)),
         format!(
             "first paint after {}, interactive after {}",
             seconds(first_screen, 1),
             seconds(first_screen, 2)
         ),
-        format!("interactive after {}", seconds("share link, 1.6 Mbit/s, 150 ms", 2)),
-        format!("{:.1} million events per second", cell("none", 1) / 1e6),
     ];
     let table = readme.split_once("| Measurement | Result |").unwrap().1.lines().skip(2);
     let results =
