@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { DIST, openPage, together } from './support/browser.mjs';
+import { DIST, becomes, openPage, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { sample } from './support/sample.mjs';
 
@@ -202,4 +202,11 @@ test('an example is copied as it is written, and its task is played beside it', 
   for (const name of ['Crash the leader', 'Write x = 1']) await example.getByRole('button', { name }).click();
   await example.getByRole('status').getByText('Two of three servers are enough.').waitFor();
   assert.deepEqual([watched.consoleErrors, watched.violations], [[], []]);
+});
+
+test('a puzzle in the manual grows out of its picture, so that its moves show', async (t) => {
+  const { page } = await open(t, 'manual/puzzles.html');
+  await page.locator('raft-playground').getByRole('button', { name: 'Play' }).click();
+  const root = page.frameLocator('iframe').locator('html:has(.puzzle-board)');
+  await becomes(() => root.evaluate((it) => it.scrollHeight - it.clientHeight), (hidden) => hidden === 0);
 });

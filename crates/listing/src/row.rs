@@ -104,7 +104,12 @@ impl Row {
                 continue;
             }
             let visit = path.iter().find(|visit| visit.id == line.id).cloned().unwrap_or_default();
-            let is_shown = line.exists_in(situation) && (!line.is_rare || visit.state.is_hit());
+            let is_struck = line.can_be_struck && situation.config.off.contains(line.rule);
+
+            // Without a step, a rare line is of interest only if it is struck out.
+            let matters =
+                !line.is_rare || visit.state.is_hit() || is_struck && situation.role.is_none();
+            let is_shown = line.exists_in(situation) && matters;
 
             // A replacement shares its block with the line that it replaces.
             hidden_block = if is_shown || line.is_replacement { None } else { Some(line.depth) };
@@ -113,7 +118,7 @@ impl Row {
             }
 
             let Visit { mut state, values, says, cells, transition, .. } = visit;
-            if line.can_be_struck && situation.config.off.contains(line.rule) {
+            if is_struck {
                 state = State::Struck;
             }
             rows.push(Self { line, state, values, says, cells, transition, fired: None });

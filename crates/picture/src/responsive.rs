@@ -156,6 +156,13 @@ fn body(store: &Store, frame: &Frame, options: Responsive, width: f64) -> Result
     if let Some(lesson) = frame.lesson.as_ref().filter(|it| has_note && !it.note.is_empty()) {
         paragraph(&mut pen, &lesson.note, palette.accent, width);
     }
+    if let Some(lesson) = store.playback().lesson()
+        && lesson.scenario.is_puzzle()
+        && let Some(goal) = lesson.scenario.teaching.goals.first()
+    {
+        paragraph(&mut pen, goal.text.read(frame.language), palette.accent, width);
+    }
+
     let when = Motion::of(store).clock;
     Ok(Body { height: pen.height(), drawing: pen.into_text(), when, header: frame.header })
 }

@@ -237,7 +237,11 @@ impl Puzzle {
         let Some(host) = &mut self.host else { return };
         match (message, &self.open) {
             (FromHost::Connected(port), Ok((session, view))) => {
-                host.connect(port, session.store(), &view.frame)
+                // A player whose first height exceeds its picture's is cut to that, which would hide the moves.
+                let frame_height = ports::window().inner_height().ok().and_then(|it| it.as_f64());
+                host.report_height(frame_height.unwrap_or_default());
+                host.connect(port, session.store(), &view.frame);
+                self.watch = None;
             }
             (FromHost::Connected(port), Err(why)) => host.connect_without_run(port, why),
             (FromHost::Query(query), _) => self.answer(ctx, &query),

@@ -36,6 +36,7 @@ fn a_bad_level_gets_its_line_and_a_fix() {
         ("at 500ms", "at 400ms partition S5\nat 500ms", 1, 14, "reconnect S5"),
         ("rules off confirms-leadership", "", 1, 10, "one disabled rule"),
         ("moves timeout", "moves timout", 2, 10, "\"timeout\""),
+        ("election timeout 60s..120s", "", 1, 13, "time out by themselves"),
         ("write S2", "write S9", 2, 13, "S1 to S5"),
         ("solution", "# solution", 2, 10, "“solution isolate"),
         ("moves", "# moves", 2, 12, "“moves timeout"),

@@ -65,7 +65,7 @@ impl PuzzleReader {
 
         let mut kinds = Vec::new();
         while kinds.is_empty() || words.peek().is_some() {
-            let kind = words.choice(&MoveKind::NAMED, None)?;
+            let kind = MoveKind::parse(&mut words)?;
             if !kinds.contains(&kind) {
                 kinds.push(kind);
             }

@@ -67,7 +67,7 @@ pub enum MoveKind {
 
 impl MoveKind {
     /// Each kind with its word, in the order of the variants.
-    pub(crate) const NAMED: [(&str, Self); 11] = [
+    const NAMED: [(&str, Self); 11] = [
         ("timeout", Self::Timeout),
         ("write", Self::Write),
         ("read", Self::Read),
@@ -80,6 +80,12 @@ impl MoveKind {
         ("reboot", Self::Reboot),
         ("remove", Self::Remove),
     ];
+
+    /// Reads the word of a move. An error lists all of them.
+    pub(crate) fn parse(words: &mut Words<'_>) -> Result<Self, ParseError> {
+        let names = Self::NAMED.map(|(name, _)| name).join(", ");
+        words.choice(&Self::NAMED, Some(phrase!("wants-move", names = names)))
+    }
 
     /// The word in scenarios and links.
     #[must_use]
@@ -117,7 +123,7 @@ impl Move {
             return Ok(Self::Button(number - 1));
         }
 
-        let kind = words.choice(&MoveKind::NAMED, None)?;
+        let kind = MoveKind::parse(words)?;
         let server = words.value(&verb::a_server(servers), |word| {
             value::server(word).filter(|id| servers.contains(*id))
         })?;

@@ -53,8 +53,12 @@ fn sentences_of(
     let mut rows = narrator.rows(MAX_SENTENCES);
     rows.retain(|row| row.event.record > record);
 
-    // The move's name tells its actions, so those on a server stay only if nothing else has happened.
-    if matches!(turn.played, Move::Button(_)) || !rows.iter().all(is_action) {
+    // The move's name tells its action. That is repeated only if nothing else has happened, or a button has several.
+    let tells_actions = match turn.played {
+        Move::On(..) => rows.iter().all(is_action),
+        Move::Button(position) => game.attempt.buttons[position].acts.len() > 1,
+    };
+    if !tells_actions {
         rows.retain(|row| !is_action(row));
     }
 

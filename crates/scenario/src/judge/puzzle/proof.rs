@@ -40,6 +40,16 @@ impl Proof {
     /// # Errors
     /// The first check that fails.
     pub fn of(scenario: &Scenario, max_moves: usize) -> Result<Self, Flaw> {
+        Self::check(scenario, max_moves).map_err(|mut flaw| {
+            let turn = scenario.end.since(scenario.last_named());
+            if scenario.script.settings.election_timeout.least.0 < IDLE_TURNS as u64 * turn.0 {
+                flaw.found += "; servers also time out by themselves here, unless you write election timeout 60s..120s";
+            }
+            flaw
+        })
+    }
+
+    fn check(scenario: &Scenario, max_moves: usize) -> Result<Self, Flaw> {
         let level = Level::new(scenario.clone());
         let level =
             Rc::new(level.map_err(|error| Flaw::new(error.line, error.expected, error.found))?);
