@@ -124,7 +124,7 @@
   const copy = async (button) => {
     const code = button.closest('.source')?.querySelector('code');
     if (!code) return;
-    const commands = [...code.querySelectorAll('.command')].map((it) => it.textContent);
+    const commands = [...code.querySelectorAll('.token-command')].map((it) => it.textContent);
     try {
       await navigator.clipboard.writeText(commands.join('\n') || code.innerText);
       button.textContent = 'Copied';

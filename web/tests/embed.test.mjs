@@ -47,7 +47,7 @@ const embed = (attributes = '', inside = '') => `<raft-playground ${attributes}>
 async function frameOf(page, place = 0) {
   const element = page.locator('raft-playground').nth(place).locator('iframe');
   const frame = await (await element.elementHandle()).contentFrame();
-  await frame.waitForSelector('.embed .server, .embed .panel');
+  await frame.waitForSelector('.embed .server, .embed .panel, .embed .scene');
   return frame;
 }
 

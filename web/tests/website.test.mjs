@@ -189,6 +189,17 @@ test('the released address of a moved section leads to its text', async (t) => {
   }
 });
 
+test('colours leave the text of every language as it is written', async (t) => {
+  for (const name of ['embed', 'lab', 'hosting']) {
+    const { page } = await open(t, `manual/${name}.html`, { width: 1440 });
+    const markdown = source(`../../docs/${name}.md`).replace(/^ +/gm, '');
+    const blocks = await page.locator('.source code').allInnerTexts();
+
+    assert.ok(blocks.length > 0, name);
+    assert.deepEqual(blocks.filter((text) => !markdown.includes(text.replace(/^ +/gm, ''))), [], name);
+  }
+});
+
 test('an example is copied as it is written, and its task is played beside it', async (t) => {
   const watched = await open(t, 'manual/embed.html', { width: 1440 });
   const { page } = watched;

@@ -32,7 +32,7 @@ pub(super) fn example(
                     (code::file_name(info))
                     @if let Some(scenario) = &scenario {
                         a.in-lab href=(context.playground(&format!("scenario/{};text", percent_encode(scenario)))) {
-                            (texts.get("open-lab"))
+                            @if is_puzzle(scenario) { "Play the puzzle" } @else { (texts.get("open-lab")) }
                         }
                     }
                     button.copy type="button" aria-live="polite" { "Copy" }
@@ -75,6 +75,10 @@ fn scenario_in(text: &str) -> Option<String> {
     let scenario = own.join("\n");
     scenario::internal::parse_built_in(&scenario).ok()?;
     Some(scenario)
+}
+
+fn is_puzzle(scenario: &str) -> bool {
+    scenario::parse(scenario).is_ok_and(|scenario| scenario.is_puzzle())
 }
 
 /// The attributes of the element in an example of HTML.

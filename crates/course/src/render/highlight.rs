@@ -1,4 +1,4 @@
-//! The colours of code, as classes that `web/course/manual.css` paints.
+//! The colours of code, as classes that `web/course/manual.css` paints. Their prefix keeps them apart from the page's.
 
 use maud::{Markup, html};
 use synoptic::{Highlighter, TokOpt};
@@ -15,7 +15,7 @@ pub(super) fn highlight(code: &str, language: &str) -> Markup {
         @for (number, line) in lines.iter().enumerate() {
             @for token in highlighter.line(number, line) {
                 @match token {
-                    TokOpt::Some(text, kind) => { span class=(kind) { (text) } }
+                    TokOpt::Some(text, kind) => { span class={ "token-" (kind) } { (text) } }
                     TokOpt::None(text) => { (text) }
                 }
             }
