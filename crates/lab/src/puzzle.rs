@@ -4,9 +4,9 @@ use crate::arguments::Puzzle;
 use crate::input::Source;
 use crate::table::aligned;
 use crate::{Context, Result, print};
-use scenario::Language;
 use scenario::internal::typography::join;
 use scenario::internal::{Game, Level, Move};
+use scenario::{Language, say};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
@@ -88,7 +88,8 @@ fn as_text(game: &Game, language: Language) -> String {
     let rule = level.rule.id();
     let mut rows = vec![
         row("goal", game.attempt.goal.text.read(language)),
-        row("rule off", format!("{rule}: {}", language.part("keeps", rule, 0))),
+        row("rule off", rule),
+        row("effect", say!(language, "algorithm-without", instead = language.part("off", rule, 0))),
         row("par", level.par()),
     ];
     if let Some(note) = level.scenario.notes.iter().rfind(|note| !note.text.is_empty()) {
