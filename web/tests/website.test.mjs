@@ -208,7 +208,7 @@ test('an example is copied as it is written, and its task is played beside it', 
 
   await example.getByRole('button', { name: 'Copy' }).click();
   await example.getByText('Copied').waitFor();
-  assert.ok(source('../../docs/embed.md').includes(`md live\n${await page.evaluate(() => navigator.clipboard.readText())}\`\`\`\``));
+  assert.ok(source('../../docs/embed.md').includes(`md live\n${await page.evaluate(() => window.navigator.clipboard.readText())}\`\`\`\``));
 
   for (const name of ['Crash the leader', 'Write x = 1']) await example.getByRole('button', { name }).click();
   await example.getByRole('status').getByText('Two of three servers are enough.').waitFor();
