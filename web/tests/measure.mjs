@@ -7,6 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { finding } from './support/finding.mjs';
 import { following } from './support/following.mjs';
 import { forecasts } from './support/forecasts.mjs';
+import { puzzleClicks } from './support/puzzle-clicks.mjs';
 import { quantileOf, traceFrames } from './support/frames.mjs';
 import { loading } from './support/loading.mjs';
 import { million } from './support/million.mjs';
@@ -195,6 +196,7 @@ try {
   if (isWanted('frames')) console.table(await frames(browser, hosts.map((host) => host.url)));
   if (isWanted('forecasts')) console.table(await forecasts(browser, hosts.map((host) => host.url)));
   if (isWanted('plotting')) console.table(await plotting(browser, dist.url));
+  if (isWanted('puzzles')) console.table(await puzzleClicks(browser, dist.url));
   if (isWanted('others')) await others();
 } finally {
   await browser.close();
