@@ -27,7 +27,7 @@ async function follow(page, name) {
 }
 
 const FRONT = '.front:not(.is-painted) .doors';
-const TOUR = [['Lab', '.stage .server'], ['Practice', '.puzzle-board'], ['Docs', 'main.manual'], ['Learn', '.raft-task'], ['Import logs', '.trace']];
+const TOUR = [['Lab', 'body:not(:has(.puzzle-board)) .stage .server'], ['Practice', '.puzzle-board'], ['Docs', 'main.manual'], ['Learn', '.raft-task'], ['Import logs', '.trace']];
 
 for (const width of sample([1440, 390])) {
   test(`at ${width} px the header leads through all screens, and Back returns through them`, async (t) => {
