@@ -1,8 +1,8 @@
-//! The code as a list of cells, one for each event. Joined by empty lines, they are the file.
+//! The code as a list of cells, one for each handler. Joined by empty lines, they form the file.
 
 /// The names with which a cell begins, after an empty line.
 const NAMES: [&str; 3] = ["disk", "notePeer", "heartbeat"];
-const BETWEEN: &str = "\n\n";
+const SEPARATOR: &str = "\n\n";
 
 /// A part of the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,39 +18,41 @@ pub(crate) struct Cell {
 pub(crate) struct Cells(Vec<Cell>);
 
 impl Cells {
-    /// Divides another file into cells, or with `is_whole` keeps it in one. Open cells stay open.
+    /// Splits new code into cells, or with `is_whole` keeps it in one. Open cells stay open.
     pub(crate) fn follow(&mut self, code: &str, is_whole: bool) {
         if !self.0.is_empty() && self.code() == code {
             return;
         }
+
         let old = core::mem::take(&mut self.0);
-        for text in code.split(BETWEEN) {
+        for text in code.split(SEPARATOR) {
             let name = NAMES.into_iter().find(|name| !is_whole && defines(text, name));
             match (self.0.last_mut(), name) {
-                (Some(last), None) => last.text.extend([BETWEEN, text]),
+                (Some(last), None) => last.text.extend([SEPARATOR, text]),
                 (last, name) => {
                     let name = last.and(name).unwrap_or_default();
-                    let is_open = old.iter().any(|it| it.name == name && it.is_open);
+                    let is_open = old.iter().any(|cell| cell.name == name && cell.is_open);
                     self.0.push(Cell { name, text: text.to_owned(), is_open });
                 }
             }
         }
-        if !self.0.iter().any(|it| it.is_open) {
+
+        if !self.0.iter().any(|cell| cell.is_open) {
             self.open(1, true);
         }
     }
 
-    /// The same after typing, which opens every cell that it changes.
+    /// Like [`Self::follow`], after typing. Every changed cell opens.
     pub(crate) fn retype(&mut self, code: &str, is_whole: bool) {
         let old = self.0.clone();
         self.follow(code, is_whole);
         for cell in &mut self.0 {
-            cell.is_open |= old.iter().all(|it| it.text != cell.text);
+            cell.is_open |= old.iter().all(|previous| previous.text != cell.text);
         }
     }
 
     pub(crate) fn code(&self) -> String {
-        self.0.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(BETWEEN)
+        self.0.iter().map(|cell| cell.text.as_str()).collect::<Vec<_>>().join(SEPARATOR)
     }
 
     /// The cells, each with the number of its first line.
@@ -62,37 +64,41 @@ impl Cells {
         })
     }
 
-    pub(crate) fn get_mut(&mut self, place: usize) -> Option<&mut Cell> {
-        self.0.get_mut(place)
+    pub(crate) fn get_mut(&mut self, position: usize) -> Option<&mut Cell> {
+        self.0.get_mut(position)
     }
 
     /// True if this text for a cell is a whole file, which the user has pasted into it.
     pub(crate) fn is_file(&self, text: &str) -> bool {
         let ends = text.trim_end().trim_end_matches(';').ends_with("\n})");
-        1 < self.0.len() && ends && text.lines().any(|line| line.starts_with("server("))
+        self.0.len() > 1 && ends && text.lines().any(|line| line.starts_with("server("))
     }
 
     /// Opens the cell of a line; with `is_alone` it closes the others.
     pub(crate) fn open(&mut self, line: u32, is_alone: bool) {
-        let place = self.numbered().skip(1).filter(|(first, _)| *first <= line).count();
-        for (at, cell) in self.0.iter_mut().enumerate() {
-            cell.is_open = at == place || cell.is_open && !is_alone;
+        let position = self.numbered().skip(1).filter(|(first, _)| *first <= line).count();
+        for (other, cell) in self.0.iter_mut().enumerate() {
+            cell.is_open = other == position || cell.is_open && !is_alone;
         }
     }
 }
 
 /// True if the text begins with the function or the field of this name.
 fn defines(text: &str, name: &str) -> bool {
-    let rest = text.strip_prefix("  ").and_then(|it| it.strip_prefix(name));
+    let rest = text.strip_prefix("  ").and_then(|rest| rest.strip_prefix(name));
     rest.is_some_and(|rest| rest.starts_with(['(', ':']))
 }
 
-/// The functions of the right server that this template leaves out. The others would be the solution.
+/// The functions of the reference server that this template leaves out. The others would reveal the solution.
 pub(crate) fn given(template: &str) -> String {
     let is_written = |line: &str| {
         let name = line.trim_start().split('(').next().unwrap_or_default();
-        defines(line, name) && template.lines().any(|it| defines(it, name))
+        defines(line, name) && template.lines().any(|written| defines(written, name))
     };
-    let functions = own::SERVER.trim_end().trim_end_matches("})").split(BETWEEN).skip(1);
-    functions.filter(|it| !it.lines().any(is_written)).collect::<Vec<_>>().join(BETWEEN)
+
+    let functions = own::SERVER.trim_end().trim_end_matches("})").split(SEPARATOR).skip(1);
+    functions
+        .filter(|function| !function.lines().any(is_written))
+        .collect::<Vec<_>>()
+        .join(SEPARATOR)
 }

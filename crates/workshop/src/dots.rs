@@ -1,20 +1,20 @@
-//! The clusters of a search as dots. Those with many elections fill a crown, the others its ground.
+//! The clusters of a search as dots. Those with many elections form a crown, and the others its background.
 
 use std::fmt::Write;
 
-/// One dot for each cluster that held.
+/// One dot for each cluster that passed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Dots {
-    /// The dots as paths of SVG, from the fewest elections to the most. The first two are the ground.
+    /// The dots as SVG paths, from the fewest elections to the most. The first two are the background.
     pub paths: [String; 5],
     /// The number of dots.
     pub count: usize,
-    /// The place of each cluster, and its run as a scenario.
+    /// The column and row of each cluster, and its run as a scenario.
     runs: Vec<((usize, usize), String)>,
-    /// The number of places that were looked at, for the ground and for the crown.
-    passed: [usize; 2],
+    /// The number of grid positions that have been considered, for the background and for the crown.
+    cursors: [usize; 2],
     /// The number of clusters with each number of elections.
-    seen: [usize; 32],
+    histogram: [usize; 32],
 }
 
 impl Dots {
@@ -28,40 +28,48 @@ impl Dots {
     pub const ENOUGH: usize = 1_000;
 
     pub(crate) fn add(&mut self, elections: u8, run: String) {
-        // Many is measured among the clusters so far, since the crown has about half of the places.
-        let elections = usize::from(elections).min(self.seen.len() - 1);
-        self.seen[elections] += 1;
-        let fewer = self.seen[..elections].iter().sum::<usize>()
-            + self.seen[elections] * (self.count % 8) / 8;
+        // The shade is the cluster's percentile so far, so that about half of all dots go into the crown.
+        let elections = usize::from(elections).min(self.histogram.len() - 1);
+        self.histogram[elections] += 1;
+        let fewer = self.histogram[..elections].iter().sum::<usize>()
+            + self.histogram[elections] * (self.count % 8) / 8;
         let percent = 100 * fewer / (self.count + 1);
         let shade = [27, 54, 70, 85].into_iter().filter(|least| *least <= percent).count();
-        let is_many = 2 <= shade;
+
+        let is_many = shade >= 2;
         let Some((x, y)) = self.place(is_many).or_else(|| self.place(!is_many)) else { return };
         self.count += 1;
         self.runs.push(((x, y), run));
-        // Writing into a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = write!(self.paths[shade], "M{x} {y}h0");
     }
 
-    /// The cluster whose dot is nearest to a place: its number from 1, and its run.
+    /// The cluster whose dot is nearest to a point: its number from 1, and its run.
     pub(crate) fn nearest(&self, x: u8, y: u8) -> Option<(usize, String)> {
-        let far =
-            |at: (usize, usize)| at.0.abs_diff(x.into()).pow(2) + at.1.abs_diff(y.into()).pow(2);
-        let (number, (_, run)) = (1..).zip(&self.runs).min_by_key(|(_, it)| far(it.0))?;
+        let (number, (_, run)) = (1..).zip(&self.runs).min_by_key(|(_, ((column, row), _))| {
+            column.abs_diff(x.into()).pow(2) + row.abs_diff(y.into()).pow(2)
+        })?;
         Some((number, run.clone()))
     }
 
-    /// The next free place, in an order that looks random.
+    /// The next free grid position, in an order that looks random.
     fn place(&mut self, is_in_crown: bool) -> Option<(usize, usize)> {
-        let passed = &mut self.passed[usize::from(is_in_crown)];
-        while *passed < Self::ALL {
+        let cursor = &mut self.cursors[usize::from(is_in_crown)];
+        while *cursor < Self::ALL {
             // A permutation: 10 has both prime factors of 10,000, and 3,571 has neither.
-            let place = (*passed * *passed % Self::ALL * 1_370 + *passed * 3_571) % Self::ALL;
-            *passed += 1;
-            let (x, y) = (place % Self::WIDTH, place / Self::WIDTH);
-            let aside = x.abs_diff(Self::WIDTH / 2);
-            let top = if aside < 26 { 6 + aside * 13 / 10 } else { 63 - aside * 9 / 10 };
-            if is_in_crown == ((top..72).contains(&y) && aside + y / 6 < 60) {
+            let position = (*cursor * *cursor % Self::ALL * 1_370 + *cursor * 3_571) % Self::ALL;
+            *cursor += 1;
+            let x = position % Self::WIDTH;
+            let y = position / Self::WIDTH;
+
+            // The crown's outline has a peak in the centre and one at each side, and narrows towards its base.
+            let from_centre = x.abs_diff(Self::WIDTH / 2);
+            let top = if from_centre < 26 {
+                6 + from_centre * 13 / 10
+            } else {
+                63 - from_centre * 9 / 10
+            };
+            if is_in_crown == ((top..72).contains(&y) && from_centre + y / 6 < 60) {
                 return Some((x, y));
             }
         }

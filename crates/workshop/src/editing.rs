@@ -1,11 +1,11 @@
-//! The changes of the code, by keys and by buttons. No button loses what the user wrote.
+//! Edits of the code, by typing and by buttons. No button loses what the user wrote.
 
 use crate::dots::Dots;
 use crate::state::{Phase, Request, Workshop};
 use own::internal::normalized;
 use own::tokens::tokens;
 
-/// The place in `Msg::Type` that stands for all cells.
+/// The cell position in `Msg::Type` that stands for the whole file.
 pub const WHOLE_FILE: usize = usize::MAX;
 /// The number of earlier versions that are kept.
 const MAX_EARLIER: usize = 10;
@@ -15,7 +15,7 @@ const LARGE_EDIT: usize = 200;
 /// Adds a version to those that `Msg::Undo` brings back.
 pub fn archive(workshop: &mut Workshop, code: &str) {
     if !code.trim().is_empty() && code != workshop.exercise.template {
-        workshop.earlier.retain(|it| it != code);
+        workshop.earlier.retain(|version| version != code);
         workshop.earlier.push(code.to_owned());
         workshop.earlier.drain(..workshop.earlier.len().saturating_sub(MAX_EARLIER));
     }
@@ -31,7 +31,8 @@ pub fn earlier(workshop: &Workshop) -> &[String] {
 pub fn follow(workshop: &mut Workshop, code: String) -> Vec<Request> {
     let mut requests = Vec::new();
     let is_new = workshop.kept.code.replace(code.clone()).as_ref() != Some(&code);
-    if is_new && !workshop.is_borrowed {
+
+    if is_new && !workshop.is_from_link {
         // The other tab archives what it replaces, unless it never saw this tab's code.
         if workshop.is_unsaved {
             archive(workshop, &workshop.code.clone());
@@ -39,7 +40,7 @@ pub fn follow(workshop: &mut Workshop, code: String) -> Vec<Request> {
         workshop.edit(&code, &mut requests);
         workshop.edition += 1;
         // Writing it back would overwrite that tab's next keystroke.
-        requests.retain(|it| !matches!(it, Request::Keep(_)));
+        requests.retain(|request| !matches!(request, Request::Keep(_)));
     }
     requests
 }
@@ -57,23 +58,24 @@ fn replaced(old: &str, new: &str) -> usize {
 }
 
 impl Workshop {
-    pub(crate) fn type_into(&mut self, place: usize, text: &str, out: &mut Vec<Request>) {
-        if place == WHOLE_FILE {
+    pub(crate) fn type_into(&mut self, position: usize, text: &str, out: &mut Vec<Request>) {
+        if position == WHOLE_FILE {
             // Indenting a block is a large edit too, but loses no line.
             let lost = self.code.lines().filter(|line| !text.contains(line.trim()));
-            if LARGE_EDIT <= replaced(&self.code, text) && 0 < lost.count() {
+            if replaced(&self.code, text) >= LARGE_EDIT && lost.count() > 0 {
                 archive(self, &self.code.clone());
             }
             self.cells.retype(text, self.exercise.is_whole());
             return self.edit(text, out);
         }
+
         let text = normalized(text);
         if self.cells.is_file(&text) {
             self.replace(&text, out);
             self.written.clear();
             self.cells.open(1, false);
             out.push(Request::Caret(1));
-        } else if let Some(cell) = self.cells.get_mut(place) {
+        } else if let Some(cell) = self.cells.get_mut(position) {
             cell.text = text;
             self.edit(&self.cells.code(), out);
         }
@@ -93,18 +95,20 @@ impl Workshop {
         self.code = code.to_owned();
         self.keeps_vote = false;
         self.cells.follow(&self.code, self.exercise.is_whole());
-        // The dots are about the code as it was.
-        self.typo = None;
+
+        // These results describe the previous code.
+        self.syntax_error = None;
         self.link = None;
         self.search.dots = Dots::default();
-        if self.failure().is_none() && self.phase != Phase::Write {
-            self.phase = Phase::Write;
+        if self.failure().is_none() && self.phase != Phase::Editing {
+            self.phase = Phase::Editing;
             self.rewind();
         }
+
         out.push(Request::Work(Vec::new()));
-        // The code of a link never replaces one's own.
-        self.is_borrowed &= self.kept.code.is_some();
-        if self.is_borrowed {
+        // Code from a link never replaces the user's saved code.
+        self.is_from_link &= self.kept.code.is_some();
+        if self.is_from_link {
             out.extend(self.fragment().map(Request::Address));
         } else {
             self.kept.code = Some(self.code.clone());
@@ -116,10 +120,11 @@ impl Workshop {
     }
 
     pub(crate) fn replace(&mut self, code: &str, out: &mut Vec<Request>) {
-        // A text that a button wrote never takes the place of one that the user wrote.
+        // Only code that the user wrote is archived, so that generated versions cannot push it out.
         if code != self.code && self.code != self.written {
             archive(self, &self.code.clone());
         }
+
         self.edit(&normalized(code), out);
         self.written.clone_from(&self.code);
         self.edition += 1;
@@ -127,7 +132,7 @@ impl Workshop {
 
     /// Brings the last earlier version back. This one becomes the oldest if the user wrote it, so that
     /// repeating the step visits all of them.
-    pub(crate) fn swap(&mut self, out: &mut Vec<Request>) {
+    pub(crate) fn restore_earlier(&mut self, out: &mut Vec<Request>) {
         self.earlier.retain(|it| *it != self.code);
         if let Some(code) = self.earlier.pop() {
             let before = self.earlier.len();
@@ -137,29 +142,34 @@ impl Workshop {
         }
     }
 
-    /// The code with the word that is meant in the place of the misspelt one.
-    pub(crate) fn corrected<'a>(&'a self) -> Option<String> {
-        let (wrong, right) = self.failure()?.correction()?;
+    /// The code with the misspelt word corrected; none if the failure suggests no correction.
+    pub(crate) fn corrected(&self) -> Option<String> {
+        let (misspelt, intended) = self.failure()?.correction()?;
+        let blamed_line = self.blamed_line()? as usize;
         // `this.server` is misspelt, and `server({` is not.
-        let is_field = self.code.contains(&format!(".{wrong}"));
-        let mut last = "";
-        let blamed = self.blamed_line()? as usize;
+        let is_field = self.code.contains(&format!(".{misspelt}"));
+
+        let mut corrected = String::new();
+        let mut previous = "";
         let mut line = 1;
-        let correct = |(_, piece): (_, &'a str)| {
-            line += piece.matches('\n').count();
-            let follows_dot = core::mem::replace(&mut last, piece) == ".";
+        for (_, token) in tokens(&self.code) {
+            line += token.matches('\n').count();
+            let follows_dot = previous == ".";
+            previous = token;
+
             // A name without its `this.` may be a key or a local variable in other lines.
-            let is_in_place = if right.starts_with("this.") {
-                line == blamed && !follows_dot
+            let is_candidate = if intended.starts_with("this.") {
+                line == blamed_line && !follows_dot
             } else {
                 follows_dot || !is_field
             };
-            if is_in_place && piece.trim_matches(['"', '\'']) == wrong {
-                piece.replace(wrong, right)
+            if is_candidate && token.trim_matches(['"', '\'']) == misspelt {
+                corrected += &token.replace(misspelt, intended);
             } else {
-                piece.to_owned()
+                corrected += token;
             }
-        };
-        Some(tokens(&self.code).map(correct).collect()).filter(|code| *code != self.code)
+        }
+
+        if corrected == self.code { None } else { Some(corrected) }
     }
 }

@@ -1,4 +1,4 @@
-//! The editor as plain values: its cells, and the lines that matter now.
+//! The editor's view model: its cells and its highlighted lines.
 
 use crate::dots::Dots;
 use crate::report::{Outcome, Report};
@@ -17,7 +17,7 @@ pub type Line = Vec<(&'static str, String)>;
 pub struct CellView<'a> {
     /// The event in plain words.
     pub title: String,
-    /// The words at the end of the heading; may be empty.
+    /// The note at the end of the heading; may be empty.
     pub note: String,
     /// The code.
     pub text: &'a str,
@@ -31,12 +31,12 @@ pub struct CellView<'a> {
     pub is_open: bool,
 }
 
-/// A line that matters now.
+/// A highlighted line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
     /// The number, from 1.
     pub line: u32,
-    /// The words at its end; may be empty.
+    /// The label at its end; may be empty.
     pub says: String,
     /// The reason.
     pub tone: Tone,
@@ -45,9 +45,9 @@ pub struct Mark {
 /// The reason why a line is marked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// The line answers.
+    /// The line sends the reply.
     Answers,
-    /// The line did its part.
+    /// The line behaved correctly.
     Right,
     /// The line made the mistake.
     Wrong,
@@ -58,7 +58,8 @@ pub enum Tone {
 pub fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
     let exercise = workshop.exercise;
     let is_given =
-        |line: &str| !exercise.is_whole() && exercise.template.lines().any(|it| it == line);
+        |line: &str| !exercise.is_whole() && exercise.template.lines().any(|given| given == line);
+
     let cells = workshop.cells.numbered().map(|(first, cell)| {
         let name = if cell.name.is_empty() { exercise.name } else { cell.name };
         let is_saved = name == "disk" && workshop.keeps_vote;
@@ -90,58 +91,69 @@ pub fn console(workshop: &Workshop) -> String {
     let lines = workshop
         .replay
         .as_ref()
-        .map_or(&[][..], |it| sim::internal::console(it.play.timeline().world()));
+        .map_or(&[][..], |replay| sim::internal::console(replay.play.timeline().world()));
     let recent = lines.iter().skip(lines.len().saturating_sub(MAX));
-    recent.map(|it| format!("{} {} › {}\n", it.time, it.server, it.value)).collect()
+    recent.map(|line| format!("{} {} › {}\n", line.time, line.server, line.value)).collect()
 }
 
-/// The lines that matter now.
+/// The highlighted lines.
 #[must_use]
 pub fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
-    if let Some((line, text)) = &workshop.typo {
+    if let Some((line, text)) = &workshop.syntax_error {
         return vec![Mark { line: *line, says: text.clone(), tone: Tone::Wrong }];
     }
     match &workshop.phase {
-        Phase::Write => will_answer(workshop, language).into_iter().collect(),
-        Phase::Shows(_) if workshop.code != workshop.tried => Vec::new(),
-        Phase::Shows(report) if workshop.failure().is_some() => {
+        Phase::Editing => will_answer(workshop, language).into_iter().collect(),
+        Phase::Showing(_) if workshop.code != workshop.tried => Vec::new(),
+        Phase::Showing(report) if workshop.failure().is_some() => {
             blamed(report, language).into_iter().collect()
         }
-        Phase::Shows(report) => answered(workshop, report, language),
-        Phase::Holds if Dots::ENOUGH <= workshop.search.dots.count => {
+        Phase::Showing(report) => answered(workshop, report, language),
+        Phase::Passed if workshop.search.dots.count >= Dots::ENOUGH => {
             corrections(workshop, language)
         }
-        Phase::Holds | Phase::Tries | Phase::Searches => Vec::new(),
+        Phase::Passed | Phase::Running | Phase::Searching => Vec::new(),
     }
 }
 
 /// The wrong line of the template, before the first run.
 fn will_answer(workshop: &Workshop, language: Language) -> Option<Mark> {
-    let exercise = Some(workshop.exercise).filter(|it| it.template == workshop.code)?;
+    let exercise = workshop.exercise;
+    if workshop.code != exercise.template {
+        return None;
+    }
+
     let (before, _) = exercise.template.split_once(exercise.steps().next()?.old)?;
     let says = row(language, &format!("will-{}", exercise.name));
     Some(Mark { line: before.lines().count() as u32 + 1, says, tone: Tone::Answers })
 }
 
 fn blamed(Report { blame, answers, .. }: &Report, language: Language) -> Option<Mark> {
+    if blame.line == 0 {
+        return None;
+    }
+
     let answers = if blame.key == "forgot" { &[] } else { &answers[..] };
-    let votes: Vec<String> = answers.iter().map(|it| vote(it.1, true, language)).collect();
-    (0 < blame.line).then(|| Mark {
-        line: blame.line,
-        says: votes.join(scenario::internal::typography::comma(language)),
-        tone: Tone::Wrong,
-    })
+    let votes: Vec<String> =
+        answers.iter().map(|(_, candidate, ..)| vote(*candidate, true, language)).collect();
+    let says = votes.join(scenario::internal::typography::comma(language));
+    Some(Mark { line: blame.line, says, tone: Tone::Wrong })
 }
 
 /// The lines that have answered the two candidates so far.
 fn answered(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mark> {
-    let record = workshop.replay.as_ref().filter(|it| it.is_first).map_or(0, |it| it.play.record());
-    let has_held = report.outcome == Outcome::Holds && !workshop.is_moving();
+    let record = workshop
+        .replay
+        .as_ref()
+        .filter(|replay| replay.is_first)
+        .map_or(0, |replay| replay.play.record());
+    let has_held = report.outcome == Outcome::Passed && !workshop.is_moving();
     let tone = if has_held { Tone::Right } else { Tone::Answers };
+
     let mut marks: Vec<Mark> = Vec::new();
-    for reply in report.replies.iter().filter(|it| it.record <= record) {
+    for reply in report.replies.iter().filter(|reply| reply.record <= record) {
         let says = vote(reply.candidate, reply.is_yes, language);
-        match marks.iter_mut().find(|it| it.line == reply.line) {
+        match marks.iter_mut().find(|mark| mark.line == reply.line) {
             Some(mark) => mark.says.extend([", ", &says]),
             None => marks.push(Mark { line: reply.line, says, tone }),
         }

@@ -1,4 +1,4 @@
-//! The exercises: a text to start from, the runs that try it first, and the steps to a right server.
+//! The exercises: a template, the runs that test it first, and the steps to a correct server.
 
 use own::internal::COURSE;
 use scenario::Scenario;
@@ -9,7 +9,7 @@ use sim::Time;
 pub struct Exercise {
     /// The name in addresses and in the keys of its texts.
     pub name: &'static str,
-    /// The text to start from. Links hold the differences from it, so it never changes.
+    /// The initial code. Links hold a diff against it, so it never changes.
     pub template: &'static str,
     /// The moment at which the first run waits for the code.
     pub(crate) opens_at: Time,
@@ -26,10 +26,10 @@ const OPENINGS: [(u64, u8); COURSE.len()] = [(109, 3), (158, 3), (688, 1), (95, 
 /// All exercises, in their order.
 pub static ALL: [Exercise; COURSE.len()] = {
     let mut all = [const { Exercise::at(0) }; COURSE.len()];
-    let mut place = 1;
-    while place < COURSE.len() {
-        all[place] = Exercise::at(place);
-        place = place + 1;
+    let mut position = 1;
+    while position < COURSE.len() {
+        all[position] = Exercise::at(position);
+        position = position + 1;
     }
     all
 };
@@ -48,8 +48,9 @@ pub(crate) struct Step {
 }
 
 impl Exercise {
-    pub(crate) const fn at(place: usize) -> Self {
-        let (task, (ms, asked)) = (&COURSE[place], OPENINGS[place]);
+    pub(crate) const fn at(position: usize) -> Self {
+        let task = &COURSE[position];
+        let (ms, asked) = OPENINGS[position];
         Self {
             name: task.alias,
             template: task.template,
@@ -62,7 +63,7 @@ impl Exercise {
 
     /// The exercise of this name.
     pub(crate) fn named(name: &str) -> Option<&'static Self> {
-        ALL.iter().find(|it| it.name.eq_ignore_ascii_case(name))
+        ALL.iter().find(|exercise| exercise.name.eq_ignore_ascii_case(name))
     }
 
     /// The fragment of its address.
@@ -72,7 +73,7 @@ impl Exercise {
     }
 
     pub(crate) fn next(&self) -> Option<&'static Self> {
-        ALL.iter().skip_while(|it| it.name != self.name).nth(1)
+        ALL.iter().skip_while(|exercise| exercise.name != self.name).nth(1)
     }
 
     /// True if it is the whole server.
@@ -91,6 +92,7 @@ impl Exercise {
         self.runs.iter().filter_map(|text| scenario::parse(text).ok())
     }
 
+    /// Parses the steps. Each has a line `= KEY`, the old code after a line `<`, and each choice after a line `>`.
     pub(crate) fn steps(&self) -> impl Iterator<Item = Step> {
         let mut code = self.template.to_owned();
         self.steps.trim_end().split("\n= ").skip(1).filter_map(move |text| {
@@ -110,7 +112,7 @@ impl Step {
         self.before.replacen(self.old, self.choices.get(choice).unwrap_or(&self.old), 1)
     }
 
-    /// The user code with the right lines; where they have no place in it, the code of the exercise.
+    /// The user's code with the correct lines. If they do not fit into it, the exercise's own code after this step.
     pub(crate) fn written_into(&self, code: &str) -> String {
         match self.choices.first() {
             Some(right)

@@ -1,7 +1,7 @@
 //! The exercises of the page, without a browser: people write a part of a server, and the cluster runs it.
 //!
-//! A [`Msg`] changes the [`Workshop`], and a [`ViewModel`] says what there is to show. Code is tried by a
-//! [`Job`] in a thread that can be ended, which answers with [`News`].
+//! A [`Msg`] changes the [`Workshop`], and a [`ViewModel`] describes the screen. A [`Job`] tests the code in a
+//! worker, which replies with [`News`].
 //!
 //! # Layout
 //!

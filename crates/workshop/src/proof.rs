@@ -1,4 +1,4 @@
-//! The evidence below the code: what a server knew, the faults of the run, and the rule.
+//! The evidence below the code: the server's variables, the faults of the run, and the rule.
 
 use crate::report::{Blame, Outcome, Report};
 use crate::state::Workshop;
@@ -14,7 +14,7 @@ pub struct Proof {
     pub title: String,
     /// The names that the code could have used, each with its value and its meaning, which may be empty.
     pub values: Vec<[String; 3]>,
-    /// The engine's words about a mistake.
+    /// The JavaScript engine's error message.
     pub error: String,
     /// The misspelt line, and the corrected one.
     pub correction: Option<[String; 2]>,
@@ -28,81 +28,101 @@ pub struct Proof {
     pub handlers: Vec<(&'static str, Option<u32>)>,
 }
 
-/// The most longer runs that are drawn.
-const MAX_LONGER: usize = 3;
+/// The maximum number of longer runs that are drawn.
+const MAX_LONGER_RUNS: usize = 3;
 
 impl Proof {
     pub(crate) fn of(workshop: &Workshop, report: &Report, language: Language) -> Self {
-        let blame = &report.blame;
-        if let Outcome::Error(kind, text) = &report.outcome {
-            let correction = workshop.corrected().and_then(|code| {
-                let (old, new) =
-                    workshop.code.lines().zip(code.lines()).find(|(old, new)| old != new)?;
-                Some([old, new].map(|line| line.trim().to_owned()))
-            });
-            let is_said = correction.is_some() || kind == "loop";
-            return Self {
-                error: if is_said { String::new() } else { text.clone() },
-                correction,
-                ..Self::default()
-            };
+        if let Outcome::Error(kind, message) = &report.outcome {
+            return Self::of_error(workshop, kind, message);
         }
-        let found = report.lengths.first().zip(workshop.replay.as_ref());
-        let faults = found.map(|(before, replay)| {
-            let acts = &replay.play.timeline().branch().script().acts;
-            let title = say!(language, "exercise.faults", before = before, n = acts.len());
-            (title, acts.iter().map(|timed| scenario::mark(&timed.act, language)).collect())
-        });
+
+        let blame = &report.blame;
         let longer = report.lengths.split_last().map_or(&[][..], |(_, longer)| longer);
-        let named = |rule: Rule| {
-            format!(
-                "{} {} ({})",
-                say!(language, "exercise.rule").to_owned(),
-                rule.id(),
-                rule.section().replace("thesis", scenario::say!(language, "thesis"))
-            )
-        };
         Self {
             title: say!(language, "exercise.knew", server = format!("S{}", blame.server)),
             values: values(blame, language),
-            longer: longer.iter().copied().step_by(longer.len() / MAX_LONGER + 1).collect(),
-            faults,
-            rule: Rule::from_id(&blame.rule).map(|rule| (named(rule), rule.sentence())),
+            longer: longer.iter().copied().step_by(longer.len() / MAX_LONGER_RUNS + 1).collect(),
+            faults: faults(workshop, report, language),
+            rule: Rule::from_id(&blame.rule)
+                .map(|rule| (rule_heading(rule, language), rule.sentence())),
             handlers: HANDLERS
                 .into_iter()
-                .filter(|it| workshop.exercise.is_whole() && *it == blame.handler)
-                .map(|it| (it, Some(blame.line)))
+                .filter(|handler| workshop.exercise.is_whole() && *handler == blame.handler)
+                .map(|handler| (handler, Some(blame.line)))
                 .collect(),
             ..Self::default()
         }
     }
+
+    /// The evidence for an exception or a syntax error.
+    fn of_error(workshop: &Workshop, kind: &str, message: &str) -> Self {
+        let correction = corrected_line(workshop);
+        let is_explained = correction.is_some() || kind == "loop";
+        let error = if is_explained { String::new() } else { message.to_owned() };
+        Self { error, correction, ..Self::default() }
+    }
 }
 
-/// The values that matter for a known mistake; all of them for another.
+/// The first line that the suggested correction changes, before and after it.
+fn corrected_line(workshop: &Workshop) -> Option<[String; 2]> {
+    let corrected = workshop.corrected()?;
+    let (old, new) = workshop.code.lines().zip(corrected.lines()).find(|(old, new)| old != new)?;
+    Some([old, new].map(|line| line.trim().to_owned()))
+}
+
+/// The heading and the faults of a run that the search has found and shrunk.
+fn faults(
+    workshop: &Workshop,
+    report: &Report,
+    language: Language,
+) -> Option<(String, Vec<String>)> {
+    let original_length = report.lengths.first()?;
+    let acts = &workshop.replay.as_ref()?.play.timeline().branch().script().acts;
+
+    let heading = say!(language, "exercise.faults", before = original_length, n = acts.len());
+    Some((heading, acts.iter().map(|timed| scenario::mark(&timed.act, language)).collect()))
+}
+
+fn rule_heading(rule: Rule, language: Language) -> String {
+    let section = rule.section().replace("thesis", say!(language, "thesis"));
+    format!("{} {} ({section})", say!(language, "exercise.rule"), rule.id())
+}
+
+/// The variables that matter for a mistake that the exercises know; none for any other.
+fn relevant_names(mistake: &str) -> Option<&'static [&'static str]> {
+    match mistake {
+        "twice" | "forgot" => Some(&["candidate", "this.votedFor"]),
+        "lacks" => Some(&["lastLogIndex", "lastLogTerm", "this.log"]),
+        "cuts" => Some(&["prevLogIndex", "entries", "this.log"]),
+        "unchecked" => Some(&["prevLogIndex", "prevLogTerm", "this.log"]),
+        "old-term" => Some(&["this.currentTerm", "this.log"]),
+        _ => None,
+    }
+}
+
+/// The name, value and meaning of each relevant variable. An unknown mistake has all defined ones, without meanings.
 fn values(blame: &Blame, language: Language) -> Vec<[String; 3]> {
-    let names = match blame.key.as_str() {
-        "twice" | "forgot" => "candidate this.votedFor",
-        "lacks" => "lastLogIndex lastLogTerm this.log",
-        "cuts" => "prevLogIndex entries this.log",
-        "unchecked" => "prevLogIndex prevLogTerm this.log",
-        "old-term" => "this.currentTerm this.log",
-        _ => "",
-    };
+    let relevant = relevant_names(&blame.key);
     let is_vote = blame.knew.iter().any(|(name, _)| name == "lastLogTerm");
-    let value = |(name, value): &(String, String)| {
+
+    let mut rows = Vec::new();
+    for (name, value) in &blame.knew {
         let name = if name == "from" && is_vote { "candidate" } else { name };
-        let is_shown =
-            names.is_empty() && value != "undefined" || names.split(' ').any(|it| it == name);
+        let is_shown = relevant.map_or(value != "undefined", |names| names.contains(&name));
+        if !is_shown {
+            continue;
+        }
+
+        let mut meaning = String::new();
+        if relevant.is_some() && name != "this.log" {
+            // The mistake decides why a vote is missing: it was never recorded, or it was not persisted.
+            let key = if name == "this.votedFor" && value == "null" { &blame.key } else { name };
+            meaning = row(language, &format!("means-{key}"));
+        }
+
         let value = value.replace("\"term\":", "term: ").replace("\"command\":", "command: ");
-        let key = if name == "this.votedFor" && value == "null" { &blame.key } else { name };
-        let means = || {
-            if names.is_empty() || name == "this.log" {
-                String::new()
-            } else {
-                row(language, &format!("means-{key}"))
-            }
-        };
-        is_shown.then(|| [name.to_owned(), value.replace(',', ", "), means()])
-    };
-    blame.knew.iter().filter_map(value).collect()
+        rows.push([name.to_owned(), value.replace(',', ", "), meaning]);
+    }
+    rows
 }

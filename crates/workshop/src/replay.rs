@@ -17,9 +17,10 @@ pub(crate) struct Replay {
     pub(crate) end: Time,
     /// The engine, until the lab takes it over.
     pub(crate) server: Option<&'static OwnServer>,
-    /// The moment up to which it hurries.
+    /// The time at which the animation starts. Everything before it plays at full speed.
     from: Time,
-    stops: (Time, u64),
+    /// The time and the record at which it stops.
+    stop: (Time, u64),
     pub(crate) is_playing: bool,
     /// True if it is the first run of its exercise.
     pub(crate) is_first: bool,
@@ -28,15 +29,17 @@ pub(crate) struct Replay {
 }
 
 impl Replay {
-    /// The milliseconds for which it plays at least, and the most microseconds of the run in one.
-    const SHORTEST: f64 = 2_500.0;
-    const FASTEST: f64 = 100.0;
-    /// The most records in one frame.
+    /// The shortest real time that a replay takes.
+    const MIN_DURATION_MS: f64 = 2_500.0;
+    /// The most simulated microseconds in one real millisecond.
+    const MAX_SPEED: f64 = 100.0;
+    /// The maximum number of records in one frame.
     const MAX_PER_TICK: u64 = 200;
 
-    /// The run at its beginning; none if the code cannot be read.
-    pub(crate) fn new(code: &str, run: &Scenario, from: Time, stops: (Time, u64)) -> Option<Self> {
+    /// The run at its beginning; none if the code does not load.
+    pub(crate) fn new(code: &str, run: &Scenario, from: Time, stop: (Time, u64)) -> Option<Self> {
         let server = OwnServer::load(code).ok()?;
+
         let play = Playback::new(with_server(&run.script, server));
         let mut replay = Self {
             play,
@@ -44,7 +47,7 @@ impl Replay {
             end: run.end,
             server: Some(server),
             from,
-            stops,
+            stop,
             is_playing: true,
             is_first: false,
             result: (None, None),
@@ -57,17 +60,26 @@ impl Replay {
         if !self.is_playing {
             return;
         }
-        let (time, record) = self.stops;
-        let pace = (time.since(self.from).0 as f64 / Self::SHORTEST).clamp(1.0, Self::FASTEST);
+
+        let (time, record) = self.stop;
+        let pace =
+            (time.since(self.from).0 as f64 / Self::MIN_DURATION_MS).clamp(1.0, Self::MAX_SPEED);
         let until = (self.play.now() + Span((ms * pace) as u64)).max(self.from).min(time);
+
         let first = self.play.record();
-        let mut left = Self::MAX_PER_TICK;
-        while 0 < left && self.play.record() < record {
+        for _ in 0..Self::MAX_PER_TICK {
             let before = self.play.record();
+            if before >= record {
+                break;
+            }
             self.play.play_to(until, 1);
-            left = if before == self.play.record() { 0 } else { left - 1 };
+            if self.play.record() == before {
+                break;
+            }
         }
-        if record <= self.play.record() || time <= self.play.now() && self.play.record() == first {
+
+        let has_no_more_records = self.play.now() >= time && self.play.record() == first;
+        if self.play.record() >= record || has_no_more_records {
             // The next record is not earlier than the stop, and must not be played.
             let last = Time(time.0.saturating_sub(1));
             if self.play.now() < until.min(last) {
@@ -88,12 +100,14 @@ impl Replay {
     }
 
     pub(crate) fn is_at_stop(&self) -> bool {
-        !self.is_playing && self.stops.1 <= self.play.record()
+        !self.is_playing && self.stop.1 <= self.play.record()
     }
 }
 
 impl Drop for Replay {
     fn drop(&mut self) {
-        self.server.inspect(|server| server.unload());
+        if let Some(server) = self.server {
+            server.unload();
+        }
     }
 }

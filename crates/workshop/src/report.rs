@@ -1,4 +1,4 @@
-//! The result of one run with user code, as plain values that go from a thread to the page.
+//! The result of one run with user code, as plain values that a worker sends to the page.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,7 +8,7 @@ pub struct Report {
     /// The run as a scenario; empty if the code could not be read.
     pub(crate) run: String,
     /// The time in microseconds and the record up to which the page may play it.
-    pub(crate) stops: (u64, u64),
+    pub(crate) stop: (u64, u64),
     pub(crate) outcome: Outcome,
     pub(crate) blame: Blame,
     /// The answers that decided an election: voter, candidate, term, and true for yes.
@@ -19,7 +19,7 @@ pub struct Report {
     pub(crate) keeps_vote: bool,
     /// The lines that answered two candidates.
     pub(crate) replies: Vec<Reply>,
-    /// The number of actions in each run on the way from the one that failed to this one.
+    /// The number of actions after each step of shrinking, from the original run to this one.
     pub(crate) lengths: Vec<u32>,
 }
 
@@ -37,19 +37,19 @@ pub(crate) struct Reply {
 pub(crate) enum Outcome {
     /// Nothing failed.
     #[default]
-    Holds,
-    /// A property broke in the last record.
-    Broken,
+    Passed,
+    /// A property was violated in the last record.
+    Violated,
     /// The cluster makes no progress: the key of the text that says how.
     Stuck(String),
-    /// A mistake ended a server: its kind, and the engine's words.
+    /// An error stopped a server: its kind, and the JavaScript engine's message.
     Error(String, String),
 }
 
 /// The event in which the code went wrong. Numbers that are unknown are 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Blame {
-    /// The key of a mistake that has a story of its own; may be empty.
+    /// The key of a mistake that has its own explanation; may be empty.
     pub(crate) key: String,
     pub(crate) server: u8,
     pub(crate) handler: String,

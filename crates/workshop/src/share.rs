@@ -1,14 +1,15 @@
 //! Code in a link: its differences from the template. `docs/link-encoding.md` has the format.
 
-/// The most bytes of code.
-pub(crate) const LONGEST_CODE: usize = 1 << 16;
+/// The maximum size of the code.
+pub(crate) const MAX_CODE_BYTES: usize = 1 << 16;
 
-/// The lines of the code: `+text` for a new one, `from count` for some of the template.
+/// The diff of the code: `+text` for a new line, and `from count` for lines of the template.
 pub(crate) fn changes(template: &str, code: &str) -> String {
-    let (given, lines): (Vec<&str>, Vec<&str>) =
-        (template.split('\n').collect(), code.split('\n').collect());
+    let given: Vec<&str> = template.split('\n').collect();
+    let lines: Vec<&str> = code.split('\n').collect();
     let mut rest = lines.as_slice();
     let mut parts = Vec::new();
+
     while let Some(line) = rest.first() {
         let common =
             |from: usize| given[from..].iter().zip(rest).take_while(|(a, b)| a == b).count();
@@ -22,7 +23,8 @@ pub(crate) fn changes(template: &str, code: &str) -> String {
 
 /// The code that these changes give; none if they do not fit the template, or if it is too long.
 pub(crate) fn changed(template: &str, changes: &str) -> Option<String> {
-    let (given, mut code): (Vec<&str>, _) = (template.split('\n').collect(), String::new());
+    let given: Vec<&str> = template.split('\n').collect();
+    let mut code = String::new();
     for part in changes.split('\n') {
         if let Some(line) = part.strip_prefix('+') {
             code += line;
@@ -30,11 +32,12 @@ pub(crate) fn changed(template: &str, changes: &str) -> Option<String> {
             let (from, count) = part.split_once(' ')?;
             code += &given.get(from.parse().ok()?..)?.get(..count.parse().ok()?)?.join("\n");
         }
-        if LONGEST_CODE < code.len() {
+        if code.len() > MAX_CODE_BYTES {
             return None;
         }
         code.push('\n');
     }
+
     code.pop();
     Some(code)
 }

@@ -32,21 +32,21 @@ pub struct Workshop {
     /// True if the code was seen to keep `votedFor` on disk.
     pub(crate) keeps_vote: bool,
     /// True if the code came with a link, and is not the one that this browser keeps.
-    pub(crate) is_borrowed: bool,
+    pub(crate) is_from_link: bool,
     /// The link whose run is being tried, and true if it asks for the lab.
     pub(crate) link: Option<(Box<ShareLink>, bool)>,
     pub(crate) phase: Phase,
     pub(crate) replay: Option<Replay>,
     pub(crate) search: SearchState,
     pub(crate) help: Help,
-    /// The line that cannot be read, and why.
-    pub(crate) typo: Option<(u32, String)>,
+    /// The line that does not parse, and the error message.
+    pub(crate) syntax_error: Option<(u32, String)>,
     pub(crate) notice: Option<Notice>,
     /// The number of threads of a search.
     pub(crate) threads: u32,
 }
 
-/// The part of an exercise that a browser keeps.
+/// The part of an exercise that the browser stores.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Kept {
     /// The code; none until it was changed.
@@ -58,24 +58,24 @@ pub struct Kept {
 #[derive(Debug, PartialEq)]
 pub(crate) enum Phase {
     /// The first run waits for the code.
-    Write,
-    /// A thread plays a run.
-    Tries,
+    Editing,
+    /// A worker plays a run.
+    Running,
     /// The replay plays to this result, or has stopped at it.
-    Shows(Box<Report>),
-    /// Threads search.
-    Searches,
+    Showing(Box<Report>),
+    /// Workers search for a failure.
+    Searching,
     /// The search has ended without a failure.
-    Holds,
+    Passed,
 }
 
 /// The last search.
 #[derive(Debug, Default)]
 pub(crate) struct SearchState {
-    /// True if there was one: from then on the code is tried by a search.
+    /// True if there was one. From then on, Run starts a search.
     pub(crate) has_begun: bool,
     pub(crate) dots: Dots,
-    /// The lines that were seen to keep a rule, with the keys of their labels.
+    /// The lines that were seen to enforce a rule, with the keys of their labels.
     pub(crate) proven: Vec<(u32, scenario::Line)>,
     /// The number of the cluster that is watched.
     pub(crate) watched: usize,
@@ -87,7 +87,7 @@ pub(crate) struct SearchState {
 #[derive(Debug, Default)]
 pub(crate) struct Help {
     pub(crate) step: Option<Step>,
-    /// The number of presses on "Show me how".
+    /// The number of clicks on "Show me how".
     pub(crate) hints: u8,
     /// The choices that were tried.
     pub(crate) tried: Vec<usize>,
@@ -105,13 +105,13 @@ pub(crate) enum Notice {
 pub enum Msg {
     /// Milliseconds of real time.
     Tick(f64),
-    /// The text of a cell, by its place.
+    /// The new text of the cell at this position.
     Type(usize, String),
     /// Open a cell, or close it.
     Fold(usize),
     /// Nothing was typed for a second.
     Rest,
-    /// The contents of a file, in the place of the code.
+    /// The contents of a file, which replace the code.
     Open(Vec<u8>),
     /// Try the code.
     Run,
@@ -129,17 +129,17 @@ pub enum Msg {
     Edit(u32),
     /// Put an empty line before this one, and the caret into it.
     Insert(u32),
-    /// Say how; then show the lines; then write them.
+    /// Show a hint; the second time the lines; the third time write them.
     Hint,
     /// Write these lines of the step, and try them.
     Choose(usize),
-    /// Write the word that is meant, and try it.
+    /// Correct the misspelt word, and run the code.
     Correct,
     /// Bring the template back.
     StartOver,
     /// Bring back the code that a button replaced.
     Undo,
-    /// Keep the code of a link in the place of one's own.
+    /// Save the code of a link as the user's own.
     Adopt,
     /// Share code, run and moment.
     Share,
@@ -149,16 +149,16 @@ pub enum Msg {
     Next,
     /// A worker sent a result.
     Hear(News),
-    /// A thread was ended because it did not answer.
+    /// A worker was terminated because it did not respond.
     Silence,
-    /// A thread could not start, or died.
+    /// A worker could not start, or crashed.
     NoThread,
 }
 
 /// A request to the browser.
 #[derive(Clone, Debug)]
 pub enum Request {
-    /// End all threads, and start one for each job.
+    /// Terminate all workers, and start one for each job.
     Work(Vec<Job>),
     /// Keep this for the next visit.
     Keep(Kept),
@@ -193,7 +193,7 @@ impl Workshop {
         self.replay.as_ref().is_some_and(|replay| replay.is_playing)
     }
 
-    /// The line to which the failure that is shown goes back.
+    /// The line that is responsible for the shown failure.
     #[must_use]
     pub fn blamed_line(&self) -> Option<u32> {
         self.failure().map(|report| report.blame.line)
@@ -201,13 +201,13 @@ impl Workshop {
 
     /// The result, once the run has come to it.
     pub(crate) fn report(&self) -> Option<&Report> {
-        let Phase::Shows(report) = &self.phase else { return None };
-        (!self.is_moving()).then_some(report)
+        let Phase::Showing(report) = &self.phase else { return None };
+        if self.is_moving() { None } else { Some(report) }
     }
 
     /// The same, if it is a failure.
     pub(crate) fn failure(&self) -> Option<&Report> {
-        self.report().filter(|report| report.outcome != Outcome::Holds)
+        self.report().filter(|report| report.outcome != Outcome::Passed)
     }
 
     /// Shows the first run at the moment at which it waits. Up to there the template plays it.
@@ -225,15 +225,18 @@ impl Workshop {
     /// The link to code, run and moment. Code that has not run yet gets the run's beginning.
     pub(crate) fn fragment(&mut self) -> Option<String> {
         let replay = self.replay.as_ref()?;
-        let user_code = self.foreign(&self.code, replay);
+        let user_code = self.user_code(&self.code, replay);
         let timeline = replay.play.timeline();
         let has_run = replay.code == self.code && self.report().is_some();
         let link = user_code.link(timeline.branch().script(), has_run.then(|| timeline.world()));
-        link.map_err(|error| self.notice = Some(Notice::Link(error))).ok()
+        if let Err(error) = &link {
+            self.notice = Some(Notice::Link(*error));
+        }
+        link.ok()
     }
 
-    /// The run with this code in its links.
-    pub(crate) fn foreign(&self, code: &str, replay: &Replay) -> UserCode {
+    /// The code as the lab and its links need it.
+    pub(crate) fn user_code(&self, code: &str, replay: &Replay) -> UserCode {
         let changes = changes(self.exercise.template, code);
         UserCode {
             address: self.exercise.address(),

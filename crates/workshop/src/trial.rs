@@ -24,6 +24,7 @@ pub(crate) fn printed(mut script: Script, end: Time) -> String {
 /// Judges one run.
 pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
     let judgement = internal::judge(code, &run.script, run.end, explore::MAX_RECORDS)?;
+
     let reply = |Ballot { record, candidate, answer, .. }| {
         let line = *internal::trail(code, &run.script, record, "answer")?.0.lines.last()?;
         Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
@@ -38,9 +39,9 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
     let outcome = match outcome {
         Judged::Passed => {
             ballots.extend(contest.into_iter().flatten());
-            Outcome::Holds
+            Outcome::Passed
         }
-        Judged::Violation(_) => Outcome::Broken,
+        Judged::Violation(_) => Outcome::Violated,
         Judged::Stalled(Stall::NoLeader) => Outcome::Stuck("no-leader".into()),
         Judged::Stalled(Stall::Unstable) => Outcome::Stuck("unstable".into()),
         Judged::Stalled(Stall::NotCommitted) => Outcome::Stuck("no-progress".into()),
@@ -48,29 +49,35 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
         Judged::Unsupported(_) => Outcome::Error("unsupported".into(), String::new()),
         Judged::Stopped { server, fault, correction } => {
             // The page must not play an event that reached a limit. Others show their console output.
-            let stops = (time.0, record - u64::from(explore::internal::is_limit(&fault)));
+            let stop = (time.0, record - u64::from(explore::internal::is_limit(&fault)));
             let mut report = Report::error(fault.kind, fault.says, fault.line);
             report.blame.server = server.number();
-            return Report { run, stops, correction, ..report };
+            return Report { run, stop, correction, ..report };
         }
     };
-    let answer = |it: &Ballot| {
-        (it.voter.number(), it.candidate.number(), it.term.0, it.answer == Some(true))
+
+    let answer = |ballot: &Ballot| {
+        (
+            ballot.voter.number(),
+            ballot.candidate.number(),
+            ballot.term.0,
+            ballot.answer == Some(true),
+        )
     };
     Report {
         run,
-        stops: (time.0, record),
+        stop: (time.0, record),
         outcome,
-        blame: blame.map(|it| story(it, ballots.len())).unwrap_or_default(),
+        blame: blame.map(|blame| keyed_blame(blame, ballots.len())).unwrap_or_default(),
         answers: ballots.iter().map(answer).collect(),
         ..Report::default()
     }
 }
 
 /// The blame with the key of its text, if the exercises have one for this mistake and number of votes.
-fn story(internal::Blame { suspect, line, knew }: internal::Blame, votes: usize) -> Blame {
-    let found = suspect.difference;
-    let key = match (found.part, found.rule, votes) {
+fn keyed_blame(internal::Blame { suspect, line, knew }: internal::Blame, votes: usize) -> Blame {
+    let difference = suspect.difference;
+    let key = match (difference.part, difference.rule, votes) {
         (Part::Answer, Rule::VotedForAnother, 2) => "twice",
         (Part::Disk("votedFor"), _, 2) => "forgot",
         (Part::Answer, Rule::LogNotUpToDate, 1) => "lacks",
@@ -79,13 +86,14 @@ fn story(internal::Blame { suspect, line, knew }: internal::Blame, votes: usize)
         (Part::Commit, Rule::OldTermNotCounted, _) => "old-term",
         _ => "",
     };
-    let handler = found.handler.into();
-    let rule = found.rule.id().into();
-    Blame { key: key.into(), server: found.server.number(), handler, line, rule, knew }
+
+    let handler = difference.handler.into();
+    let rule = difference.rule.id().into();
+    Blame { key: key.into(), server: difference.server.number(), handler, line, rule, knew }
 }
 
 /// Plays a run to its end, whatever fails in it.
-pub(crate) fn to_the_end(
+pub(crate) fn play_to_end(
     code: &str,
     Scenario { script, end, .. }: Scenario,
 ) -> Result<Report, Mistake> {
@@ -93,36 +101,44 @@ pub(crate) fn to_the_end(
     let script = session.script(&script);
     let mut run = Run::new(&script);
     while run.step(&script, end).is_some() {}
-    let stops = (end.0, run.world().record().number);
-    Ok(Report { run: printed(script, end), stops, ..Report::default() })
+
+    let stop = (end.0, run.world().record().number);
+    Ok(Report { run: printed(script, end), stop, ..Report::default() })
 }
 
 /// The lines that record a vote and that refuse a stale log, with the keys of their labels. They are
 /// taken from the staged runs of the first exercise, which the code must have passed.
 pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
-    let vote = |run: Option<&&str>, candidate: u8| {
-        let run = scenario::parse(run?).ok()?;
-        let session = Session::new(code).ok()?;
-        let script = session.script(&run.script);
-        let mut play = Run::new(&script);
-        loop {
-            let record = play.step(&script, run.end)?;
-            let message = if record.followed.server.is_some() {
-                record.followed.message.as_ref()
-            } else {
-                None
-            };
-            if message.is_some_and(|it| {
-                it.from.number() == candidate && matches!(it.body, Body::RequestVoteRequest { .. })
-            }) {
-                return Some(internal::trail(code, &script, record.number, "votedFor")?.0);
-            }
-        }
-    };
     let runs = internal::COURSE[0].staged;
-    let records = vote(runs.first(), 1)
-        .and_then(|it| Some((it.changed?, scenario::key!("exercise.keeps-vote"))));
-    let refuses = vote(runs.last(), 2)
-        .and_then(|it| Some((*it.lines.last()?, scenario::key!("exercise.keeps-saved"))));
-    records.into_iter().chain(refuses).collect()
+    let granted = runs.first().and_then(|run| vote_trail(code, run, 1));
+    let denied = runs.last().and_then(|run| vote_trail(code, run, 2));
+
+    let mut lines = Vec::new();
+    if let Some(line) = granted.and_then(|trail| trail.changed) {
+        lines.push((line, scenario::key!("exercise.keeps-vote")));
+    }
+    if let Some(line) = denied.and_then(|trail| trail.lines.last().copied()) {
+        lines.push((line, scenario::key!("exercise.keeps-saved")));
+    }
+    lines
+}
+
+/// The lines that handle a candidate's first vote request in a scenario.
+fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<own::Trail> {
+    let scenario = scenario::parse(scenario).ok()?;
+    let session = Session::new(code).ok()?;
+    let script = session.script(&scenario.script);
+
+    let mut run = Run::new(&script);
+    loop {
+        let record = run.step(&script, scenario.end)?;
+        if record.followed.server.is_some()
+            && let Some(message) = &record.followed.message
+            && message.from.number() == candidate
+            && matches!(message.body, Body::RequestVoteRequest { .. })
+        {
+            let (trail, _) = internal::trail(code, &script, record.number, "votedFor")?;
+            return Some(trail);
+        }
+    }
 }

@@ -7,7 +7,7 @@ use crate::exercise::{ALL, Exercise};
 use crate::job::{Job, News, Work};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
-use crate::share::{LONGEST_CODE, changed};
+use crate::share::{MAX_CODE_BYTES, changed};
 use crate::state::{Help, Kept, Msg, Notice, Phase, Request, SearchState, Workshop};
 use crate::trial::{printed, proven_lines};
 use scenario::link::{self, LinkError};
@@ -19,7 +19,7 @@ use view::stage::Plan;
 const BEFORE_FAILURE: Time = Time::ms(150);
 
 impl Workshop {
-    /// Opens `own`, `own/2` or `own/2/LINK`. `kept` gives what the browser has of an exercise.
+    /// Opens `own`, `own/2` or `own/2/LINK`. `kept` returns what the browser has stored for an exercise.
     pub fn open(
         fragment: &str,
         threads: u32,
@@ -28,8 +28,11 @@ impl Workshop {
         let fragment = scenario::unescaped(fragment);
         let mut parts =
             fragment.split(['?', '&']).next().unwrap_or_default().splitn(3, '/').skip(1);
-        let name =
-            parts.next().unwrap_or_default().trim_end_matches(|it: char| !it.is_alphanumeric());
+        let name = parts
+            .next()
+            .unwrap_or_default()
+            .trim_end_matches(|letter: char| !letter.is_alphanumeric());
+
         let exercise = Exercise::named(name).unwrap_or(&ALL[0]);
         let kept = kept(exercise);
         let mut workshop = Self {
@@ -43,23 +46,25 @@ impl Workshop {
             earlier: Vec::new(),
             is_unsaved: false,
             keeps_vote: false,
-            is_borrowed: false,
+            is_from_link: false,
             link: None,
-            phase: Phase::Write,
+            phase: Phase::Editing,
             replay: None,
             search: SearchState::default(),
             help: Help::default(),
-            typo: None,
+            syntax_error: None,
             notice: None,
             threads,
         };
         workshop.rewind();
+
         let mut requests = Vec::new();
         if !name.is_empty() && Exercise::named(name).is_none() {
             workshop.notice = Some(Notice::Text(scenario::key!("exercise.no-such-exercise")));
         } else if let Some(link) = parts.next().filter(|link| !link.is_empty()) {
             workshop.notice = workshop.open_link(link, &mut requests).err().map(Notice::Link);
         }
+
         workshop.cells.follow(&workshop.code, exercise.is_whole());
         (workshop, requests)
     }
@@ -70,16 +75,19 @@ impl Workshop {
             Err(OpenError::Link(error)) => return Err(error),
             Ok(_) | Err(_) => return Err(LinkError::Typo),
         };
+
         let reading = link.lesson.as_ref().ok_or(LinkError::Typo)?;
         let code = changed(self.exercise.template, &reading.text).ok_or(LinkError::Typo)?;
-        self.is_borrowed =
-            core::mem::replace(&mut self.code, code.replace("\r\n", "\n").replace('\r', "\n"))
-                != self.code;
+        let code = code.replace("\r\n", "\n").replace('\r', "\n");
+        self.is_from_link = code != self.code;
+        self.code = code;
+
+        // An exercise's link has the end of its run in the field for a lesson's note.
         let end = Time::ms(u64::from(reading.note)).max(link.moment.time);
         let is_for_lab =
-            !shown.is_empty() || Plan::MAX_COLUMNS < usize::from(link.script.settings.servers);
+            !shown.is_empty() || usize::from(link.script.settings.servers) > Plan::MAX_COLUMNS;
         let work = if is_for_lab { Work::PlayAll } else { Work::Play };
-        self.start(Phase::Tries, [work(printed(link.script.clone(), end))], out);
+        self.start(Phase::Running, [work(printed(link.script.clone(), end))], out);
         self.link = Some((link, is_for_lab));
         Ok(())
     }
@@ -89,18 +97,19 @@ impl Workshop {
         let mut requests = Vec::new();
         let out = &mut requests;
         let blamed = self.blamed_line();
+
         match msg {
             Msg::Tick(ms) => self.replay.iter_mut().for_each(|replay| replay.tick(ms)),
-            Msg::Type(place, text) => self.type_into(place, &text, out),
-            Msg::Fold(place) => {
-                if let Some(it) = self.cells.get_mut(place) {
-                    it.is_open ^= true;
+            Msg::Type(position, text) => self.type_into(position, &text, out),
+            Msg::Fold(position) => {
+                if let Some(cell) = self.cells.get_mut(position) {
+                    cell.is_open = !cell.is_open;
                 }
             }
             Msg::Rest if self.code == self.tried => {}
             Msg::Rest => out.push(Request::Work(vec![self.job(Work::Read)])),
             Msg::Open(bytes) => match scenario::decode(&bytes) {
-                Ok(code) if code.len() <= LONGEST_CODE => self.replace_and_run(&code, out),
+                Ok(code) if code.len() <= MAX_CODE_BYTES => self.replace_and_run(&code, out),
                 Ok(_) | Err(_) => {
                     self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")))
                 }
@@ -110,11 +119,11 @@ impl Workshop {
             Msg::Resume => self.resume(out),
             // A failure that is being shortened must not get lost.
             Msg::Stop | Msg::Watch(..) if self.search.faults.is_some() => {}
-            Msg::Stop => self.start(Phase::Holds, [], out),
+            Msg::Stop => self.start(Phase::Passed, [], out),
             Msg::Watch(x, y) => {
                 if let Some((number, run)) = self.search.dots.nearest(x, y) {
                     self.search.watched = number;
-                    self.start(Phase::Tries, [Work::Play(run)], out);
+                    self.start(Phase::Running, [Work::Play(run)], out);
                 }
             }
             Msg::Step(is_forward) => {
@@ -140,10 +149,10 @@ impl Workshop {
                 }
             }
             Msg::StartOver => self.start_over(out),
-            Msg::Undo => self.swap(out),
+            Msg::Undo => self.restore_earlier(out),
             Msg::Adopt => {
                 archive(self, &self.kept.code.clone().unwrap_or_default());
-                self.is_borrowed = false;
+                self.is_from_link = false;
                 self.edit(&self.code.clone(), out);
             }
             Msg::NoThread => {
@@ -159,10 +168,14 @@ impl Workshop {
             Msg::Hear(news) => self.handle_news(news, out),
             Msg::Silence => self.show(Report::error("silence", String::new(), 0), out),
         }
-        if let Some(line) = self.blamed_line().filter(|line| 0 < *line && Some(*line) != blamed) {
+
+        if let Some(line) = self.blamed_line()
+            && line > 0
+            && Some(line) != blamed
+        {
             self.cells.open(line, true);
         }
-        self.arrive(out);
+        self.seek_to_link(out);
         requests
     }
 
@@ -170,18 +183,20 @@ impl Workshop {
         Job { code: self.code.clone(), work }
     }
 
+    /// Enters a phase, and replaces the running jobs.
     fn start(
         &mut self,
         phase: Phase,
         work: impl IntoIterator<Item = Work>,
         out: &mut Vec<Request>,
     ) {
-        if LONGEST_CODE < self.code.len() {
+        if self.code.len() > MAX_CODE_BYTES {
             self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")));
             return;
         }
+
         self.phase = phase;
-        self.typo = None;
+        self.syntax_error = None;
         self.notice = None;
         self.link = None;
         self.tried.clone_from(&self.code);
@@ -192,38 +207,41 @@ impl Workshop {
         if self.search.has_begun {
             return self.search(out);
         }
+
         // A failure from a link or the lab is tried again until it is fixed.
         let first = self.exercise.runs().next();
-        let is_other = self.replay.as_ref().is_some_and(|it| !it.is_first);
+        let is_other = self.replay.as_ref().is_some_and(|replay| !replay.is_first);
         // The lab can play the first run past its end. So does the progress check, which repeats anyway.
-        let is_later = |it: &Report| {
-            let is_past = first.as_ref().is_some_and(|first| first.end < Time(it.stops.0));
-            is_past && !matches!(it.outcome, Outcome::Stuck(_))
+        let is_later = |report: &Report| {
+            let is_past = first.as_ref().is_some_and(|first| first.end < Time(report.stop.0));
+            is_past && !matches!(report.outcome, Outcome::Stuck(_))
         };
-        let failed = self.failure().filter(|it| !it.run.is_empty() && (is_other || is_later(it)));
-        let run = failed.map(|it| it.run.clone());
+        let failed = self
+            .failure()
+            .filter(|report| !report.run.is_empty() && (is_other || is_later(report)));
+        let run = failed.map(|report| report.run.clone());
         let run = run.or_else(|| first.map(|run| printed(run.script, run.end)));
-        self.start(Phase::Tries, run.map(Work::Play), out);
+        self.start(Phase::Running, run.map(Work::Play), out);
     }
 
     fn search(&mut self, out: &mut Vec<Request>) {
         self.search = SearchState { has_begun: true, ..SearchState::default() };
         self.rewind();
-        self.start(Phase::Searches, (1..=self.threads).map(Work::Search), out);
+        self.start(Phase::Searching, (1..=self.threads).map(Work::Search), out);
     }
 
-    /// Goes on with a search, from other seeds, so that no cluster counts twice.
+    /// Resumes a search from other seeds, so that no cluster counts twice.
     fn resume(&mut self, out: &mut Vec<Request>) {
-        if self.phase == Phase::Holds {
+        if self.phase == Phase::Passed {
             let used = self.search.dots.count as u32 * self.threads;
-            self.start(Phase::Searches, (used + 1..=used + self.threads).map(Work::Search), out);
+            self.start(Phase::Searching, (used + 1..=used + self.threads).map(Work::Search), out);
         }
     }
 
     fn start_over(&mut self, out: &mut Vec<Request>) {
         self.replace(self.exercise.template, out);
         self.cells.open(1, true);
-        self.phase = Phase::Write;
+        self.phase = Phase::Editing;
         self.search = SearchState::default();
         self.help = Help::default();
         self.rewind();
@@ -237,7 +255,7 @@ impl Workshop {
     fn hint(&mut self, out: &mut Vec<Request>) {
         self.help.hints += 1;
         if let Some(step) = self.help.step.as_ref()
-            && 2 < self.help.hints
+            && self.help.hints > 2
         {
             let code = step.written_into(&self.code);
             self.help.hints = 0;
@@ -249,36 +267,41 @@ impl Workshop {
         if let News::Done(report) = &news {
             self.keeps_vote = report.keeps_vote;
         }
+
         match news {
-            News::Done(report) if matches!(self.phase, Phase::Tries | Phase::Searches) => {
+            News::Done(report) if matches!(self.phase, Phase::Running | Phase::Searching) => {
                 self.show(*report, out)
             }
             News::Done(report) => {
                 if let Outcome::Error(_, text) = report.outcome {
                     self.cells.open(report.blame.line, false);
-                    self.typo = Some((report.blame.line, text));
+                    self.syntax_error = Some((report.blame.line, text));
                 }
             }
             News::Shortens(faults) => self.search.faults = self.search.faults.max(Some(faults)),
             News::Held(..) if self.search.faults.is_some() => {}
-            News::Held(clusters) => {
-                if self.search.dots.count == 0 {
-                    // The prepared runs have passed, and a voter crashes in one of them.
-                    self.keeps_vote = true;
-                    self.search.proven = proven_lines(&self.code);
-                }
-                for (elections, run) in clusters {
-                    self.search.dots.add(elections, run);
-                }
-                if Dots::ENOUGH <= self.search.dots.count && !self.kept.is_done && !self.is_borrowed
-                {
-                    self.kept.is_done = true;
-                    out.push(Request::Keep(self.kept.clone()));
-                }
-                if self.search.dots.count == Dots::ALL {
-                    self.start(Phase::Holds, [], out);
-                }
-            }
+            News::Held(clusters) => self.add_passed_clusters(clusters, out),
+        }
+    }
+
+    fn add_passed_clusters(&mut self, clusters: Vec<(u8, String)>, out: &mut Vec<Request>) {
+        if self.search.dots.count == 0 {
+            // The prepared runs have passed, and a voter crashes in one of them.
+            self.keeps_vote = true;
+            self.search.proven = proven_lines(&self.code);
+        }
+
+        for (elections, run) in clusters {
+            self.search.dots.add(elections, run);
+        }
+
+        let count = self.search.dots.count;
+        if count >= Dots::ENOUGH && !self.kept.is_done && !self.is_from_link {
+            self.kept.is_done = true;
+            out.push(Request::Keep(self.kept.clone()));
+        }
+        if count == Dots::ALL {
+            self.start(Phase::Passed, [], out);
         }
     }
 
@@ -286,62 +309,74 @@ impl Workshop {
     fn show(&mut self, report: Report, out: &mut Vec<Request>) {
         out.push(Request::Work(Vec::new()));
         self.tried.clone_from(&self.code);
-        let stops = (Time(report.stops.0), report.stops.1);
-        let run = if report.run.is_empty() { None } else { scenario::parse(&report.run).ok() };
-        self.replay = run.and_then(|run| {
-            let is_first = self.exercise.runs().next().is_some_and(|it| it.script == run.script);
-            let from = match report.outcome {
-                _ if self.link.is_some() => stops.0,
-                Outcome::Error(..) => stops.0,
-                _ if is_first => self.exercise.opens_at.min(stops.0),
-                Outcome::Holds => Time::ZERO,
-                Outcome::Broken | Outcome::Stuck(_) => Time::ZERO + stops.0.since(BEFORE_FAILURE),
-            };
-            let mut replay = Replay::new(&self.code, &run, from, stops)?;
-            replay.is_first = is_first;
-            Some(replay)
-        });
+        self.replay = self.replay_of(&report);
+
         if self.replay.is_none() {
             self.link = None;
             self.rewind();
         }
+
         self.choose_step(&report);
-        self.phase = Phase::Shows(Box::new(report));
+        self.phase = Phase::Showing(Box::new(report));
+    }
+
+    fn replay_of(&self, report: &Report) -> Option<Replay> {
+        if report.run.is_empty() {
+            return None;
+        }
+        let run = scenario::parse(&report.run).ok()?;
+        let is_first = self.exercise.runs().next().is_some_and(|first| first.script == run.script);
+
+        let (micros, record) = report.stop;
+        let end = Time(micros);
+        let from = match report.outcome {
+            _ if self.link.is_some() => end,
+            Outcome::Error(..) => end,
+            _ if is_first => self.exercise.opens_at.min(end),
+            Outcome::Passed => Time::ZERO,
+            Outcome::Violated | Outcome::Stuck(_) => Time::ZERO + end.since(BEFORE_FAILURE),
+        };
+
+        let mut replay = Replay::new(&self.code, &run, from, (end, record))?;
+        replay.is_first = is_first;
+        Some(replay)
     }
 
     /// Finds the step that helps: the one of a wrong choice, else that of the mistake, else the one
     /// that is being worked on, else the first whose lines the code lacks.
     fn choose_step(&mut self, report: &Report) {
-        if report.outcome == Outcome::Holds {
+        if report.outcome == Outcome::Passed {
             self.help = Help::default();
             return;
         }
+
         let steps = || self.exercise.steps();
         let chosen =
-            steps().find(|it| (1..it.choices.len()).any(|wrong| it.with(wrong) == self.code));
+            steps().find(|step| (1..step.choices.len()).any(|wrong| step.with(wrong) == self.code));
         let step = chosen
-            .or_else(|| steps().find(|it| it.key == report.blame.key))
-            .or_else(|| self.help.step.clone().filter(|it| it.with(0) != self.code))
+            .or_else(|| steps().find(|step| step.key == report.blame.key))
+            .or_else(|| self.help.step.clone().filter(|step| step.with(0) != self.code))
             .or_else(|| {
-                steps().find(|it| !it.added(0).lines().all(|line| self.code.contains(line)))
+                steps().find(|step| !step.added(0).lines().all(|line| self.code.contains(line)))
             })
             .or_else(|| steps().last());
+
         let has_error = matches!(report.outcome, Outcome::Error(..));
         let step = if has_error { None } else { step };
-        if step.as_ref().map(|it| it.key) != self.help.step.as_ref().map(|it| it.key) {
+        if step.as_ref().map(|step| step.key) != self.help.step.as_ref().map(|step| step.key) {
             self.help = Help { step, ..Help::default() };
         }
     }
 
     /// Goes to the moment of a link, once its run has been played.
-    fn arrive(&mut self, out: &mut Vec<Request>) {
-        let has_arrived = self.report().is_some();
-        let Some(((link, is_for_lab), replay)) =
-            self.link.take_if(|_| has_arrived).zip(self.replay.as_mut())
-        else {
+    fn seek_to_link(&mut self, out: &mut Vec<Request>) {
+        if self.report().is_none() {
             return;
-        };
-        // A link from before the first press has no moment of its own.
+        }
+        let Some((link, is_for_lab)) = self.link.take() else { return };
+        let Some(replay) = &mut self.replay else { return };
+
+        // A link from before the first run has no moment of its own.
         if (1..=replay.play.record()).contains(&link.moment.record) {
             if link.moment.record < replay.play.record() {
                 replay.play.go(playback::Destination::Record(link.moment.record));
@@ -350,18 +385,18 @@ impl Workshop {
                 self.notice = Some(Notice::Text(scenario::key!("exercise.other-run")));
             }
         }
+
         if is_for_lab {
             self.open_lab(out);
         }
     }
 
     fn open_lab(&mut self, out: &mut Vec<Request>) {
-        if let Some(replay) = &self.replay {
-            out.push(Request::Lab(Box::new((
-                replay.play.clone(),
-                self.foreign(&replay.code, replay),
-            ))));
-        }
+        let Some(replay) = &self.replay else { return };
+        let code = self.user_code(&replay.code, replay);
+        out.push(Request::Lab(Box::new((replay.play.clone(), code))));
+
+        // The lab now owns the engine, so the replay must not unload it.
         if let Some(replay) = &mut self.replay {
             replay.server = None;
         }

@@ -2,8 +2,9 @@
 
 use crate::dots::Dots;
 use crate::editor::{CellView, Mark, cells, marks};
+use crate::exercise::Step;
 use crate::proof::Proof;
-use crate::report::{Blame, Outcome};
+use crate::report::{Blame, Outcome, Report};
 use crate::sentence::sentence;
 use crate::state::{Msg, Notice, Phase, Workshop};
 use crate::texts::row;
@@ -23,15 +24,15 @@ pub struct ViewModel<'a> {
     pub scene: Option<Scene>,
     /// The message of the button on the stage.
     pub act: Option<Msg>,
-    /// The server from which a line runs to the marked line of code.
+    /// The server from which an arrow points to the highlighted line.
     pub asked: Option<NodeId>,
     /// True if the stage shows a cluster of a search.
     pub is_of_search: bool,
-    /// The dots of a search, in the place of the stage.
+    /// The dots of a search, which replace the stage.
     pub dots: Option<&'a Dots>,
     /// The code.
     pub cells: Vec<CellView<'a>>,
-    /// The lines that matter.
+    /// The highlighted lines.
     pub marks: Vec<Mark>,
     /// The evidence for a failure.
     pub proof: Option<Proof>,
@@ -41,13 +42,13 @@ pub struct ViewModel<'a> {
     pub choices: Vec<Choice>,
     /// The buttons below the code, the main one first.
     pub buttons: Vec<(String, Msg)>,
-    /// The small buttons at the foot.
+    /// The small buttons in the footer.
     pub tools: Vec<(String, Msg)>,
-    /// The words about a link or a file; may be empty.
+    /// The notice about a link or a file; may be empty.
     pub notice: String,
 }
 
-/// Lines to choose.
+/// One answer of a multiple-choice step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Choice {
     /// The lines.
@@ -68,29 +69,17 @@ impl<'a> ViewModel<'a> {
         let failure = workshop.failure();
         let help = &workshop.help;
         let step = if failure.is_some() { help.step.as_ref() } else { None };
-        let has_dots = matches!(workshop.phase, Phase::Searches | Phase::Holds);
-        let mut choices: Vec<Choice> = step
-            .iter()
-            .flat_map(|step| {
-                let means: [String; 3] = parts(&row(language, &format!("choose-{}", step.key)));
-                means.into_iter().zip(0..).map(|(means, at)| Choice {
-                    code: step.added(at),
-                    means,
-                    has_failed: 0 < at && help.tried.contains(&at),
-                    msg: Msg::Choose(at),
-                })
-            })
-            .collect();
-        // The right one is not always in the same place.
-        choices.rotate_right(step.map_or(0, |step| (step.key.len() + step.old.len()) % 3));
+
+        let has_dots = matches!(workshop.phase, Phase::Searching | Phase::Passed);
         let mut scene = if has_dots { None } else { scene(workshop, language) };
         let mut buttons = buttons(workshop, label, language);
         let act = scene.as_mut().and_then(|scene| offer(workshop, scene, &mut buttons));
+
         Self {
             sentence: [head, happened, matters],
             scene,
             act,
-            asked: if workshop.phase == Phase::Write {
+            asked: if workshop.phase == Phase::Editing {
                 NodeId::new(workshop.exercise.asked)
             } else {
                 None
@@ -100,34 +89,60 @@ impl<'a> ViewModel<'a> {
             cells: cells(workshop, language),
             marks: marks(workshop, language),
             proof: failure.map(|report| Proof::of(workshop, report, language)),
-            hint: match step {
-                Some(step) if 0 < help.hints => Some([
-                    row(language, &format!("hint-{}", step.key)),
-                    if 1 < help.hints { step.added(0) } else { String::new() },
-                ]),
-                _ => None,
-            },
-            choices,
+            hint: step.and_then(|step| hint(step, help.hints, language)),
+            choices: step.map(|step| choices(step, &help.tried, language)).unwrap_or_default(),
             buttons,
             tools: tools(workshop, language),
-            notice: match &workshop.notice {
-                None if workshop.is_unsaved => say!(language, "exercise.unsaved").to_owned(),
-                Some(Notice::Text(key)) => language.say(*key).to_owned(),
-                Some(Notice::Link(error)) => scenario::explain_link_error(error, language),
-                None if workshop.is_borrowed => say!(language, "exercise.borrowed").to_owned(),
-                None => String::new(),
-            },
+            notice: notice(workshop, language),
         }
     }
 }
 
-/// Puts the button on the stage that starts the cluster, or that breaks it, and gives its message.
+/// The hint after this many clicks: first in words, then with its code.
+fn hint(step: &Step, clicks: u8, language: Language) -> Option<[String; 2]> {
+    if clicks == 0 {
+        return None;
+    }
+    let code = if clicks > 1 { step.added(0) } else { String::new() };
+    Some([row(language, &format!("hint-{}", step.key)), code])
+}
+
+fn choices(step: &Step, tried: &[usize], language: Language) -> Vec<Choice> {
+    let meanings: [String; 3] = parts(&row(language, &format!("choose-{}", step.key)));
+    let mut choices = Vec::new();
+    for (position, means) in meanings.into_iter().enumerate() {
+        let has_failed = position > 0 && tried.contains(&position);
+        choices.push(Choice {
+            code: step.added(position),
+            means,
+            has_failed,
+            msg: Msg::Choose(position),
+        });
+    }
+
+    // The correct choice must not always come first.
+    choices.rotate_right((step.key.len() + step.old.len()) % 3);
+    choices
+}
+
+fn notice(workshop: &Workshop, language: Language) -> String {
+    match &workshop.notice {
+        Some(Notice::Text(key)) => language.say(*key).to_owned(),
+        Some(Notice::Link(error)) => scenario::explain_link_error(error, language),
+        None if workshop.is_unsaved => say!(language, "exercise.unsaved").to_owned(),
+        None if workshop.is_from_link => say!(language, "exercise.borrowed").to_owned(),
+        None => String::new(),
+    }
+}
+
+/// Puts Run or Break it on the stage, and returns that button's message.
 fn offer(workshop: &Workshop, scene: &mut Scene, buttons: &mut Vec<(String, Msg)>) -> Option<Msg> {
-    if workshop.phase == Phase::Write {
+    if workshop.phase == Phase::Editing {
         scene.offer(say!(scene.language, "exercise.run").to_owned(), Kind::Mends);
         return Some(Msg::Run);
     }
-    // Beside a leader in the middle its words have no room.
+
+    // The label has no room beside a leader in a middle column.
     let has_room = [0, scene.stage.plan.columns - 1].contains(&scene.stage.leader()?.place());
     let (label, msg) = buttons.pop_if(|(_, msg)| has_room && *msg == Msg::Search)?;
     scene.offer(label, Kind::Breaks);
@@ -137,75 +152,83 @@ fn offer(workshop: &Workshop, scene: &mut Scene, buttons: &mut Vec<(String, Msg)
 fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
     let replay = workshop.replay.as_ref()?;
     let has_indexes = workshop.exercise.name != "1"
-        || matches!(&workshop.phase, Phase::Shows(report) if !report.lengths.is_empty());
+        || matches!(&workshop.phase, Phase::Showing(report) if !report.lengths.is_empty());
     let rows = if has_indexes { 4 } else { 3 };
     let mut scene = Scene::of(&replay.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
-    let report = if replay.is_at_stop() { workshop.report() } else { None };
-    let Some(report) = report else {
-        return Some(scene);
-    };
-    let stage = &mut scene.stage;
-    if let Some(actor) = stage.servers.iter_mut().find(|it| it.id.number() == report.blame.server) {
-        actor.ring = Some(Ring::Wrong);
-        if report.blame.key == "forgot" {
-            actor.note = say!(language, "exercise.crashed-between").to_owned();
+
+    if replay.is_at_stop()
+        && let Some(report) = workshop.report()
+    {
+        mark_blamed_server(&mut scene, &report.blame);
+        if !report.answers.is_empty() && (report.outcome != Outcome::Passed || replay.is_first) {
+            let positions = 0..report.answers.len();
+            scene.stage.flights =
+                positions.filter_map(|position| vote_reply(position, report, &scene)).collect();
         }
     }
-    // The answers that led here are drawn once more.
-    let has_failed = report.outcome != Outcome::Holds;
-    let answer = |(place, &(voter, candidate, term, is_yes)): (usize, &(u8, u8, u64, bool))| {
-        let id = MessageId { from: NodeId::new(voter)?, to: NodeId::new(candidate)?, number: 0 };
-        let (kind, word) = if is_yes {
-            (MessageKind::Vote, key!("exercise.yes"))
-        } else {
-            (MessageKind::VoteDenial, key!("exercise.no"))
-        };
-        let way = if is_yes { 0.45 + 0.2 * place as f32 } else { 0.7 };
-        let flight = stage.flight(&Moving { id, kind, term: Term(term), way, is_doomed: false })?;
-        let is_wrong = has_failed && place + 1 == report.answers.len();
-        Some(Flight {
-            label: language
-                .say(if is_wrong && 0 < place { key!("exercise.yes-again") } else { word })
-                .to_owned(),
-            is_wrong,
-            ..flight
-        })
-    };
-    if !report.answers.is_empty() && (has_failed || replay.is_first) {
-        stage.flights = report.answers.iter().enumerate().filter_map(answer).collect();
-    }
     Some(scene)
+}
+
+fn mark_blamed_server(scene: &mut Scene, blame: &Blame) {
+    let mut servers = scene.stage.servers.iter_mut();
+    let Some(server) = servers.find(|server| server.id.number() == blame.server) else { return };
+
+    server.ring = Some(Ring::Wrong);
+    if blame.key == "forgot" {
+        server.note = say!(scene.language, "exercise.crashed-between").to_owned();
+    }
+}
+
+/// One of the replies that decided the election, drawn as if it were still in flight.
+fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight> {
+    let (voter, candidate, term, is_granted) = report.answers[position];
+    let id = MessageId { from: NodeId::new(voter)?, to: NodeId::new(candidate)?, number: 0 };
+    let kind = if is_granted { MessageKind::Vote } else { MessageKind::VoteDenial };
+    let way = if is_granted { 0.45 + 0.2 * position as f32 } else { 0.7 };
+    let flight =
+        scene.stage.flight(&Moving { id, kind, term: Term(term), way, is_doomed: false })?;
+
+    let is_wrong = report.outcome != Outcome::Passed && position + 1 == report.answers.len();
+    let label = if is_wrong && position > 0 {
+        key!("exercise.yes-again")
+    } else if is_granted {
+        key!("exercise.yes")
+    } else {
+        key!("exercise.no")
+    };
+    Some(Flight { label: scene.language.say(label).to_owned(), is_wrong, ..flight })
 }
 
 fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(String, Msg)> {
     let button = |key: Line, msg| Some((language.say(key).to_owned(), msg));
     let count = workshop.search.dots.count;
-    let next = if Dots::ENOUGH <= count { workshop.exercise.next() } else { None };
+    let next = if count >= Dots::ENOUGH { workshop.exercise.next() } else { None };
     let next = next.map(|next| {
         let name = row(language, &format!("name-{}", next.name));
         (say!(language, "exercise.next", name = name), Msg::Next)
     });
+
     let buttons = match &workshop.phase {
-        Phase::Write if workshop.code != workshop.exercise.template => {
+        Phase::Editing if workshop.code != workshop.exercise.template => {
             [button(key!("exercise.run"), Msg::Run), None]
         }
-        Phase::Searches if workshop.search.faults.is_none() => {
+        Phase::Searching if workshop.search.faults.is_none() => {
             [next, button(key!("exercise.stop"), Msg::Stop)]
         }
-        Phase::Holds if count < Dots::ENOUGH => {
+        Phase::Passed if count < Dots::ENOUGH => {
             [button(key!("exercise.resume"), Msg::Resume), None]
         }
-        Phase::Holds if count < Dots::ALL => [next, button(key!("exercise.resume"), Msg::Resume)],
-        Phase::Holds => [next, button(key!("exercise.share-code"), Msg::Share)],
-        Phase::Shows(report) if report.outcome == Outcome::Holds && 0 < count => {
+        Phase::Passed if count < Dots::ALL => [next, button(key!("exercise.resume"), Msg::Resume)],
+        Phase::Passed => [next, button(key!("exercise.share-code"), Msg::Share)],
+        Phase::Showing(report) if report.outcome == Outcome::Passed && count > 0 => {
             [next, button(key!("exercise.dots"), Msg::Stop)]
         }
-        Phase::Write | Phase::Tries | Phase::Searches => [None, None],
-        Phase::Shows(_) if workshop.is_moving() => [None, None],
-        Phase::Shows(report) if report.outcome == Outcome::Holds => {
+        Phase::Editing | Phase::Running | Phase::Searching => [None, None],
+        Phase::Showing(_) if workshop.is_moving() => [None, None],
+        Phase::Showing(report) if report.outcome == Outcome::Passed => {
             [button(key!("exercise.break"), Msg::Search), None]
         }
-        Phase::Shows(report) => {
+        Phase::Showing(report) => {
             let main = if workshop.code != workshop.tried {
                 button(key!("exercise.run"), Msg::Run)
             } else if workshop.corrected().is_some() {
@@ -222,12 +245,14 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
 
 /// The message that puts the caret where the correction belongs, which may be before the blamed line.
 fn place_to_fix(workshop: &Workshop, blame: &Blame) -> Msg {
-    let Some(step) = workshop.help.step.as_ref().filter(|it| it.key == blame.key) else {
+    let Some(step) = workshop.help.step.as_ref().filter(|step| step.key == blame.key) else {
         return Msg::Edit(blame.line.max(1));
     };
+
     let lines: Vec<&str> = workshop.code.lines().map(str::trim).collect();
-    let place = lines.iter().position(|it| it.starts_with(step.old.trim()));
+    let place = lines.iter().position(|line| line.starts_with(step.old.trim()));
     let line = place.map_or(blame.line.max(1), |place| place as u32 + 1);
+
     let adds_lines = step.choices.first().is_some_and(|right| right.ends_with(step.old));
     match line.checked_sub(2).and_then(|before| lines.get(before as usize)) {
         _ if !adds_lines => Msg::Edit(line),
@@ -246,11 +271,16 @@ fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {
         (has_run, key!("exercise.lab"), Msg::Lab),
         (true, key!("exercise.share"), Msg::Share),
         (workshop.code != workshop.exercise.template, key!("exercise.start-over"), Msg::StartOver),
-        (workshop.is_borrowed, key!("exercise.adopt"), Msg::Adopt),
-        (workshop.earlier.iter().any(|it| *it != workshop.code), key!("exercise.undo"), Msg::Undo),
+        (workshop.is_from_link, key!("exercise.adopt"), Msg::Adopt),
+        (
+            workshop.earlier.iter().any(|version| *version != workshop.code),
+            key!("exercise.undo"),
+            Msg::Undo,
+        ),
     ];
+
     all.into_iter()
-        .filter(|it| it.0)
+        .filter(|(is_offered, ..)| *is_offered)
         .map(|(_, key, msg)| (language.say(key).to_owned(), msg))
         .collect()
 }
