@@ -2,20 +2,20 @@ import type { Playground } from './engine.js';
 
 export type * from './engine.js';
 
-/** What `load` gives. */
+/** The loaded engine. */
 export interface Engine {
   /** A whole Raft cluster in this thread. */
   Playground: typeof Playground;
 }
 
 /**
- * Where the engine's module is, or it itself: an address, a `URL`, a `Response`, its bytes, or a
- * `WebAssembly.Module`. The types need no library of the browser's.
+ * The source of the WebAssembly module: a URL, a `Response`, its bytes, or a `WebAssembly.Module`.
+ * It is typed loosely, so that the package does not need the DOM typings.
  */
 export type Source = string | object;
 
 /**
- * Loads the engine, once, and gives its class. The module lies beside the script, unless `source` says
- * otherwise.
+ * Loads the engine. Later calls reuse it. By default, the module is loaded from the folder of this
+ * script.
  */
 export function load(source?: Source | Promise<Source>): Promise<Engine>;

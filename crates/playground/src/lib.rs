@@ -1,11 +1,11 @@
-//! Raft Playground for programs: a cluster that is made, acted on and asked, without a page.
+//! Raft Playground as a library: create a cluster, act on it and query it, without a page.
 //!
-//! [`Playground`] is that, and knows no JavaScript. `js` is the door for it, where there is any.
+//! [`Playground`] is plain Rust. On wasm, the module `js` exports it to JavaScript.
 //!
 //! # Invariants
 //!
-//! - Whatever comes in gives an answer or an error that says what was expected and what was found.
-//!   Nothing panics, and what could not be done changed nothing.
+//! - Any input gives a result, or an error that says what was expected and what was found.
+//!   Nothing panics, and a failed call changes nothing.
 //! - A link and a text give the same run as in the page (`a_link_and_a_text_lead_to_the_same_run`).
 
 mod compat;

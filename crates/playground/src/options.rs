@@ -4,32 +4,32 @@ use scenario::{Language, Run, Scenario};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-/// The options of a playground: a scenario, a link or a lesson; or a fresh cluster, which the other
-/// fields describe. By default it has five servers, as on the page.
+/// The run to open: one of `scenario`, `link` and `lesson`, or else a new cluster that the other fields describe.
+/// The default is a new cluster of five servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
 pub struct Options {
     /// The text of a scenario.
     pub scenario: Option<String>,
-    /// A link to a moment: its fragment, or the whole address.
+    /// A share link: the whole URL, or the part after `#`.
     pub link: Option<String>,
     /// The name of a lesson.
     pub lesson: Option<String>,
-    /// The number of servers of a fresh cluster.
+    /// The number of servers in a new cluster.
     pub servers: Option<u8>,
-    /// The seed of a fresh cluster.
+    /// The random seed of a new cluster.
     pub seed: Option<u32>,
-    /// The settings of a real system: `etcd`, `consul`, `tikv`.
+    /// The profile of a real system, such as `etcd-3.6` or `hashicorp-1.7`.
     pub profile: Option<String>,
-    /// Settings of a fresh cluster, as a scenario names them: `{ "network loss": "5%" }`.
+    /// The settings of a new cluster, in scenario syntax: `{ "network loss": "5%" }`.
     pub settings: Option<BTreeMap<String, String>>,
-    /// The language of sentences, by its code: `en`, `ko`.
+    /// The language of explanations: `en`, `ko` or `zh`.
     pub language: Option<String>,
 }
 
 /// The initial run.
-pub(crate) enum Beginning {
+pub(crate) enum InitialRun {
     /// A scenario, at its beginning.
     Scenario(Box<Scenario>),
     /// A moment of a run.
@@ -50,30 +50,32 @@ impl Options {
         })
     }
 
-    pub(crate) fn beginning(&self) -> Result<Beginning, String> {
-        let whole = [&self.scenario, &self.link, &self.lesson];
+    pub(crate) fn initial_run(&self) -> Result<InitialRun, String> {
+        let sources = [&self.scenario, &self.link, &self.lesson];
         let is_fresh = self.servers.is_some()
             || self.seed.is_some()
             || self.profile.is_some()
             || self.settings.is_some();
-        let given = whole.iter().filter(|it| it.is_some()).count();
-        if 1 < given || given == 1 && is_fresh {
+        let given = sources.iter().filter(|source| source.is_some()).count();
+        if given > 1 || given == 1 && is_fresh {
             let fields = "servers, seed, profile and settings";
             return Err(format!("expected one of scenario, link and lesson, or {fields}"));
         }
+
         if let Some(link) = &self.link {
             let opened = scenario::internal::open_built_in(link.as_bytes());
             return Ok(match opened.map_err(|error| error.say(Language::ENGLISH))?.run {
                 Run::Greeting => return Err(format!("expected a link, found \"{link}\"")),
-                Run::Lesson(lesson) => written(lesson.text)?,
+                Run::Lesson(lesson) => parse_scenario(lesson.text)?,
                 Run::Fresh(fresh) => {
                     let scenario = Scenario { script: fresh.script, ..Scenario::default() };
-                    Beginning::Scenario(Box::new(scenario))
+                    InitialRun::Scenario(Box::new(scenario))
                 }
-                Run::Link(link) => Beginning::Link(link),
-                Run::Scenario(scenario) => Beginning::Scenario(scenario),
+                Run::Link(link) => InitialRun::Link(link),
+                Run::Scenario(scenario) => InitialRun::Scenario(scenario),
             });
         }
+
         let text = match (&self.scenario, &self.lesson) {
             (Some(text), _) => text.clone(),
             (None, Some(name)) => {
@@ -86,11 +88,11 @@ impl Options {
             }
             (None, None) => return self.fresh(),
         };
-        written(&text)
+        parse_scenario(&text)
     }
 
     /// A fresh cluster.
-    fn fresh(&self) -> Result<Beginning, String> {
+    fn fresh(&self) -> Result<InitialRun, String> {
         let of = |name: &str, value: Option<String>| value.map(|value| (name.to_owned(), value));
         let servers = self.servers.as_ref().map(ToString::to_string);
         let seed = self.seed.as_ref().map(ToString::to_string);
@@ -99,14 +101,16 @@ impl Options {
         pairs.extend(
             self.settings.iter().flatten().map(|(name, value)| (name.clone(), value.clone())),
         );
+
         let fresh = scenario::fresh(&pairs).map_err(|error| error.say(Language::ENGLISH))?;
         let scenario = Scenario { script: fresh.script, ..Scenario::default() };
-        Ok(Beginning::Scenario(Box::new(scenario)))
+        Ok(InitialRun::Scenario(Box::new(scenario)))
     }
 }
 
 /// A scenario's text, at its beginning.
-fn written(text: &str) -> Result<Beginning, String> {
-    let scenario = scenario::internal::parse_built_in(text).map_err(|it| it.first.to_string())?;
-    Ok(Beginning::Scenario(Box::new(scenario)))
+fn parse_scenario(text: &str) -> Result<InitialRun, String> {
+    let scenario =
+        scenario::internal::parse_built_in(text).map_err(|mistakes| mistakes.first.to_string())?;
+    Ok(InitialRun::Scenario(Box::new(scenario)))
 }

@@ -1,6 +1,6 @@
-//! The playground itself: a timeline, and the words for it.
+//! A timeline, with methods that take and return plain values.
 
-use crate::options::{Beginning, Options};
+use crate::options::{InitialRun, Options};
 use crate::time::{ms, time};
 use playback::{Opened, Playback, Remark};
 use report::{ClusterState, RunRecord};
@@ -9,7 +9,7 @@ use scenario::{Language, Run, Scenario, described};
 use serde::Serialize;
 use sim::{BranchId, NotActed, Time, Timeline};
 
-/// A cluster that can be acted on and asked.
+/// A simulated cluster.
 #[derive(Clone, Debug)]
 pub struct Playground {
     timeline: Timeline,
@@ -23,17 +23,17 @@ pub struct Playground {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct BranchInfo {
-    /// The number, from 0.
+    /// The branch's id, from 0.
     pub id: u32,
-    /// The branch that it left.
+    /// The branch from which it diverged.
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parent: Option<u32>,
-    /// The time at which it left that branch, in milliseconds.
+    /// The time at which it diverged, in milliseconds.
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub left: Option<f64>,
-    /// The farthest moment that was reached, in milliseconds.
+    /// The latest time that it has reached, in milliseconds.
     pub end: f64,
     /// True if it is the current branch.
     pub current: bool,
@@ -47,7 +47,7 @@ pub struct Expectation {
     pub line: u32,
     /// The expectation.
     pub expected: String,
-    /// The actual state; none if the expectation was met.
+    /// The actual state; absent if the expectation was met.
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub found: Option<String>,
@@ -60,26 +60,26 @@ pub enum Reached {
     Fact,
     /// The given time was reached.
     Time,
-    /// A property broke just now.
+    /// The last record violated a property.
     Broken,
     /// The limit of records was reached, and the run continues.
     Most,
 }
 
 impl Playground {
-    /// The most records that one run makes.
+    /// The maximum number of records in a run.
     pub const MAX_RECORDS: u64 = scenario::limits::MAX_RECORDS;
-    /// The most records that one call returns.
+    /// The maximum number of records that one call returns.
     pub const MAX_RETURNED: usize = 10_000;
 
-    /// Makes one.
+    /// Opens the run that the options describe.
     ///
     /// # Errors
-    /// What is wrong with the options.
+    /// The options are invalid.
     pub fn new(options: &Options) -> Result<Self, String> {
         let language = options.language()?;
-        Ok(match options.beginning()? {
-            Beginning::Scenario(scenario) => {
+        Ok(match options.initial_run()? {
+            InitialRun::Scenario(scenario) => {
                 let mut playback = Playback::new(scenario.script.clone());
                 playback.leap_to(Time::ZERO);
                 Self {
@@ -89,7 +89,7 @@ impl Playground {
                     differs: false,
                 }
             }
-            Beginning::Link(link) => {
+            InitialRun::Link(link) => {
                 let scenario = Scenario { script: link.script.clone(), ..Scenario::default() };
                 let link = ShareLink { lesson: None, ..*link };
                 let Opened { mut playback, remark, .. } = Playback::open(Run::Link(Box::new(link)));
@@ -100,20 +100,20 @@ impl Playground {
         })
     }
 
-    /// True if it was opened from a link whose run differs here, because another engine made it.
+    /// True if the opened link was made by another engine version, and replays differently here.
     #[must_use]
     pub const fn differs(&self) -> bool {
         self.differs
     }
 
-    /// Performs an action as a scenario writes it after the time: `crash S1`. In the past this starts
-    /// a branch.
+    /// Performs an action in scenario syntax, such as `crash S1`. An action in the past starts a new branch.
     ///
     /// # Errors
-    /// What is wrong with the text, or why it cannot be done now; then nothing changed.
+    /// The text is invalid, or the action is impossible now. Nothing has changed then.
     pub fn act(&mut self, text: &str) -> Result<RunRecord, String> {
         let acts = scenario::internal::acts(text, self.timeline.world())
             .map_err(|error| error.to_string())?;
+
         let mut is_done = false;
         let mut refusal = String::new();
         for act in acts {
@@ -135,9 +135,9 @@ impl Playground {
         Ok(self.last())
     }
 
-    /// The next thing happens; nothing if nothing does any more.
+    /// Runs the next event and returns its record; none if no event is pending.
     pub fn step(&mut self) -> Option<RunRecord> {
-        self.advance(Time::NEVER).then(|| self.last())
+        if self.advance(Time::NEVER) { Some(self.last()) } else { None }
     }
 
     /// Plays the next record, unless it is later than `until`. True if there was one.
@@ -171,19 +171,19 @@ impl Playground {
         self.scenario.title.get(self.language)
     }
 
-    /// True if a fact holds now: `S1 is leader`, as a scenario expects it.
+    /// True if a fact holds now, in the syntax of an expectation: `S1 is leader`.
     ///
     /// # Errors
-    /// What is wrong with the text.
+    /// The text is invalid.
     pub fn holds(&self, fact: &str) -> Result<bool, String> {
         scenario::holds(fact, self.timeline.world()).map_err(|error| error.to_string())
     }
 
-    /// Runs until `until`, in milliseconds, until a fact holds or a property breaks, but for at
-    /// most `most` records.
+    /// Runs until a time in milliseconds, until a fact holds, or until a property is violated, for at most `max`
+    /// records.
     ///
     /// # Errors
-    /// What is wrong with the time or the fact.
+    /// The time or the fact is invalid.
     pub fn run_until(
         &mut self,
         until: f64,
@@ -210,7 +210,7 @@ impl Playground {
     /// Goes to a time, in milliseconds, backwards or forwards.
     ///
     /// # Errors
-    /// It is no time.
+    /// The time is out of range.
     pub fn seek(&mut self, to: f64) -> Result<(), String> {
         self.timeline.seek(time(to)?);
         Ok(())
@@ -229,11 +229,10 @@ impl Playground {
         scenario::internal::full_state(self.timeline.world(), self.language)
     }
 
-    /// The records of times from `from` to `until`, in milliseconds, [`Playground::MAX_RETURNED`] at
-    /// most.
+    /// Up to [`Playground::MAX_RETURNED`] records between two times in milliseconds.
     ///
     /// # Errors
-    /// One of them is no time.
+    /// A time is out of range.
     pub fn records(&self, from: f64, until: f64) -> Result<Vec<RunRecord>, String> {
         let from = time(from)?;
         let until = time(until)?;
@@ -241,13 +240,13 @@ impl Playground {
         Ok(records.iter().map(|record| described::record(record, self.language)).collect())
     }
 
-    /// The farthest moment of the branch that is played, in milliseconds.
+    /// The latest time that the current branch has reached, in milliseconds.
     #[must_use]
     pub fn end(&self) -> f64 {
         ms(self.timeline.branch().end())
     }
 
-    /// The place of the branch that is played.
+    /// The id of the current branch.
     #[must_use]
     pub fn current(&self) -> usize {
         self.timeline.current().0
@@ -258,12 +257,12 @@ impl Playground {
     pub fn branches(&self) -> Vec<BranchInfo> {
         let number = |id: BranchId| u32::try_from(id.0).unwrap_or(u32::MAX);
         let all = self.timeline.branches().iter().enumerate();
-        all.map(|(place, branch)| BranchInfo {
-            id: number(BranchId(place)),
+        all.map(|(position, branch)| BranchInfo {
+            id: number(BranchId(position)),
             parent: branch.parent().map(|(id, ..)| number(id)),
             left: branch.parent().map(|(_, at, _)| ms(at)),
             end: ms(branch.end()),
-            current: BranchId(place) == self.timeline.current(),
+            current: BranchId(position) == self.timeline.current(),
         })
         .collect()
     }
@@ -282,10 +281,10 @@ impl Playground {
         Ok(())
     }
 
-    /// The link to this moment, as the fragment of an address.
+    /// The share link to the current moment, as the part of a URL after `#`.
     ///
     /// # Errors
-    /// What of it no link can hold.
+    /// The run does not fit into a link.
     pub fn link(&self) -> Result<String, String> {
         let script = self.timeline.branch().script().clone();
         let link = ShareLink::to(script, self.timeline.world());
@@ -293,7 +292,7 @@ impl Playground {
         scenario::link::encode(&link).map_err(describe_error)
     }
 
-    /// The run as the text of a scenario, with all that was done.
+    /// The run as scenario text, including all actions so far.
     #[must_use]
     pub fn scenario(&self) -> String {
         scenario::print(&self.as_scenario())
@@ -310,15 +309,15 @@ impl Playground {
     #[must_use]
     pub fn check(&self) -> Vec<Expectation> {
         let verdicts = scenario::verdicts(&self.as_scenario()).into_iter();
-        let expectation = |it: scenario::Verdict| Expectation {
-            line: it.line,
-            expected: it.expected,
-            found: it.found,
+        let expectation = |verdict: scenario::Verdict| Expectation {
+            line: verdict.line,
+            expected: verdict.expected,
+            found: verdict.found,
         };
         verdicts.map(expectation).collect()
     }
 
-    /// True if a property broke in the last record.
+    /// True if the last record violated a property.
     #[must_use]
     pub fn broke(&self) -> bool {
         !self.timeline.world().record().followed.violations.is_empty()

@@ -5,10 +5,10 @@ use sim::Time;
 
 pub(crate) use scenario::described::ms;
 
-/// From milliseconds, to the next microsecond.
+/// Converts milliseconds, rounded to the nearest microsecond.
 ///
 /// # Errors
-/// It is no time, or later than a run can last.
+/// The number is negative, not finite, or later than a run can last.
 #[allow(clippy::float_arithmetic, reason = "JavaScript counts in milliseconds, with fractions")]
 pub(crate) fn time(ms: f64) -> Result<Time, String> {
     let max = self::ms(LATEST);

@@ -11,7 +11,7 @@ use serde::Serialize;
 pub struct LogState {
     /// The last index that a snapshot replaced; 0 without a snapshot.
     pub compacted: u64,
-    /// The entries after it.
+    /// The entries after the snapshot.
     pub entries: Vec<EntryState>,
 }
 
@@ -36,12 +36,12 @@ pub struct EntryState {
     pub durable: bool,
 }
 
-/// The change of a log: its entries from an index on.
+/// A change to a log: its entries from an index on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct LogChange {
     /// The index of the first entry that was added or deleted.
     pub from: u64,
-    /// The entries from there on; none if they were deleted.
+    /// The entries from that index on; empty if they were only deleted.
     pub entries: Vec<EntryState>,
 }

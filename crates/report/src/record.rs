@@ -12,7 +12,7 @@ use serde::Serialize;
 pub struct ServerSummary {
     /// The name: `S1`.
     pub id: String,
-    /// `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
+    /// The role: `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
     pub standing: &'static str,
     /// The current term.
     pub term: u64,
@@ -20,7 +20,7 @@ pub struct ServerSummary {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voted_for: Option<String>,
-    /// The index up to which it knows that its log is committed.
+    /// The highest index that the server knows to be committed.
     pub commit_index: u64,
     /// The index up to which its state machine has applied the log.
     pub last_applied: u64,
@@ -28,7 +28,7 @@ pub struct ServerSummary {
     pub last_index: u64,
 }
 
-/// A record: one action, and what followed from it.
+/// One simulated event or user action, with its effects.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
@@ -37,12 +37,12 @@ pub struct RunRecord {
     pub number: u64,
     /// The time in milliseconds.
     pub time: f64,
-    /// The action as a scenario writes it, if the user did something.
+    /// The user's action in scenario syntax; absent for a simulated event.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub act: Option<String>,
-    /// The event that happened by itself: `deliver`, `lose`, `hold`, `sync`, `timeout`, `batch`,
-    /// `patience`, `trouble`.
+    /// The kind of a simulated event: `deliver`, `lose`, `hold`, `sync`, `timeout`, `batch`,
+    /// `patience` (a client timeout) or `trouble` (a random fault).
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<&'static str>,
@@ -52,7 +52,7 @@ pub struct RunRecord {
     pub message: Option<String>,
     /// The record in one sentence.
     pub headline: String,
-    /// The server that took a step.
+    /// The server that handled the event.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub server: Option<String>,
@@ -64,25 +64,25 @@ pub struct RunRecord {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log: Option<LogChange>,
-    /// The rules that decided, in order.
+    /// The rules that fired, in order.
     pub rules: Vec<Conclusion>,
     /// The messages that were sent.
     pub sent: Vec<Passed>,
-    /// The answers to clients.
+    /// The replies to clients.
     pub told: Vec<Told>,
-    /// The properties that broke.
+    /// The properties that this record violated.
     pub broken: Vec<Broken>,
 }
 
-/// A rule that decided.
+/// A rule of Raft that fired.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Conclusion {
     /// The name.
     pub rule: &'static str,
-    /// The section that states it: `§5.4.1`.
+    /// The section of the paper or thesis that states it: `§5.4.1`.
     pub section: &'static str,
-    /// The reason why it decided.
+    /// The condition that made it fire.
     pub reason: String,
     /// The consequence.
     pub consequence: String,
@@ -101,13 +101,13 @@ pub struct Passed {
     pub term: u64,
     /// The size in bytes.
     pub bytes: u32,
-    /// The time at which it leaves the network if nobody interferes, in milliseconds.
+    /// The time at which it is due to be delivered or lost, in milliseconds.
     pub ends_at: f64,
-    /// True if it arrives, if nobody interferes.
+    /// True if it will be delivered, unless a later fault prevents that.
     pub arrives: bool,
 }
 
-/// An answer to a client.
+/// A reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Told {
@@ -118,7 +118,7 @@ pub struct Told {
     pub outcome: &'static str,
 }
 
-/// A property that broke.
+/// A violated property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Broken {

@@ -22,15 +22,15 @@ pub struct ClusterState {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub leader: Option<String>,
-    /// Every server, by its number.
+    /// The servers, ordered by number.
     pub servers: Vec<ServerState>,
     /// The messages in flight.
     pub messages: Vec<MessageState>,
-    /// The groups of a partitioned network; empty while it is whole.
+    /// The groups of a partitioned network; empty without a partition.
     pub groups: Vec<Vec<String>>,
-    /// The requests of clients: the last that ended, and all that wait.
+    /// The pending client requests, and the most recently completed ones.
     pub requests: Vec<RequestState>,
-    /// The properties that broke so far.
+    /// The violations so far.
     pub broken: Vec<Broken>,
 }
 
@@ -41,7 +41,7 @@ pub struct ClusterState {
 pub struct ServerState {
     /// The name: `S1`.
     pub id: String,
-    /// `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
+    /// The role: `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
     pub standing: &'static str,
     /// True if it is frozen.
     pub frozen: bool,
@@ -51,7 +51,7 @@ pub struct ServerState {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voted_for: Option<String>,
-    /// The index up to which it knows that its log is committed.
+    /// The highest index that the server knows to be committed.
     pub commit_index: u64,
     /// The index up to which its state machine has applied the log.
     pub last_applied: u64,
@@ -59,7 +59,7 @@ pub struct ServerState {
     pub log: LogState,
     /// The keys and values of its state machine.
     pub store: BTreeMap<String, String>,
-    /// The lines of its journal.
+    /// The lines of its journal, an append-only list in the state machine.
     pub journal: Vec<String>,
 }
 
@@ -82,7 +82,7 @@ pub struct MessageState {
     pub sent_at: f64,
     /// The arrival time in milliseconds, if it arrives.
     pub arrives_at: f64,
-    /// `arrives`, `lost` or `waits`.
+    /// The message's fate: `arrives`, `lost`, or `waits` while it is queued.
     pub fate: &'static str,
 }
 
@@ -97,7 +97,7 @@ pub struct RequestState {
     pub client: String,
     /// The server that it reached.
     pub server: String,
-    /// The content: `put x 1`.
+    /// The operation: `put x 1`.
     pub asks: String,
     /// The time of sending, in milliseconds.
     pub asked_at: f64,
