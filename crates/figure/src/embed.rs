@@ -17,7 +17,7 @@ use view::words::{self, Language};
 /// A code block or an element, as its author wrote it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Source<'a> {
-    /// The attributes of its HTML. Those that are no options are ignored.
+    /// The attributes of its HTML. Those that are not options are ignored.
     pub attributes: &'a [(String, String)],
     /// The options after `raft` on the opening line.
     pub info: &'a str,
@@ -55,7 +55,7 @@ pub struct Figure {
     end: String,
     /// The picture, as SVG on one line, and the buttons of its task.
     pub picture: String,
-    /// The doubts about its scenario.
+    /// The warnings about its scenario.
     pub warnings: Vec<Error>,
 }
 
@@ -65,9 +65,9 @@ pub(crate) fn is_file(src: &str) -> bool {
     !src.contains('#') && !src.starts_with("scenario/") && path.to_lowercase().ends_with(".raft")
 }
 
-/// The doubts about the scenario in a block, or in the file `src`.
+/// The warnings about the scenario in a block, or in the file `src`.
 fn warnings(text: &str, src: &str) -> Vec<Error> {
-    let mut doubts = graded_warnings(text, Language::ENGLISH);
+    let mut found = graded_warnings(text, Language::ENGLISH);
 
     // A reader would meet an unwinnable task, or a false closing sentence.
     if let Ok(scenario) = scenario::parse(text)
@@ -75,12 +75,12 @@ fn warnings(text: &str, src: &str) -> Vec<Error> {
     {
         for failure in scenario::check(&scenario) {
             let why = format!("expected {}, found {}", failure.expected, failure.found);
-            doubts.push(((failure.line, why), Severity::Strict));
+            found.push(((failure.line, why), Severity::Strict));
         }
     }
 
     let mut all = Vec::new();
-    for ((line, why), severity) in doubts {
+    for ((line, why), severity) in found {
         let message = format!("warning: {why}");
         let warning = Error { line: line as usize, column: 1, message, severity };
         if src.is_empty() {
@@ -102,6 +102,7 @@ impl Figure {
         let line = source.text.lines().find_map(embed_line).unwrap_or_default();
         options.parse(source.info).and_then(|()| options.parse(line)).map_err(Error::of_block)?;
         let embed = options.embed().map_err(Error::of_block)?;
+
         let mut figure = Self {
             src: options.get("src").unwrap_or_default().to_owned(),
             autoplays: view::internal::autoplays(&embed),
@@ -112,6 +113,7 @@ impl Figure {
             picture: String::new(),
             warnings: Vec::new(),
         };
+
         let text = match figure.scenario(source.text, context.read)? {
             None if is_file(&figure.src) => return Ok(figure),
             text => text,
@@ -120,34 +122,26 @@ impl Figure {
             figure.warnings = warnings(text, &figure.src);
             figure.src = format!("scenario/{}", percent_encode(text));
         }
+
         let (home, run) = figure.src.split_once('#').unwrap_or(("", &figure.src));
         let language = words::of_codes(context.language.split(',')).unwrap_or(Language::ENGLISH);
         let mut store = open(run, &embed, language).map_err(Error::of_block)?;
         let first_link = store.link().ok();
-        let has_moment = ["start", LINE, MOVING].iter().any(|it| figure.options.get(it).is_some());
+
+        // An empty cluster makes a poor picture, so a run without a chosen moment shows its outcome.
+        let has_moment =
+            ["start", LINE, MOVING].iter().any(|name| figure.options.get(name).is_some());
         if !has_moment && !figure.autoplays && store.starts_empty() {
             figure.options.set("start", view::embed::OUTCOME);
             let embed = figure.options.embed().map_err(Error::of_block)?;
             store = open(run, &embed, language).map_err(Error::of_block)?;
         }
-        let mut link = if Address::parse(run).is_some() { None } else { store.link().ok() };
-        if let (Some(link), Some(word)) = (&mut link, store.algorithm_word()) {
-            *link += &format!(";{word}");
-        }
-        let stage = store.stage_plan();
-        let animation = figure.options.get(MOVING).map(|_| passage(run, &store, &embed));
-        let animation = animation.transpose().map_err(Error::of_block)?;
-        let home = Some(home).filter(|it| !it.is_empty()).or(context.playground);
-        let href = home.map(|home| format!("{home}#{}", link.as_deref().unwrap_or(run)));
-        let href = href.as_deref();
-        let animation = animation.as_ref().map(|(run, passage)| (run, *passage));
-        let height = figure.options.height().map_err(Error::of_block)?;
-        let options = Responsive { stage, theme: embed.theme, href, height, animation };
+
+        let home = if home.is_empty() { context.playground } else { Some(home) };
+        let href = home.map(|home| format!("{home}#{}", linked_fragment(run, &store)));
         figure.picture =
-            responsive(&store, options).map_err(|why| Error::of_block(why.to_string()))?;
-        if let Some(task) = TaskView::of(&store) {
-            figure.picture = with_task(&figure.picture, &task, store.language().code());
-        }
+            figure.draw(run, &store, &embed, href.as_deref()).map_err(Error::of_block)?;
+
         figure.end = store.outcome_time().to_string();
         figure.link = if text.is_some() { first_link } else { None };
         if figure.options.get("title").is_none() {
@@ -156,27 +150,48 @@ impl Figure {
         Ok(figure)
     }
 
+    /// The picture of an opened run, with the buttons of its task.
+    fn draw(
+        &self,
+        run: &str,
+        store: &Store,
+        embed: &Embed,
+        href: Option<&str>,
+    ) -> Result<String, String> {
+        let is_moving = self.options.get(MOVING).is_some();
+        let animation = if is_moving { Some(passage(run, store, embed)?) } else { None };
+        let options = Responsive {
+            stage: store.stage_plan(),
+            theme: embed.theme,
+            href,
+            height: self.options.height()?,
+            animation: animation.as_ref().map(|(run, passage)| (run, *passage)),
+        };
+
+        let picture = responsive(store, options).map_err(|why| why.to_string())?;
+        Ok(match TaskView::of(store) {
+            Some(task) => with_task(&picture, &task, store.language().code()),
+            None => picture,
+        })
+    }
+
     /// The valid scenario in the block or in its file, if there is one.
     fn scenario(&self, text: &str, read: ReadFile) -> Result<Option<String>, Vec<Error>> {
-        let check = |text: &str| -> Result<Option<String>, Vec<Error>> {
-            match scenario::internal::parse_built_in(text) {
-                Ok(_) => Ok(Some(format!("{}\n", text.trim_end()))),
-                Err(errors) => Err(errors.iter().map(Error::from).collect()),
-            }
-        };
         if text.lines().any(|line| !line.trim().is_empty() && embed_line(line).is_none()) {
             let both = "expected src or a scenario, found both".to_owned();
-            return if self.src.is_empty() { check(text) } else { Err(Error::of_block(both)) };
+            return if self.src.is_empty() { validated(text) } else { Err(Error::of_block(both)) };
         }
+
         if !is_file(&self.src) || self.src.starts_with("//") || self.src.contains("://") {
             return Ok(None);
         }
         let Some((name, bytes)) = read(&self.src).map_err(Error::of_block)? else {
             return Ok(None);
         };
+
         let text = scenario::decode(&bytes).map_err(|error| vec![Error::from(&error)]);
         let in_file = |error: &Error| Error::of_block(error.located(&name, 0));
-        text.and_then(|text| check(&text)).map_err(|all| all.iter().flat_map(in_file).collect())
+        text.and_then(|text| validated(&text)).map_err(|all| all.iter().flat_map(in_file).collect())
     }
 
     /// Makes the player stop at the outcome, unless an option names another end.
@@ -189,9 +204,17 @@ impl Figure {
     /// The attributes of the element, with this `src` first. A flag has an empty value.
     #[must_use]
     pub fn attributes<'a>(&'a self, src: &'a str) -> Vec<(&'a str, &'a str)> {
-        let others = self.options.0.iter().filter(|it| it.0 != "src" && it.0 != MOVING);
-        let title = Some(("title", &*self.title)).filter(|it| !it.1.is_empty());
-        [("src", src)].into_iter().chain(others.map(|it| (&*it.0, &*it.1))).chain(title).collect()
+        let mut attributes = vec![("src", src)];
+        for (name, value) in &self.options.0 {
+            if name != "src" && name != MOVING {
+                attributes.push((name, value));
+            }
+        }
+
+        if !self.title.is_empty() {
+            attributes.push(("title", &self.title));
+        }
+        attributes
     }
 
     /// The start tag of the element, with this `src`.
@@ -203,6 +226,27 @@ impl Figure {
         };
         let attributes: String = self.attributes(src).into_iter().map(attribute).collect();
         format!("<raft-playground{attributes}>")
+    }
+}
+
+/// The text of a scenario with one final line break, or its errors.
+fn validated(text: &str) -> Result<Option<String>, Vec<Error>> {
+    match scenario::internal::parse_built_in(text) {
+        Ok(_) => Ok(Some(format!("{}\n", text.trim_end()))),
+        Err(errors) => Err(errors.iter().map(Error::from).collect()),
+    }
+}
+
+/// The fragment to which a picture links: the shown moment, or else the run as it was given.
+fn linked_fragment(run: &str, store: &Store) -> String {
+    if Address::parse(run).is_some() {
+        return run.to_owned();
+    }
+
+    match (store.link(), store.algorithm_word()) {
+        (Ok(link), Some(word)) => format!("{link};{word}"),
+        (Ok(link), None) => link,
+        (Err(_), _) => run.to_owned(),
     }
 }
 
@@ -219,7 +263,11 @@ fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
     if store.is_moving() {
         store.dispatch(Msg::PlayOrPause);
     }
-    Frame::of(&store).notice.filter(|it| it.is_error).map_or(Ok(store), |it| Err(it.text))
+
+    match Frame::of(&store).notice {
+        Some(notice) if notice.is_error => Err(notice.text),
+        Some(_) | None => Ok(store),
+    }
 }
 
 /// The run of a moving picture, and its part from the embed's start to its end.
@@ -235,6 +283,7 @@ fn passage(run: &str, store: &Store, embed: &Embed) -> Result<(Store, Passage), 
     let example = format!("{}s", from.0 / 1_000_000 + 2);
     let until =
         until.ok_or(format!("{MOVING}: expected an end after {from}, such as end={example}"))?;
+
     let store = picture::open(run, Some(from), store.language())?;
     let slower = if embed.has_fixed_speed() { embed.slower() } else { store.usual_slower(from) };
     Ok((store, Passage { from, until, slower }))

@@ -1,4 +1,4 @@
-//! Messages on their way, and election timeouts: they move all the time.
+//! The continuous animations of an SVG: messages in flight, and election timers.
 
 use crate::cluster;
 use crate::palette::Palette;
@@ -10,25 +10,25 @@ use sim::{Fate, MessageId, MessageKind, RoleKind, Span, Time, World};
 use view::geometry::{Point, Round, along, path, translate};
 use view::internal::drawing::{CROSSED_FROM, icons};
 
-/// Everything that moved so far.
+/// The messages and timers that have been recorded so far.
 #[derive(Debug)]
 pub(crate) struct Flights {
     palette: Palette,
-    messages: Vec<Seen<Flight>>,
-    timeouts: Vec<Seen<Timeout>>,
+    messages: Vec<Track<Flight>>,
+    timeouts: Vec<Track<Timeout>>,
 }
 
-/// A thing that moves, as long as nothing interferes.
+/// A message or a timer, for as long as it stays unchanged.
 #[derive(Debug)]
-struct Seen<T> {
-    what: T,
-    /// The first and the last moment at which it was there.
+struct Track<T> {
+    item: T,
+    /// The first and the last time at which it was present.
     span: (Time, Time),
-    /// True if it is still there.
-    is_there: bool,
+    /// True if it was present at the last recorded moment.
+    is_present: bool,
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Debug, PartialEq)]
 struct Flight {
     id: MessageId,
@@ -43,32 +43,37 @@ struct Flight {
 #[derive(Debug, PartialEq)]
 struct Timeout {
     server: NodeId,
-    dial: Dial,
+    ring: TimerRing,
     colour: &'static str,
-    /// The times of its begin and end.
+    /// The times at which it starts and expires.
     runs: (Time, Time),
 }
 
 /// The circle on which a server's election timeout runs.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Dial {
+pub(crate) struct TimerRing {
     pub(crate) centre: Point,
     pub(crate) radius: f64,
 }
 
-/// Takes in what is there now.
-fn see<T: PartialEq>(known: &mut Vec<Seen<T>>, now: Time, there: impl Iterator<Item = T>) {
-    let first = known.len();
-    for seen in known.iter_mut().filter(|seen| seen.is_there) {
-        seen.span.1 = now;
-        seen.is_there = false;
+/// Extends the tracks of the items that are still present, ends the others, and starts one for each new item.
+fn update_tracks<T: PartialEq>(
+    tracks: &mut Vec<Track<T>>,
+    now: Time,
+    present: impl Iterator<Item = T>,
+) {
+    let old_count = tracks.len();
+    for track in tracks.iter_mut().filter(|track| track.is_present) {
+        track.span.1 = now;
+        track.is_present = false;
     }
-    for what in there {
-        // A message that is still there was there until now.
-        let is_it = |seen: &&mut Seen<T>| seen.span.1 == now && seen.what == what;
-        match known[..first].iter_mut().rev().find(is_it) {
-            Some(seen) => seen.is_there = true,
-            None => known.push(Seen { what, span: (now, now), is_there: true }),
+
+    for item in present {
+        // Only a track that has just been extended can continue.
+        let is_same = |track: &&mut Track<T>| track.span.1 == now && track.item == item;
+        match tracks[..old_count].iter_mut().rev().find(is_same) {
+            Some(track) => track.is_present = true,
+            None => tracks.push(Track { item, span: (now, now), is_present: true }),
         }
     }
 }
@@ -78,17 +83,17 @@ impl Flights {
         Self { palette, messages: Vec::new(), timeouts: Vec::new() }
     }
 
-    /// Takes in the world at this moment. `staged` are the looks of the messages on a stage.
+    /// Records the world at this moment. `staged` has the appearance of the messages on a stage.
     pub(crate) fn see(
         &mut self,
         world: &World,
-        dial: &dyn Fn(NodeId) -> Option<Dial>,
+        ring: &dyn Fn(NodeId) -> Option<TimerRing>,
         staged: &[(MessageId, Look)],
         now: Time,
     ) {
         let palette = self.palette;
-        let flying = world.messages().filter(|flight| flight.fate != Fate::Waits);
-        let flying = flying.filter_map(|flight| {
+        let in_flight = world.messages().filter(|flight| flight.fate != Fate::Waits);
+        let in_flight = in_flight.filter_map(|flight| {
             let staged = staged.iter().find(|(id, _)| *id == flight.id);
             let plain = || Look {
                 colour: palette.term(flight.message.term).line,
@@ -100,133 +105,157 @@ impl Flights {
                 id: flight.id,
                 kind: MessageKind::from(&flight.message.body),
                 look: staged.map_or_else(plain, |(_, look)| look.clone()),
-                ends: (dial(flight.id.from)?.centre, dial(flight.id.to)?.centre),
+                ends: (ring(flight.id.from)?.centre, ring(flight.id.to)?.centre),
                 sent: (flight.sent_at, flight.arrives_at),
             })
         });
-        see(&mut self.messages, now, flying);
+        update_tracks(&mut self.messages, now, in_flight);
+
         let running = world.servers().iter().filter_map(|server| {
             let waits = matches!(
                 server.standing(),
                 RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate
             );
-            let running = server.running().filter(|it| waits && it.frozen().is_none())?;
-            let (server, term) = (server.node().id(), server.node().current_term());
+            let running = server.running().filter(|running| waits && running.frozen().is_none())?;
+            let term = server.node().current_term();
+            let server = server.node().id();
             Some(Timeout {
                 server,
-                dial: dial(server)?,
+                ring: ring(server)?,
                 colour: palette.term(term).line,
                 runs: running.runs(Timer::Election)?,
             })
         });
-        see(&mut self.timeouts, now, running);
+        update_tracks(&mut self.timeouts, now, running);
     }
 
-    /// The messages with their animations. What is there at the end stays there.
+    /// The messages with their animations. Those in flight at the end stay visible.
     pub(crate) fn messages(&self, pace: Pace, radius: f64) -> String {
-        let mut carriers: Vec<Carrier<'_>> = Vec::new();
-        let is_seen = |seen: &&Seen<Flight>| pace.place(seen.span.0) != pace.place(seen.span.1);
-        for seen in self.messages.iter().filter(is_seen) {
-            match carriers.iter_mut().find(|carrier| carrier.can_carry(seen)) {
-                Some(carrier) => carrier.0.push(seen),
-                None => carriers.push(Carrier(vec![seen])),
+        let mut sprites: Vec<Sprite<'_>> = Vec::new();
+        let is_visible =
+            |track: &&Track<Flight>| pace.place(track.span.0) != pace.place(track.span.1);
+        for track in self.messages.iter().filter(is_visible) {
+            match sprites.iter_mut().find(|sprite| sprite.can_show(track)) {
+                Some(sprite) => sprite.0.push(track),
+                None => sprites.push(Sprite(vec![track])),
             }
         }
-        carriers.iter().map(|carrier| carrier.draw(self.palette, pace, radius)).collect()
+        sprites.iter().map(|sprite| sprite.draw(self.palette, pace, radius)).collect()
     }
 
     /// One arc for each server and colour, which grows with every timeout.
     pub(crate) fn arcs(&self, pace: Pace) -> String {
-        let mut arcs: Vec<((NodeId, Dial, &str), String, String)> = Vec::new();
-        for Seen { what, span: (begin, end), is_there } in &self.timeouts {
-            let name = (what.server, what.dial, what.colour);
-            let place = arcs.iter().position(|(known, _, _)| *known == name).unwrap_or_else(|| {
-                arcs.push((name, "100".into(), "0".into()));
-                arcs.len() - 1
-            });
-            let (_, values, places) = &mut arcs[place];
-            let from = pace.place(*begin);
-            let until = pace.place(*end);
-            let rest = |at: Time| 100 - (100.0 * over(what.runs, at)) as u32;
-            let first = rest(*begin);
-            let last = rest(*end);
-            // Before and after it there is no arc.
-            values.push_str(&format!(";100;{first};{last}"));
-            places.push_str(&format!(";{from};{from};{until}"));
-            if *is_there {
-                values.push_str(&format!(";{last}"));
-                places.push_str(";1");
-            } else {
-                values.push_str(";100");
-                places.push_str(&format!(";{until}"));
+        let mut arcs: Vec<Vec<&Track<Timeout>>> = Vec::new();
+        for track in &self.timeouts {
+            match arcs.iter_mut().find(|arc| arc[0].item.shares_arc_with(&track.item)) {
+                Some(arc) => arc.push(track),
+                None => arcs.push(vec![track]),
             }
         }
-        let arc = |((_, dial, colour), values, places): ((NodeId, Dial, &str), String, String)| {
-            let (values, places) = match places.ends_with(";1") {
-                true => (values, places),
-                false => (values + ";100", places + ";1"),
-            };
-            format!(
-                "<circle r=\"{}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"3.6\" pathLength=\"100\" stroke-dasharray=\"100\" stroke-dashoffset=\"100\" transform=\"{} rotate(-90)\"><animate attributeName=\"stroke-dashoffset\" values=\"{values}\" keyTimes=\"{places}\" {}/></circle>",
-                dial.radius.px(),
-                translate(dial.centre),
-                pace.timing(),
-            )
-        };
-        arcs.into_iter().map(arc).collect()
+        arcs.iter().map(|tracks| draw_arc(tracks, pace)).collect()
     }
 }
 
-/// A shape that is one message after the other.
-struct Carrier<'a>(Vec<&'a Seen<Flight>>);
+impl Timeout {
+    fn shares_arc_with(&self, other: &Self) -> bool {
+        self.server == other.server && self.ring == other.ring && self.colour == other.colour
+    }
 
-impl Carrier<'_> {
-    /// True if this message looks the same, goes the same way, and comes later.
-    fn can_carry(&self, next: &Seen<Flight>) -> bool {
-        let look = |it: &Flight| (it.kind, it.look.clone(), it.ends);
-        let is_free = |last: &&Seen<Flight>| !last.is_there && last.span.1 <= next.span.0;
-        self.0.last().is_some_and(|last| is_free(last) && look(&last.what) == look(&next.what))
+    /// The dash offset of its arc: the percentage that remains at this time.
+    fn remaining(&self, at: Time) -> u32 {
+        100 - (100.0 * progress(self.runs, at)) as u32
+    }
+}
+
+/// The circle that shows these timeouts one after the other. Between them, an offset of 100 hides it.
+fn draw_arc(tracks: &[&Track<Timeout>], pace: Pace) -> String {
+    let mut values = "100".to_owned();
+    let mut key_times = "0".to_owned();
+    for Track { item, span: (begin, end), is_present } in tracks {
+        let from = pace.place(*begin);
+        let until = pace.place(*end);
+        let last = item.remaining(*end);
+        values += &format!(";100;{};{last}", item.remaining(*begin));
+        key_times += &format!(";{from};{from};{until}");
+
+        if *is_present {
+            values += &format!(";{last}");
+            key_times += ";1";
+        } else {
+            values += ";100";
+            key_times += &format!(";{until}");
+        }
+    }
+
+    // SVG requires the last key time to be 1.
+    if !key_times.ends_with(";1") {
+        values += ";100";
+        key_times += ";1";
+    }
+
+    let Timeout { ring, colour, .. } = tracks[0].item;
+    format!(
+        "<circle r=\"{}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"3.6\" pathLength=\"100\" \
+         stroke-dasharray=\"100\" stroke-dashoffset=\"100\" transform=\"{} rotate(-90)\">\
+         <animate attributeName=\"stroke-dashoffset\" values=\"{values}\" keyTimes=\"{key_times}\" {}/></circle>",
+        ring.radius.px(),
+        translate(ring.centre),
+        pace.timing(),
+    )
+}
+
+/// One SVG element that shows several messages in turn, which keeps the file small.
+struct Sprite<'a>(Vec<&'a Track<Flight>>);
+
+impl Sprite<'_> {
+    /// True if this message looks the same, takes the same path, and starts after the last one has ended.
+    fn can_show(&self, next: &Track<Flight>) -> bool {
+        let Some(last) = self.0.last() else { return false };
+        let has_ended = !last.is_present && last.span.1 <= next.span.0;
+        has_ended
+            && last.item.kind == next.item.kind
+            && last.item.look == next.item.look
+            && last.item.ends == next.item.ends
     }
 
     fn draw(&self, palette: Palette, pace: Pace, radius: f64) -> String {
-        let Some(Seen { what, .. }) = self.0.first() else { return String::new() };
-        let spot = |way| along(what.ends.0, what.ends.1, radius, way);
+        let Some(Track { item, .. }) = self.0.first() else { return String::new() };
+        let spot = |way| along(item.ends.0, item.ends.1, radius, way);
         let first = spot(0.0);
         let last = spot(1.0);
-        let mut ways = "0".to_owned();
-        let mut places = "0".to_owned();
-        let (mut shown, mut crossed): (Vec<Shown>, Vec<Shown>) = Default::default();
-        for Seen { what, span: (begin, end), is_there } in &self.0 {
-            let way = |at| over(what.sent, at).fine();
-            ways.push_str(&format!(";{};{}", way(*begin), way(*end)));
-            places.push_str(&format!(";{};{}", pace.place(*begin), pace.place(*end)));
-            shown.push((*begin, (!is_there).then_some(*end)));
-            // A message that is lost is crossed out for the last part of its way.
-            let length = what.sent.1.since(what.sent.0).0 as f64 * f64::from(CROSSED_FROM);
-            let lost = (what.sent.0 + Span(length as u64)).max(*begin);
-            if what.look.is_lost && lost < *end {
+
+        let mut key_points = "0".to_owned();
+        let mut key_times = "0".to_owned();
+        let mut shown: Vec<Shown> = Vec::new();
+        let mut crossed: Vec<Shown> = Vec::new();
+        for Track { item, span: (begin, end), is_present } in &self.0 {
+            let way = |at| progress(item.sent, at).fine();
+            key_points.push_str(&format!(";{};{}", way(*begin), way(*end)));
+            key_times.push_str(&format!(";{};{}", pace.place(*begin), pace.place(*end)));
+            shown.push((*begin, if *is_present { None } else { Some(*end) }));
+
+            // A lost message is crossed out for the last part of its path.
+            let length = item.sent.1.since(item.sent.0).0 as f64 * f64::from(CROSSED_FROM);
+            let lost = (item.sent.0 + Span(length as u64)).max(*begin);
+            if item.look.is_lost && lost < *end {
                 crossed.push((lost, Some(*end)));
             }
         }
-        // A mark at the end stays until the picture begins again.
-        let rest = ways.rsplit(';').next().unwrap_or("1").to_owned();
-        let cross = match crossed.is_empty() {
-            true => String::new(),
-            false => {
-                let cross = svg(&icons::lost(), palette);
-                let shows = pace.shows(&crossed);
-                format!("<g visibility=\"hidden\">{cross}{shows}</g>")
-            }
+
+        // The last position holds until the animation repeats.
+        let rest = key_points.rsplit(';').next().unwrap_or("1").to_owned();
+        let cross = if crossed.is_empty() {
+            String::new()
+        } else {
+            shown_during(&svg(&icons::lost(), palette), &crossed, pace)
         };
-        let Look { colour, label, way, .. } = &what.look;
-        let way = match way.is_empty() {
-            true => String::new(),
-            false => format!("<g visibility=\"hidden\">{way}{}</g>", pace.shows(&shown)),
-        };
+
+        let Look { colour, label, way, .. } = &item.look;
+        let way = if way.is_empty() { String::new() } else { shown_during(way, &shown, pace) };
         format!(
-            "{way}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{ways};{rest}\" keyTimes=\"{places};1\" calcMode=\"linear\" {}/></g>",
+            "{way}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{key_points};{rest}\" keyTimes=\"{key_times};1\" calcMode=\"linear\" {}/></g>",
             first.size.fine(),
-            cluster::message_icon(what.kind, first.heading, palette),
+            cluster::message_icon(item.kind, first.heading, palette),
             pace.shows(&shown),
             path(&[first.point, last.point]),
             pace.timing(),
@@ -234,7 +263,12 @@ impl Carrier<'_> {
     }
 }
 
-/// The share of a span that is over.
-fn over((begin, end): (Time, Time), at: Time) -> f64 {
+/// A group that is visible only in these periods.
+fn shown_during(content: &str, periods: &[Shown], pace: Pace) -> String {
+    format!("<g visibility=\"hidden\">{content}{}</g>", pace.shows(periods))
+}
+
+/// The fraction of a period that has elapsed at this time.
+fn progress((begin, end): (Time, Time), at: Time) -> f64 {
     (at.since(begin).0 as f64 / end.since(begin).0.max(1) as f64).clamp(0.0, 1.0)
 }

@@ -3,7 +3,7 @@
 //! It plays wherever a picture may stand: in documentation, in issues, on a page that forbids
 //! scripts. Where nothing shall move, it is the first moment.
 
-use crate::flights::{Dial, Flights};
+use crate::flights::{Flights, TimerRing};
 use crate::palette::Palette;
 use crate::parts::{Pace, Parts};
 use crate::pen::{Pen, lines};
@@ -231,9 +231,9 @@ impl Scenes {
             Some((room, Staged { scene, .. })) => {
                 let actor = scene.stage.servers.iter().find(|it| it.id == id)?;
                 let radius = TIMER_RADIUS * room.unit(actor.lane);
-                Some(Dial { centre: room.place(actor), radius })
+                Some(TimerRing { centre: room.place(actor), radius })
             }
-            None => Some(Dial { centre: ring.place(id)?, radius: ring.radius }),
+            None => Some(TimerRing { centre: ring.place(id)?, radius: ring.radius }),
         };
         let pen = Pen::new(Palette::of(self.picture.theme), frame.language);
         let mut looks = Vec::new();
