@@ -2,12 +2,12 @@
 
 use crate::js::engine::SERVER;
 
-/// The beginning of a server, and the scenarios that test it.
+/// The starting code of a server, and the scenarios that test it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Exercise {
     /// The name.
     pub name: &'static str,
-    /// The text to start from. What it lacks is given.
+    /// The starting code. The reference server supplies the handlers that it lacks.
     pub code: &'static str,
     /// The scenarios by which it is tested, the easiest first; none for the whole server.
     pub tests: &'static [&'static str],

@@ -1,8 +1,7 @@
 //! A user's Raft server, written in JavaScript, in the simulated cluster.
 //!
 //! [`OwnServer::load`] reads the file, and [`OwnServer::on`] makes it the program of some servers. After
-//! each event the server's state is shown in its [`raft::Node`], so all checks, panels and expectations work
-//! for it; and our own algorithm is asked what it would have done.
+//! each event the server's state is mirrored in its [`raft::Node`], and compared with the built-in Raft.
 //!
 //! # Layout
 //!

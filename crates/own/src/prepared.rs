@@ -7,8 +7,8 @@ use crate::judge::verdict::{Judgement, Outcome, judge};
 use explore::{Failure, Found, MAX_RECORDS};
 use scenario::Scenario;
 
-/// The number of records for shortening a run, which is the same everywhere so that the result is.
-const SHRINKING: u64 = 20_000;
+/// The number of records spent on shortening a run. It is fixed, so that every machine gets the same result.
+const SHRINK_BUDGET: u64 = 20_000;
 
 /// A prepared run that a server does not pass.
 #[derive(Debug, PartialEq, Eq)]
@@ -27,7 +27,9 @@ pub struct FailedRun {
 /// The reason why the file cannot be loaded.
 pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
     let staged: Vec<_> = COURSE.iter().flat_map(|task| task.staged).collect();
-    let others = COURSE.iter().flat_map(|task| task.files.tests).filter(|it| !staged.contains(it));
+    let others =
+        COURSE.iter().flat_map(|task| task.files.tests).filter(|test| !staged.contains(test));
+
     for text in staged.iter().copied().chain(others) {
         let Ok(run) = scenario::parse(text) else { continue };
         let judgement = judge(code, &run.script, run.end, MAX_RECORDS)?;
@@ -41,7 +43,8 @@ pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
                 at: judgement.at.0,
             };
             let (Found { mut script, at: end, .. }, lengths) =
-                explore::internal::shrink(found, SHRINKING);
+                explore::internal::shrink(found, SHRINK_BUDGET);
+
             script.settings.own = None;
             let judgement = judge(code, &script, end, MAX_RECORDS)?;
             return Ok(Some(FailedRun {
@@ -50,6 +53,7 @@ pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
                 lengths,
             }));
         }
+
         if judgement.outcome != Outcome::Passed {
             return Ok(Some(FailedRun { run, judgement, lengths: Vec::new() }));
         }

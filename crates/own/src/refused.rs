@@ -21,7 +21,7 @@ impl Refused {
 
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if 0 < self.line {
+        if self.line > 0 {
             write!(f, "line {}: ", self.line)?;
         }
         f.write_str(&self.says)

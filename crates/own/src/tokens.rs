@@ -21,7 +21,9 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
     let mut follows_operand = false;
     std::iter::from_fn(move || {
         let first = text.chars().next()?;
-        let is_letter = |sign: char| sign.is_alphanumeric() || sign == '_' || sign == '$';
+        let is_letter =
+            |character: char| character.is_alphanumeric() || character == '_' || character == '$';
+
         let (token, end) = match first {
             '/' if text.starts_with("//") => (Token::Comment, text.find('\n')),
             '/' if text.starts_with("/*") => {
@@ -33,11 +35,12 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
             '"' | '\'' | '`' => (Token::Value, end_of_string(text, &[first])),
             '“' | '”' => (Token::Value, end_of_string(text, &['“', '”', '"'])),
             '‘' | '’' => (Token::Value, end_of_string(text, &['‘', '’', '\''])),
-            '0'..='9' => (Token::Value, text.find(|sign| !is_letter(sign))),
-            _ if is_letter(first) => (Token::Word, text.find(|sign| !is_letter(sign))),
+            '0'..='9' => (Token::Value, text.find(|character| !is_letter(character))),
+            _ if is_letter(first) => (Token::Word, text.find(|character| !is_letter(character))),
             _ if first.is_whitespace() => (Token::Space, Some(first.len_utf8())),
             _ => (Token::Sign, Some(first.len_utf8())),
         };
+
         let (piece, rest) = text.split_at(end.unwrap_or(text.len()));
         text = rest;
         follows_operand = match token {
@@ -55,28 +58,29 @@ fn end_of_string(text: &str, quotes: &[char]) -> Option<usize> {
     let mut depth = 0;
     let mut is_escaped = true;
     let mut last = ' ';
-    let end = text.char_indices().find(|&(_, sign)| {
-        let sign = if is_escaped { ' ' } else { sign };
-        match sign {
-            '{' if is_template && (last == '$' || 0 < depth) => depth += 1,
-            '}' if 0 < depth => depth -= 1,
+
+    let end = text.char_indices().find(|&(_, character)| {
+        let character = if is_escaped { ' ' } else { character };
+        match character {
+            '{' if is_template && (last == '$' || depth > 0) => depth += 1,
+            '}' if depth > 0 => depth -= 1,
             _ => {}
         }
-        is_escaped = sign == '\\';
-        last = sign;
-        depth == 0 && quotes.contains(&sign) || sign == '\n' && !is_template
+        is_escaped = character == '\\';
+        last = character;
+        depth == 0 && quotes.contains(&character) || character == '\n' && !is_template
     });
-    end.map(|(at, sign)| at + sign.len_utf8())
+    end.map(|(at, character)| at + character.len_utf8())
 }
 
 fn end_of_pattern(text: &str) -> Option<usize> {
     let mut is_escaped = true;
     let mut is_in_class = false;
-    let end = text.lines().next()?.find(|sign| {
-        let sign = if is_escaped { ' ' } else { sign };
-        is_escaped = sign == '\\';
-        is_in_class = sign == '[' || is_in_class && sign != ']';
-        sign == '/' && !is_in_class
+    let end = text.lines().next()?.find(|character| {
+        let character = if is_escaped { ' ' } else { character };
+        is_escaped = character == '\\';
+        is_in_class = character == '[' || is_in_class && character != ']';
+        character == '/' && !is_in_class
     });
     end.map(|at| at + 1)
 }

@@ -25,19 +25,22 @@ pub(crate) struct Received {
 }
 
 impl Received {
-    pub(crate) fn note(&mut self, node: &Node, input: &Input, asked_in: Option<Term>) {
+    /// Records the reply in `input`, if it is one. `request_term` is the term of the request that it answers.
+    pub(crate) fn record(&mut self, node: &Node, input: &Input, request_term: Option<Term>) {
         if self.term != node.current_term() {
             *self = Self { term: node.current_term(), ..Self::default() };
         }
         self.votes.insert(node.id());
         self.is_stale = false;
+
         let Input::Receive(Message { from, term, body, .. }) = input else { return };
-        self.is_stale = asked_in.unwrap_or(*term) != self.term;
+        self.is_stale = request_term.unwrap_or(*term) != self.term;
+
         if *body == (Body::RequestVoteResponse { granted: true }) {
-            if self.is_stale { &mut self.stale_votes } else { &mut self.votes }.insert(*from);
-        } else if let Body::AppendEntriesResponse {
-            verdict: Verdict::Success { match_index }, ..
-        } = body
+            let votes = if self.is_stale { &mut self.stale_votes } else { &mut self.votes };
+            votes.insert(*from);
+        } else if let Body::AppendEntriesResponse { verdict, .. } = body
+            && let Verdict::Success { match_index } = verdict
             && !self.is_stale
         {
             self.acknowledged.insert(*from, self.matched(*from).max(*match_index));
@@ -50,29 +53,34 @@ impl Received {
 
     /// The last index that at least so many servers are known to have, the leader included.
     fn replicated(&self, leader: &Node, copies: usize) -> Index {
-        let all = || self.acknowledged.values().copied().chain([leader.log().last_index()]);
-        let has_copies = |index: &Index| copies <= all().filter(|it| index <= it).count();
-        all().filter(has_copies).max().unwrap_or_default()
+        let last_indexes =
+            || self.acknowledged.values().copied().chain([leader.log().last_index()]);
+        let has_copies =
+            |index: &Index| last_indexes().filter(|last| last >= index).count() >= copies;
+        last_indexes().filter(has_copies).max().unwrap_or_default()
     }
 }
 
-/// The state of our algorithm after an event, and its output, as if its disk were done at once.
-fn ours(before: &Node, input: &Input) -> (Node, Output) {
+/// The state and the output of the built-in Raft after an event, with all its disk writes completed.
+fn reference_step(before: &Node, input: &Input) -> (Node, Output) {
     let mut node = before.in_its_place();
-    let mut all = Output::default();
+    let mut output = Output::default();
     let mut inputs = vec![input.clone()];
+
     while let Some(input) = inputs.pop() {
         let mut out = Output::default();
         node.step(LocalTime(0), input, &mut out);
+
         let writes = out.effects.iter().rev().filter_map(|effect| {
             let Effect::Persist(write, _) = effect else { return None };
             Some(Input::Persisted(*write))
         });
         inputs.extend(writes);
-        all.effects.append(&mut out.effects);
-        all.rules.append(&mut out.rules);
+        output.effects.append(&mut out.effects);
+        output.rules.append(&mut out.rules);
     }
-    (node, all)
+
+    (node, output)
 }
 
 /// One event of a user server.
@@ -92,15 +100,15 @@ impl Comparison<'_> {
     /// All differences, causes before their effects.
     pub(crate) fn differences(&self) -> Vec<Difference> {
         let found = [
-            self.term(),
-            self.unelected(),
-            self.request(),
-            self.vote(),
-            self.election(),
-            self.peers(),
-            self.commit(),
-            self.sent(),
-            self.disk(),
+            self.check_term(),
+            self.check_sender(),
+            self.check_reply(),
+            self.check_vote(),
+            self.check_election(),
+            self.check_progress(),
+            self.check_commit(),
+            self.check_requests(),
+            self.check_disk(),
         ];
         found.into_iter().flatten().collect()
     }
@@ -110,53 +118,56 @@ impl Comparison<'_> {
     }
 
     fn is_granted(&self) -> bool {
-        self.report.reply.as_ref().is_some_and(|(is_yes, _)| *is_yes)
+        self.report.reply.as_ref().is_some_and(|(is_granted, _)| *is_granted)
     }
 
+    /// A difference in which the server did something that Raft forbids.
     fn forbidden(&self, part: Part, rule: Rule) -> Difference {
-        let server = self.after.id();
-        let handler = self.handler;
-        let term = self.report.term;
-        let peer = self.message().map(|it| it.from);
-        let entries = Default::default();
         Difference {
-            server,
-            handler,
+            server: self.after.id(),
+            handler: self.handler,
             part,
             rule,
             fired: None,
             is_unsafe: true,
             leads: self.report.role == report::Role::Leader,
-            term,
-            peer,
-            entries,
+            term: self.report.term,
+            peer: self.message().map(|message| message.from),
+            entries: (Index::ZERO, Index::ZERO),
         }
     }
 
+    /// A difference in which the server did less than Raft does.
     pub(super) fn omitted(&self, part: Part, rule: Rule) -> Difference {
         Difference { is_unsafe: false, ..self.forbidden(part, rule) }
     }
 
-    fn term(&self) -> Option<Difference> {
+    /// Checks that the term never falls, rises for an election, and follows a higher one.
+    fn check_term(&self) -> Option<Difference> {
         let before = self.before.current_term();
         let after = self.report.term;
         let is_follower = self.report.role == report::Role::Follower;
+
         if after < before {
             return Some(self.forbidden(Part::Term, Rule::NewerTerm));
         }
+
         if self.handler == "electionTimeout" {
             if !is_follower && before == after {
                 return Some(self.forbidden(Part::Term, Rule::ElectionTimeout));
             }
-            let stops = !self.report.restarts_timer && self.report.role != report::Role::Leader;
-            return stops.then(|| self.omitted(Part::Timer, Rule::ElectionTimeout));
+            let timer_stops =
+                !self.report.restarts_timer && self.report.role != report::Role::Leader;
+            return timer_stops.then(|| self.omitted(Part::Timer, Rule::ElectionTimeout));
         }
+
         if after < self.message()?.term {
             return Some(Difference {
                 is_unsafe: self.is_granted(),
                 ..self.omitted(Part::Term, Rule::NewerTerm)
             });
         }
+
         if before == after {
             return None;
         }
@@ -167,13 +178,15 @@ impl Comparison<'_> {
             }
             return Some(self.forbidden(Part::Role, Rule::RevertsToFollower));
         }
+
         let vote = self.report.voted_for;
-        let is_old = vote.is_some() && vote == self.before.voted_for() && !self.is_granted();
-        is_old.then(|| self.omitted(Part::Vote, Rule::NewerTerm))
+        let keeps_old_vote =
+            vote.is_some() && vote == self.before.voted_for() && !self.is_granted();
+        keeps_old_vote.then(|| self.omitted(Part::Vote, Rule::NewerTerm))
     }
 
-    /// The answer to a request, and its effects.
-    fn request(&self) -> Option<Difference> {
+    /// Checks the reply to a request, and then the request's effects on the log, the commit index and the timer.
+    fn check_reply(&self) -> Option<Difference> {
         const ANSWERS: [Rule; 7] = [
             Rule::StaleRequest,
             Rule::VotedForAnother,
@@ -183,77 +196,101 @@ impl Comparison<'_> {
             Rule::ConflictsWithCommitted,
             Rule::Acknowledges,
         ];
+
         self.report.reply.as_ref()?;
-        let (ours, output) = ours(self.before, self.input);
-        let fired = |rule: Rule| output.rules.iter().find(|it| it.rule() == rule).copied();
+        let (reference, output) = reference_step(self.before, self.input);
+        let fired = |rule: Rule| output.rules.iter().find(|fired| fired.rule() == rule).copied();
         let rule =
-            ANSWERS.into_iter().find(|it| fired(*it).is_some()).unwrap_or(Rule::Acknowledges);
-        let agrees = matches!(rule, Rule::GrantsVote | Rule::Acknowledges);
+            ANSWERS.into_iter().find(|rule| fired(*rule).is_some()).unwrap_or(Rule::Acknowledges);
+
+        // Figure 2 has no such refusal: a committed entry conflicts only after an earlier mistake.
+        if rule == Rule::ConflictsWithCommitted {
+            return None;
+        }
+
+        let should_grant = matches!(rule, Rule::GrantsVote | Rule::Acknowledges);
         let is_append = self.handler == "appendEntries";
-        let found = if self.is_granted() == agrees {
-            let restarts = output.effects.contains(&Effect::Reset(Timer::Election));
-            let misses = is_append && restarts && !self.report.restarts_timer;
-            let timer = misses.then(|| self.omitted(Part::Timer, Rule::FollowsLeader));
-            self.log(&ours, rule).or_else(|| self.learned(&ours)).or(timer)?
-        } else if agrees {
+        let difference = if self.is_granted() == should_grant {
+            self.check_log(&reference, rule)
+                .or_else(|| self.check_follower_commit(&reference))
+                .or_else(|| self.check_timer(&output))?
+        } else if should_grant {
             self.omitted(Part::Answer, rule)
         } else {
-            self.forbidden(Part::Answer, rule)
-                .affecting(Index::ZERO, if is_append { Index::MAX } else { Index::ZERO })
+            let last_affected = if is_append { Index::MAX } else { Index::ZERO };
+            self.forbidden(Part::Answer, rule).affecting(Index::ZERO, last_affected)
         };
-        // Figure 2 has no such refusal: a committed entry conflicts only after an earlier mistake.
-        (rule != Rule::ConflictsWithCommitted)
-            .then(|| Difference { fired: fired(found.rule), ..found })
+
+        Some(Difference { fired: fired(difference.rule), ..difference })
     }
 
-    fn log(&self, ours: &Node, answer: Rule) -> Option<Difference> {
+    /// Checks that AppendEntries from the leader restarts the election timer.
+    fn check_timer(&self, expected: &Output) -> Option<Difference> {
+        let should_restart = expected.effects.contains(&Effect::Reset(Timer::Election));
+        let is_omitted =
+            self.handler == "appendEntries" && should_restart && !self.report.restarts_timer;
+        is_omitted.then(|| self.omitted(Part::Timer, Rule::FollowsLeader))
+    }
+
+    /// Finds the first entry that differs after AppendEntries. `answer` is the rule behind the correct reply.
+    fn check_log(&self, reference: &Node, answer: Rule) -> Option<Difference> {
         let Body::AppendEntriesRequest { previous, entries, .. } = &self.message()?.body else {
             return None;
         };
         let before = self.before.log();
-        let theirs = self.after.log();
-        let ours = ours.log();
+        let actual = self.after.log();
+        let expected = reference.log();
+
         let from =
             self.report.log.as_ref().map_or(previous.index, |(kept, _)| previous.index.min(*kept));
-        let end = theirs.last_index().max(ours.last_index());
-        let first =
-            (from.0 + 1..=end.0).map(Index).find(|at| theirs.entry(*at) != ours.entry(*at))?;
-        let sent = Index(previous.index.0 + entries.len() as u64);
+        let end = actual.last_index().max(expected.last_index());
+        let first = (from.0 + 1..=end.0)
+            .map(Index)
+            .find(|index| actual.entry(*index) != expected.entry(*index))?;
+
+        let last_sent = Index(previous.index.0 + entries.len() as u64);
         let rule = if answer != Rule::Acknowledges {
             // Deleting the entry that failed the consistency check is allowed (§5.3).
-            Some(answer).filter(|it| {
-                *it != Rule::RefusesEntries
-                    || first < previous.index
-                    || first <= theirs.last_index()
-            })?
-        } else if theirs.entry(first).is_some() && theirs.entry(first) == before.entry(first) {
+            let deletes_only_mismatch = first >= previous.index && first > actual.last_index();
+            if answer == Rule::RefusesEntries && deletes_only_mismatch {
+                return None;
+            }
+            answer
+        } else if actual.entry(first).is_some() && actual.entry(first) == before.entry(first) {
             Rule::DeletesConflict
-        } else if ours.entry(first) == before.entry(first) || sent < first {
+        } else if expected.entry(first) == before.entry(first) || last_sent < first {
             Rule::HasEntries
         } else {
             Rule::AppendsEntries
         };
+
         Some(self.forbidden(Part::Log, rule).affecting(first.previous(), end))
     }
 
-    /// A follower's commit index.
-    fn learned(&self, ours: &Node) -> Option<Difference> {
+    /// Checks a follower's commit index after AppendEntries.
+    fn check_follower_commit(&self, reference: &Node) -> Option<Difference> {
         let before = self.before.commit_index();
-        let theirs = self.report.commit_index;
-        let ours = ours.commit_index();
+        let actual = self.report.commit_index;
+        let expected = reference.commit_index();
         let Body::AppendEntriesRequest { leader_commit, .. } = self.message()?.body else {
             return None;
         };
+
         // An entry of the leader's own term is in its log, with all before it (Log Matching).
-        let is_leaders = theirs <= leader_commit
-            && self.after.log().term_at(theirs) == Some(self.message()?.term);
-        if ours < theirs && !is_leaders && !self.is_restored {
-            return Some(self.forbidden(Part::Commit, Rule::LearnsCommit).affecting(ours, theirs));
+        let is_in_leader_log = actual <= leader_commit
+            && self.after.log().term_at(actual) == Some(self.message()?.term);
+        if expected < actual && !is_in_leader_log && !self.is_restored {
+            return Some(
+                self.forbidden(Part::Commit, Rule::LearnsCommit).affecting(expected, actual),
+            );
         }
-        (theirs < ours && theirs == before).then(|| self.omitted(Part::Commit, Rule::LearnsCommit))
+
+        (actual < expected && actual == before)
+            .then(|| self.omitted(Part::Commit, Rule::LearnsCommit))
     }
 
-    fn vote(&self) -> Option<Difference> {
+    /// Checks that a vote is recorded, and kept for the rest of its term.
+    fn check_vote(&self) -> Option<Difference> {
         let (expected, rule) = match self.handler {
             "requestVote" if self.is_granted() => (self.message()?.from, Rule::GrantsVote),
             "electionTimeout" if self.report.role != report::Role::Follower => {
@@ -264,17 +301,21 @@ impl Comparison<'_> {
             }
             _ => return None,
         };
+
         (self.report.voted_for != Some(expected)).then(|| self.forbidden(Part::Vote, rule))
     }
 
-    fn election(&self) -> Option<Difference> {
+    /// Checks that a candidate counts only the votes of its term, and leads once they are a majority.
+    fn check_election(&self) -> Option<Difference> {
         let Received { votes, stale_votes, is_stale, .. } = *self.received;
         let majority = self.after.config().voters.majority();
-        let counts = |is_stale| if is_stale { Rule::StaleResponse } else { Rule::CountsVote };
+        let counting_rule =
+            |is_stale| if is_stale { Rule::StaleResponse } else { Rule::CountsVote };
+
         match (self.before.role(), self.report.role) {
             (Role::Leader(_), _) | (_, report::Role::Follower) => None,
             (_, report::Role::Leader) => {
-                let rule = counts(majority <= votes.or(stale_votes).len());
+                let rule = counting_rule(majority <= votes.or(stale_votes).len());
                 let part = if majority <= self.report.votes.len() && is_stale {
                     Part::Votes
                 } else {
@@ -283,20 +324,22 @@ impl Comparison<'_> {
                 (votes.len() < majority).then(|| self.forbidden(part, rule))
             }
             _ if !self.report.votes.without(votes).is_empty() => {
-                Some(self.forbidden(Part::Votes, counts(is_stale)))
+                Some(self.forbidden(Part::Votes, counting_rule(is_stale)))
             }
             _ => (majority <= votes.len()).then(|| self.omitted(Part::Role, Rule::WinsElection)),
         }
     }
 
-    /// A leader's `matchIndex` and `nextIndex`.
-    fn peers(&self) -> Option<Difference> {
+    /// Checks that `matchIndex` rests on acknowledgements, and that `nextIndex` falls after a rejection.
+    fn check_progress(&self) -> Option<Difference> {
         let Role::Leader(leader) = self.after.role() else { return None };
-        let before = if let Role::Leader(it) = self.before.role() { &it.peers[..] } else { &[] };
-        leader.peers.iter().enumerate().find_map(|(place, peer)| {
-            let was = before.get(place);
+        let before =
+            if let Role::Leader(leader) = self.before.role() { &leader.peers[..] } else { &[] };
+
+        leader.peers.iter().enumerate().find_map(|(position, peer)| {
+            let old = before.get(position);
             let matched = self.received.matched(peer.id);
-            if matched.max(was.map_or(Index::ZERO, |it| it.match_index)) < peer.match_index {
+            if matched.max(old.map_or(Index::ZERO, |old| old.match_index)) < peer.match_index {
                 let rule = if self.received.is_stale {
                     Rule::StaleResponse
                 } else {
@@ -306,22 +349,27 @@ impl Comparison<'_> {
                     self.forbidden(Part::MatchIndex, rule).affecting(matched, peer.match_index),
                 );
             }
-            let message =
-                self.message().filter(|it| it.from == peer.id && !self.received.is_stale)?;
+
+            let message = self
+                .message()
+                .filter(|message| message.from == peer.id && !self.received.is_stale)?;
             let Body::AppendEntriesResponse { verdict: Verdict::Refused { previous, .. }, .. } =
                 message.body
             else {
                 return None;
             };
-            let next = (*self.report.next_index.get(place)?)?;
-            let retries = self.report.requests.iter().any(|it| it.position.index < previous);
-            let stays = matched < previous && was?.next_index == previous.next() && previous < next;
-            (stays && !retries).then(|| self.omitted(Part::NextIndex, Rule::StepsBack))
+
+            let next = (*self.report.next_index.get(position)?)?;
+            let retries =
+                self.report.requests.iter().any(|request| request.position.index < previous);
+            let keeps_next_index =
+                matched < previous && old?.next_index == previous.next() && previous < next;
+            (keeps_next_index && !retries).then(|| self.omitted(Part::NextIndex, Rule::StepsBack))
         })
     }
 
-    /// A commit index that fell, or a leader's.
-    fn commit(&self) -> Option<Difference> {
+    /// Checks that the commit index never falls, and that a leader commits exactly what is safe.
+    fn check_commit(&self) -> Option<Difference> {
         let before = self.before.commit_index();
         let after = self.report.commit_index;
         if after < before {
@@ -332,48 +380,57 @@ impl Comparison<'_> {
             };
             return Some(self.forbidden(Part::Commit, rule));
         }
+
         if self.report.role != report::Role::Leader {
             return None;
         }
         let voters = self.after.config().voters;
         let on_majority = self.received.replicated(self.after, voters.majority());
         let is_current = self.after.log().term_at(on_majority) == Some(self.report.term);
+
         if before == after {
             let is_due = is_current && after < on_majority && self.handler == "appendEntriesReply";
             return is_due.then(|| self.omitted(Part::Commit, Rule::Commits));
         }
+
         // An entry on every server is safe in any term (§5.4.2).
         let is_safe = is_current || after <= self.received.replicated(self.after, voters.len());
         let rule = if on_majority < after {
             Rule::Commits
+        } else if is_safe {
+            return None;
         } else {
-            if is_safe {
-                return None;
-            }
             Rule::OldTermNotCounted
         };
         Some(self.forbidden(Part::Commit, rule).affecting(before, after))
     }
 
-    /// An AppendEntries request in a term that its sender does not lead.
-    fn unelected(&self) -> Option<Difference> {
+    /// Checks that the server sends AppendEntries only in a term that it leads.
+    fn check_sender(&self) -> Option<Difference> {
         let led = matches!(self.before.role(), Role::Leader(_));
         let leads = self.report.role == report::Role::Leader;
-        let is_own =
+        let leads_term =
             |term| led && term == self.before.current_term() || leads && term == self.report.term;
-        let request =
-            self.report.requests.iter().find(|it| it.append.is_some() && !is_own(it.term))?;
+
+        let request = self
+            .report
+            .requests
+            .iter()
+            .find(|request| request.append.is_some() && !leads_term(request.term))?;
         let rule = if led { Rule::RevertsToFollower } else { Rule::WinsElection };
         Some(Difference { term: request.term, ..self.forbidden(Part::Sender, rule) })
     }
 
-    fn sent(&self) -> Option<Difference> {
+    /// Checks that a command is appended, and that requests describe the sender's state truthfully.
+    fn check_requests(&self) -> Option<Difference> {
         if self.handler == "command" && self.report.log.is_none() {
             return Some(self.omitted(Part::Log, Rule::AppendsCommand));
         }
+
         if !self.report.is_misleading {
             return None;
         }
+
         let request = self.report.requests.first()?;
         let rule = match request.append {
             None => Rule::LogNotUpToDate,
@@ -383,12 +440,14 @@ impl Comparison<'_> {
         Some(self.forbidden(Part::Request, rule))
     }
 
-    fn disk(&self) -> Option<Difference> {
+    /// Checks that each changed field of [`PERSISTENT`] is stored on disk.
+    fn check_disk(&self) -> Option<Difference> {
         let Report { term, voted_for, log, .. } = self.report;
         let is_new_term = self.before.current_term() != *term;
         let votes = voted_for.is_some() && (is_new_term || self.before.voted_for() != *voted_for);
         let changes = [is_new_term, votes, log.is_some()];
-        let lost = (0..3).rfind(|at| changes[*at] && !self.on_disk[*at])?;
+
+        let lost = (0..3).rfind(|field| changes[*field] && !self.on_disk[*field])?;
         Some(self.forbidden(Part::Disk(PERSISTENT[lost]), Rule::WaitsForDisk))
     }
 }

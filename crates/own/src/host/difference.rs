@@ -67,7 +67,7 @@ pub struct Difference {
     pub part: Part,
     /// The rule that decides this part.
     pub rule: Rule,
-    /// The same with the values that our algorithm compared, if it was asked.
+    /// That rule with the values that the built-in Raft compared, if it ran the event too.
     pub fired: Option<Fired>,
     /// True if the server did something that Raft forbids. Otherwise it only did less, which can cost
     /// progress but not safety.

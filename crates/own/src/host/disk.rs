@@ -26,13 +26,13 @@ impl Extras {
 
     pub(crate) fn write_entry(&mut self, at: (Index, Term), entry: &str) {
         let entries = Arc::make_mut(&mut self.entries);
-        match entries.binary_search_by_key(&at, |it| it.0) {
+        match entries.binary_search_by_key(&at, |(key, _)| *key) {
             Ok(place) => entries[place].1 = entry.into(),
             Err(place) => entries.insert(place, (at, entry.into())),
         }
     }
 
-    /// Notes that so many writes are complete.
+    /// Records that `done` writes are complete.
     pub(crate) fn sync(&mut self, done: u64) {
         while let Some((_, fields)) = self.pending.pop_front_if(|(after, _)| *after <= done) {
             self.durable = Some(fields);
@@ -41,18 +41,19 @@ impl Extras {
 
     /// The state that survives a crash after so many complete writes.
     pub(crate) fn after_crash(&self, done: u64) -> Self {
-        let mut left = self.clone();
-        left.sync(done);
-        Self { pending: VecDeque::new(), ..left }
+        let mut surviving = self.clone();
+        surviving.sync(done);
+        Self { pending: VecDeque::new(), ..surviving }
     }
 
     /// The contents of the disk as JSON, for a server that starts in the state of this node.
     pub(crate) fn image(&self, node: &Node, commands: &Commands) -> String {
         let entries = node.log().iter_from(Index(1)).map(|(index, entry)| {
-            let own = self.entries.binary_search_by_key(&(index, entry.term), |it| it.0);
-            own.map_or_else(|_| commands.entry(entry), |place| self.entries[place].1.to_string())
+            let stored = self.entries.binary_search_by_key(&(index, entry.term), |(key, _)| *key);
+            stored.map_or_else(|_| commands.entry(entry), |place| self.entries[place].1.to_string())
         });
         let log = entries.collect::<Vec<_>>().join(",");
+
         let vote = node.voted_for().map_or("null".to_owned(), |id| format!("\"{}\"", name(id)));
         let term = node.current_term().0;
         let extras = self.durable.as_deref().unwrap_or("null");

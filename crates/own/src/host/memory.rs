@@ -2,7 +2,7 @@
 
 use super::compare::Received;
 use super::disk::Extras;
-use super::event::{Event, THEN_REQUEST};
+use super::event::{Event, REQUEST_SEPARATOR};
 use super::wire::{Commands, quoted};
 use crate::js::process::{Process, Step};
 use crate::js::report::{self, NewEntry, Report};
@@ -14,7 +14,7 @@ use sim::{Note, ProgramOut};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// The memory of such a server, besides what its node shows.
+/// The state of a user server that its `Node` does not hold.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Memory {
     /// The program's state; none before its first event.
@@ -24,18 +24,18 @@ pub(crate) struct Memory {
     pub(crate) extras: Extras,
     pub(crate) received: Received,
     /// True if a mistake ended the process.
-    pub(crate) is_over: bool,
+    pub(crate) has_stopped: bool,
     /// The messages that wait until so many writes are done: they rely on what is written.
     pub(crate) outbox: VecDeque<(u64, Message, Note)>,
-    /// The numbers of the writes that were asked for, and that are done.
-    pub(crate) writes: (u64, u64),
+    pub(crate) writes_requested: u64,
+    pub(crate) writes_completed: u64,
     /// The term and the vote that the disk was last asked to hold.
     pub(crate) vote: Option<(Term, Option<NodeId>)>,
     /// The last entry on disk.
     pub(crate) durable: Index,
     /// The clients' requests in the log, each with the index and the term of its entry.
     pub(crate) waiting: VecDeque<(Index, Term, RequestId)>,
-    /// The leader that it heard last in this term.
+    /// The last leader that the server has heard from in this term.
     pub(crate) leader: Option<NodeId>,
 }
 
@@ -64,30 +64,34 @@ impl Memory {
         let voted_for = if has_vote { report.voted_for } else { None };
         let vote = (if has_term { report.term } else { Term(0) }, voted_for);
         if self.vote.replace(vote) != Some(vote) {
-            self.writes.0 += 1;
+            self.writes_requested += 1;
             let (term, voted_for) = vote;
             out.effect(Effect::Persist(
                 WriteId::Vote { term, voted_for },
                 Write::Vote { term, voted_for },
             ));
         }
+
         let log = report.log.as_ref().map(|(previous, entries)| {
             self.durable = self.durable.min(*previous);
             let entries = entries.iter().zip(previous.0 + 1..);
             let entries: Vec<Entry> =
-                entries.map(|(it, at)| self.entry(it, Index(at), commands)).collect();
+                entries.map(|(entry, index)| self.entry(entry, Index(index), commands)).collect();
             (*previous, Entries::from(entries))
         });
+
         if has_log && let Some((previous, entries)) = log.clone() {
-            self.writes.0 += 1;
+            self.writes_requested += 1;
             let id =
                 WriteId::Log { term: report.term, index: Index(previous.0 + entries.len() as u64) };
             out.effect(Effect::Persist(id, Write::Entries { previous, entries }));
         }
+
         if let Some(fields) = &report.extras {
-            self.extras.write(Arc::clone(fields), self.writes.0);
-            self.extras.sync(self.writes.1);
+            self.extras.write(Arc::clone(fields), self.writes_requested);
+            self.extras.sync(self.writes_completed);
         }
+
         log
     }
 
@@ -95,12 +99,14 @@ impl Memory {
     fn entry(&mut self, new: &NewEntry, index: Index, commands: &Commands) -> Entry {
         let term = new.term;
         let bytes = commands.bytes(&new.command);
+
         if !new.encoded.is_empty() {
             self.extras.write_entry((index, term), &new.encoded);
         } else if bytes.is_none() && !new.command.is_empty() {
             let json = format!(r#"{{"term":{},"command":{}}}"#, term.0, quoted(&new.command));
             self.extras.write_entry((index, term), &json);
         }
+
         Entry { term, payload: bytes.map_or(Payload::Noop, Payload::Command) }
     }
 
@@ -116,6 +122,7 @@ impl Memory {
         let last = log.as_ref().map_or(node.log().last_index(), end);
         let led = matches!(node.role(), Role::Leader(_));
         let leads = report.role == report::Role::Leader;
+
         let acting = match report.role {
             report::Role::Follower => Acting::Follower(self.leader),
             report::Role::Candidate => Acting::Candidate(report.votes),
@@ -128,36 +135,42 @@ impl Memory {
                 Acting::Leader(peers.collect())
             }
         };
+
         let Report { term, voted_for, mut commit_index, .. } = *report;
         // A handler may assume that its writes are durable. Without followers, no message waits for them.
-        if node.config().voters.len() == 1 && self.writes.1 < self.writes.0 {
+        if node.config().voters.len() == 1 && self.writes_completed < self.writes_requested {
             commit_index = commit_index.min(self.durable);
         }
+
         let applied = node.last_applied();
         let durable = self.durable;
         let last_applied = applied.max(commit_index.min(last));
         node.mirror(Mirror { term, voted_for, log, acting, commit_index, last_applied, durable });
+
         if led != leads {
-            let (stops, begins) = if leads {
+            let (stopped, started) = if leads {
                 (Timer::Election, Timer::Heartbeat)
             } else {
                 (Timer::Heartbeat, Timer::Election)
             };
-            out.effect(Effect::Stop(stops));
-            out.effect(Effect::Reset(begins));
+            out.effect(Effect::Stop(stopped));
+            out.effect(Effect::Reset(started));
         }
+
         if led && !leads {
             for (.., id) in self.waiting.drain(..) {
                 out.effect(Effect::Reply(id, Answer::Unknown));
             }
         }
+
         if applied < last_applied {
             out.effect(Effect::Apply { first: applied.next(), last: last_applied });
             while let Some((index, term, id)) =
                 self.waiting.pop_front_if(|(index, ..)| *index <= last_applied)
             {
-                let is_it = node.log().term_at(index) == Some(term);
-                let answer = if is_it { Answer::Applied { index } } else { Answer::Unknown };
+                let is_same_entry = node.log().term_at(index) == Some(term);
+                let answer =
+                    if is_same_entry { Answer::Applied { index } } else { Answer::Unknown };
                 out.effect(Effect::Reply(id, answer));
             }
         }
@@ -165,17 +178,19 @@ impl Memory {
 
     /// Handles a completed write: the messages that relied on it go out.
     pub(crate) fn persisted(&mut self, node: &mut Node, write: WriteId, out: &mut dyn ProgramOut) {
-        self.writes.1 += 1;
+        self.writes_completed += 1;
         if let WriteId::Log { index, .. } = write {
             self.durable = self.durable.max(index.min(node.log().last_index()));
         }
-        let done = self.writes.1;
+
+        let done = self.writes_completed;
         self.extras.sync(done);
         while let Some((_, message, note)) = self.outbox.pop_front_if(|(after, ..)| *after <= done)
         {
             out.send(message, note);
         }
-        if let Some(Ok(report)) = self.last.clone().as_ref().map(|it| &it.result)
+
+        if let Some(Ok(report)) = self.last.clone().as_ref().map(|step| &step.result)
             && node.commit_index() < report.commit_index
         {
             self.mirror(node, report, None, out);
@@ -193,6 +208,7 @@ impl Memory {
         if report.restarts_timer && report.role != report::Role::Leader {
             out.effect(Effect::Reset(Timer::Election));
         }
+
         let from = node.id();
         for &report::Request { to, term, position, append, ref json } in &report.requests {
             let body = match append {
@@ -209,28 +225,32 @@ impl Memory {
             };
             self.send(Message { from, to, term, body }, Arc::clone(json), out);
         }
-        let (Some((is_yes, json)), Some(asked)) = (&report.reply, &event.asked) else { return };
+
+        let (Some((is_granted, json)), Some(request)) = (&report.reply, &event.request) else {
+            return;
+        };
         let body = if event.handler == "requestVote" {
-            Body::RequestVoteResponse { granted: *is_yes }
+            Body::RequestVoteResponse { granted: *is_granted }
         } else {
-            let conflict = Conflict { term: None, first: Index(asked.before.max(1)) };
-            let refused = Verdict::Refused { previous: Index(asked.before), conflict };
-            let agreed = Verdict::Success { match_index: Index(asked.last) };
+            let conflict = Conflict { term: None, first: Index(request.previous_index.max(1)) };
+            let refused = Verdict::Refused { previous: Index(request.previous_index), conflict };
+            let accepted = Verdict::Success { match_index: Index(request.last_index) };
             Body::AppendEntriesResponse {
-                verdict: if *is_yes { agreed } else { refused },
-                round: asked.round,
+                verdict: if *is_granted { accepted } else { refused },
+                round: request.round,
             }
         };
-        let note = [json, THEN_REQUEST, &asked.text].concat().into();
-        self.send(Message { from, to: asked.from, term: report.term, body }, note, out);
+
+        let note = [json, REQUEST_SEPARATOR, &request.text].concat().into();
+        self.send(Message { from, to: request.from, term: report.term, body }, note, out);
     }
 
     /// Sends a message once all writes so far are durable.
     fn send(&mut self, message: Message, note: Note, out: &mut dyn ProgramOut) {
-        if self.writes.1 == self.writes.0 {
+        if self.writes_completed == self.writes_requested {
             out.send(message, note);
         } else {
-            self.outbox.push_back((self.writes.0, message, note));
+            self.outbox.push_back((self.writes_requested, message, note));
         }
     }
 }

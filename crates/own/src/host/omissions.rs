@@ -14,7 +14,8 @@ impl Comparison<'_> {
         if (self.handler, self.report.role) == ("electionTimeout", Role::Follower) {
             return vec![self.omitted(Part::Role, Rule::ElectionTimeout)];
         }
-        let peers = self.after.config().voters.iter().filter(|it| *it != self.after.id());
+
+        let peers = self.after.config().voters.iter().filter(|id| *id != self.after.id());
         let omission = |peer| {
             let rule = self.missing_request(peer)?;
             Some(Difference { peer: Some(peer), ..self.omitted(Part::Omission, rule) })
@@ -22,9 +23,9 @@ impl Comparison<'_> {
         peers.filter_map(omission).collect()
     }
 
-    /// The rule that a peer cannot follow for want of a request, or of a part of it.
+    /// The rule that a peer cannot follow because a request, or a part of it, is missing.
     fn missing_request(&self, peer: NodeId) -> Option<Rule> {
-        let request = self.report.requests.iter().rfind(|it| it.to == peer);
+        let request = self.report.requests.iter().rfind(|request| request.to == peer);
         match (self.handler, self.report.role, request) {
             ("electionTimeout", Role::Candidate, None) => Some(Rule::VotesForItself),
             ("heartbeat", Role::Leader, None) => Some(Rule::SendsHeartbeat),
@@ -37,6 +38,7 @@ impl Comparison<'_> {
                 let last = self.after.log().last_index();
                 let withholds_entries = count == 0 && position.index <= matched && matched < last;
                 let withholds_commit = commit < self.report.commit_index.min(matched);
+
                 withholds_entries
                     .then_some(Rule::AppendsEntries)
                     .or(withholds_commit.then_some(Rule::LearnsCommit))

@@ -1,4 +1,4 @@
-//! The host: it hands events to a user server, and shows what became of it.
+//! The host: it passes events to a user server, and applies the results to the simulation.
 
 use super::compare::Comparison;
 use super::difference::Difference;
@@ -52,20 +52,20 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl OwnServer {
-    /// Reads a server. It is kept as long as the process runs, so that settings stay plain values.
+    /// Loads a server. It is kept as long as the process runs, so that settings stay plain values.
     ///
     /// # Errors
     /// The first mistake, with its line.
     pub fn load(code: &str) -> Result<&'static Self, Refused> {
-        Self::read(code, Mode::Compared).map_err(|it| it.error)
+        Self::read(code, Mode::Compared).map_err(|mistake| mistake.error)
     }
 
-    /// The same, without asking our algorithm what it would have done: a search needs only the result.
+    /// Loads a server whose events are not compared with the built-in Raft. A search needs only the result.
     ///
     /// # Errors
     /// The first mistake, with its line.
     pub fn load_blind(code: &str) -> Result<&'static Self, Refused> {
-        Self::read(code, Mode::Plain).map_err(|it| it.error)
+        Self::read(code, Mode::Plain).map_err(|mistake| mistake.error)
     }
 
     pub(crate) fn read(code: &str, mode: Mode) -> Result<&'static Self, Mistake> {
@@ -73,41 +73,46 @@ impl OwnServer {
         let machine = Machine::load(&code)?;
         let definition = machine.engine.definition;
         let commands = Commands::default();
+
         let server =
             Self { code: code.into(), definition, commands, mode, findings: Mutex::default() };
         let server = &*Box::leak(Box::new(server));
-        MACHINES.with_borrow_mut(|all| all.push((server, machine)));
+
+        MACHINES.with_borrow_mut(|machines| machines.push((server, machine)));
         Ok(server)
     }
 
-    /// The setting by which these servers run it.
+    /// Returns the setting that makes these servers run the program.
     #[must_use]
     pub const fn on(&'static self, servers: NodeSet) -> Own {
         Own { program: self, servers }
     }
 
-    /// Frees its engine in this thread. A run that goes on loads it again.
+    /// Frees its engine in this thread. A run that continues loads it again.
     pub fn unload(&self) {
-        MACHINES.with_borrow_mut(|all| all.retain(|(server, _)| !std::ptr::eq(*server, self)));
+        MACHINES.with_borrow_mut(|machines| {
+            machines.retain(|(server, _)| !std::ptr::eq(*server, self))
+        });
     }
 
-    /// Frees all but the struct itself. No run can go on.
+    /// Frees everything but the struct itself. No run can continue afterwards.
     pub(crate) fn close(&self) {
         self.unload();
         self.commands.clear();
         *locked(&self.code) = String::new();
     }
 
+    /// Runs `work` on this thread's engine, which is loaded first if necessary.
     pub(crate) fn with<T>(&self, work: impl FnOnce(&mut Machine) -> T) -> Result<T, Mistake> {
-        MACHINES.with_borrow_mut(|all| {
-            let place = all
+        MACHINES.with_borrow_mut(|machines| {
+            let place = machines
                 .iter()
                 .rposition(|(server, _)| std::ptr::eq(*server, self))
-                .unwrap_or(all.len());
-            if place == all.len() {
-                all.push((self, Machine::load(&locked(&self.code))?));
+                .unwrap_or(machines.len());
+            if place == machines.len() {
+                machines.push((self, Machine::load(&locked(&self.code))?));
             }
-            Ok(work(&mut all[place].1))
+            Ok(work(&mut machines[place].1))
         })
     }
 
@@ -127,20 +132,23 @@ impl Program for OwnServer {
         out: &mut dyn ProgramOut,
     ) {
         // Taken out, so that it is changed in place unless a keyframe shares it.
-        let kept = memory.take().and_then(|it| it.downcast::<Memory>().ok());
-        let mut kept = kept.unwrap_or_default();
-        let own = Arc::make_mut(&mut kept);
-        if own.vote.is_none() {
-            own.vote = Some((node.current_term(), node.voted_for()));
-            own.durable = node.log().last_index();
+        let shared = memory.take().and_then(|any| any.downcast::<Memory>().ok());
+        let mut shared = shared.unwrap_or_default();
+        let state = Arc::make_mut(&mut shared);
+
+        if state.vote.is_none() {
+            state.vote = Some((node.current_term(), node.voted_for()));
+            state.durable = node.log().last_index();
         }
-        self.take(own, node, input, note, out);
-        *memory = Some(kept);
+
+        self.dispatch(state, node, input, note, out);
+        *memory = Some(shared);
     }
 
     fn after_crash(&self, memory: &sim::Memory, lost_writes: usize) -> sim::Memory {
-        let own = memory.as_ref()?.downcast_ref::<Memory>()?;
-        let extras = own.extras.after_crash(own.writes.0.saturating_sub(lost_writes as u64));
+        let state = memory.as_ref()?.downcast_ref::<Memory>()?;
+        let extras =
+            state.extras.after_crash(state.writes_requested.saturating_sub(lost_writes as u64));
         Some(Arc::new(Memory { extras, ..Memory::default() }))
     }
 
@@ -150,43 +158,45 @@ impl Program for OwnServer {
 }
 
 impl OwnServer {
-    fn take(
+    /// Calls the user's handler for an input, if it has one in the server's role.
+    fn dispatch(
         &self,
-        own: &mut Memory,
+        memory: &mut Memory,
         node: &mut Node,
         input: Input,
         note: Option<&str>,
         out: &mut dyn ProgramOut,
     ) {
-        if own.is_over {
+        if memory.has_stopped {
             return;
         }
+
         let leads = matches!(node.role(), Role::Leader(_));
         match input {
-            Input::Persisted(write) => own.persisted(node, write, out),
+            Input::Persisted(write) => memory.persisted(node, write, out),
             Input::Timeout(Timer::Election) => {
                 if !leads {
                     let event = Event::of("electionTimeout", String::new());
-                    self.handle(own, node, &input, event, out);
+                    self.handle(memory, node, &input, event, out);
                 }
             }
             Input::Timeout(Timer::Heartbeat) => {
                 if leads {
                     out.effect(Effect::Reset(Timer::Heartbeat));
                     let event = Event::of("heartbeat", String::new());
-                    self.handle(own, node, &input, event, out);
+                    self.handle(memory, node, &input, event, out);
                 }
             }
             Input::Receive(ref message) => {
                 let text = self.commands.message(message, note);
                 if let Some(event) = text.and_then(|text| Event::received(message, text)) {
-                    self.handle(own, node, &input, event, out);
+                    self.handle(memory, node, &input, event, out);
                 }
             }
-            Input::Client(request) => self.serve(own, node, request, out),
+            Input::Client(request) => self.serve(memory, node, request, out),
             Input::Clients(requests) => {
-                for one in requests {
-                    self.serve(own, node, one, out);
+                for request in requests {
+                    self.serve(memory, node, request, out);
                 }
             }
             Input::Read(id, _) | Input::Change(id, _) => {
@@ -197,27 +207,38 @@ impl OwnServer {
         }
     }
 
-    /// Hands a client's command to the server, if that leads.
-    fn serve(&self, own: &mut Memory, node: &mut Node, request: Request, out: &mut dyn ProgramOut) {
+    /// Passes a client's command to a leader. Other servers redirect the client.
+    fn serve(
+        &self,
+        memory: &mut Memory,
+        node: &mut Node,
+        request: Request,
+        out: &mut dyn ProgramOut,
+    ) {
         if !matches!(node.role(), Role::Leader(_)) {
-            let leader = if matches!(node.role(), Role::Follower(_)) { own.leader } else { None };
+            let leader =
+                if matches!(node.role(), Role::Follower(_)) { memory.leader } else { None };
             return out.effect(Effect::Reply(request.id, Answer::NotLeader { leader }));
         }
+
         let arguments = self.commands.quoted(&request.command);
         let id = request.id;
         let before = node.log().last_index();
-        own.waiting.push_back((before.next(), node.current_term(), id));
-        self.handle(own, node, &Input::Client(request), Event::of("command", arguments), out);
-        let is_last = own.waiting.back().is_some_and(|(.., last)| *last == id);
+        memory.waiting.push_back((before.next(), node.current_term(), id));
+        self.handle(memory, node, &Input::Client(request), Event::of("command", arguments), out);
+
+        // A command that the handler did not append will never be answered otherwise.
+        let is_last = memory.waiting.back().is_some_and(|(.., last)| *last == id);
         if node.log().last_index() <= before && is_last {
-            own.waiting.pop_back();
+            memory.waiting.pop_back();
             out.effect(Effect::Reply(id, Answer::Refused));
         }
     }
 
+    /// Runs one handler, applies its effects, and compares them with Raft.
     fn handle(
         &self,
-        own: &mut Memory,
+        memory: &mut Memory,
         node: &mut Node,
         input: &Input,
         mut event: Event,
@@ -225,34 +246,40 @@ impl OwnServer {
     ) {
         let handler = event.handler;
         let on_disk = self.definition.on_disk;
-        let before = (self.mode != Mode::Plain).then(|| (node.clone(), event.asked_in()));
-        let process = own.process.get_or_insert_with(|| {
-            let disk = own.extras.image(node, &self.commands);
+        let before = (self.mode != Mode::Plain).then(|| (node.clone(), event.request_term()));
+
+        let process = memory.process.get_or_insert_with(|| {
+            let disk = memory.extras.image(node, &self.commands);
             Process::start(node.id(), node.config().voters.len(), &disk)
         });
-        let step =
-            match self.with(|it| process.step(it, handler, std::mem::take(&mut event.arguments))) {
-                Ok(step) => step,
-                Err(mistake) => return self.stop(own, handler, &mistake, out),
-            };
-        let printed = step.result.as_ref().map_or_else(|(_, printed)| printed, |it| &it.printed);
+        let step = match self
+            .with(|machine| process.step(machine, handler, std::mem::take(&mut event.arguments)))
+        {
+            Ok(step) => step,
+            Err(mistake) => return self.stop(memory, handler, &mistake, out),
+        };
+
+        let printed =
+            step.result.as_ref().map_or_else(|(_, printed)| printed, |report| &report.printed);
         for line in printed {
             out.print(Arc::clone(line));
         }
+
         let report = match &step.result {
             Ok(report) => report,
-            Err((mistake, _)) => return self.stop(own, handler, mistake, out),
+            Err((mistake, _)) => return self.stop(memory, handler, mistake, out),
         };
-        let is_first = own.last.replace(Arc::clone(&step)).is_none();
-        own.record_leader(input, node.current_term(), report.term);
-        let log = own.persist(report, on_disk, &self.commands, out);
-        own.mirror(node, report, log, out);
-        own.send_all(node, &event, report, out);
 
-        let Some((before, asked_in)) = &before else { return };
-        own.received.note(node, input, *asked_in);
+        let is_first = memory.last.replace(Arc::clone(&step)).is_none();
+        memory.record_leader(input, node.current_term(), report.term);
+        let log = memory.persist(report, on_disk, &self.commands, out);
+        memory.mirror(node, report, log, out);
+        memory.send_all(node, &event, report, out);
+
+        let Some((before, request_term)) = &before else { return };
+        memory.received.record(node, input, *request_term);
         let is_restored = is_first && self.definition.has_extras;
-        let received = &own.received;
+        let received = &memory.received;
         let comparison = Comparison {
             handler,
             input,
@@ -263,6 +290,7 @@ impl OwnServer {
             on_disk,
             is_restored,
         };
+
         let differences = comparison.differences();
         if self.mode == Mode::Judged {
             locked(&self.findings)
@@ -281,10 +309,17 @@ impl OwnServer {
     }
 
     /// Stops a server after an exception.
-    fn stop(&self, own: &mut Memory, handler: &str, mistake: &Mistake, out: &mut dyn ProgramOut) {
-        own.is_over = true;
+    fn stop(
+        &self,
+        memory: &mut Memory,
+        handler: &str,
+        mistake: &Mistake,
+        out: &mut dyn ProgramOut,
+    ) {
+        memory.has_stopped = true;
         out.effect(Effect::Stop(Timer::Election));
         out.effect(Effect::Stop(Timer::Heartbeat));
+
         let Refused { kind, line, says } = mistake.error.clone();
         let says = says.replace(char::is_control, " ");
         out.fail(Fault { handler: handler.to_owned(), line, kind, says });

@@ -25,7 +25,7 @@ impl Session {
         self.0.definition
     }
 
-    /// The setting by which all servers run the file, while the session lasts.
+    /// The setting that makes all servers run the file. It is valid while the session lasts.
     #[must_use]
     pub fn program(&self) -> Own {
         self.0.on(NodeSet::first(NodeId::MAX))

@@ -5,23 +5,24 @@ use sim::{Asked, Command};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// A command as text: `x = 1`. The bytes of a text are those that a client sent.
+/// The commands seen so far: the text that a user server sees, such as `x = 1`, and the client's bytes.
 #[derive(Debug, Default)]
 pub(crate) struct Commands(Mutex<BTreeMap<String, Arc<[u8]>>>);
 
 impl Commands {
-    /// The text of a command, which leads back to its bytes.
+    /// Returns the text of a command, and remembers its bytes.
     pub(crate) fn text(&self, bytes: &Arc<[u8]>) -> String {
         let text = match Asked::decode(bytes) {
-            Some(Asked::Command(command)) => told(&command),
-            Some(Asked::InSession(serial, command)) => format!("{} {serial:?}", told(&command)),
+            Some(Asked::Command(command)) => describe(&command),
+            Some(Asked::InSession(serial, command)) => format!("{} {serial:?}", describe(&command)),
             Some(Asked::Session(max)) => format!("session of {max}"),
             None => format!("{bytes:?}"),
         };
+
         // A report has one value in each line.
         let text = text.replace(char::is_control, " ");
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        all.entry(text.clone()).or_insert_with(|| Arc::clone(bytes));
+        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        known.entry(text.clone()).or_insert_with(|| Arc::clone(bytes));
         text
     }
 
@@ -49,27 +50,28 @@ impl Commands {
         }
     }
 
-    /// The text of a message. One of our own program says the same without a note.
+    /// The message as JSON: the sender's own note, or the equivalent for a message from the built-in Raft.
     pub(crate) fn message(&self, message: &Message, note: Option<&str>) -> Option<String> {
         if let Some(note) = note {
             return Some(note.to_owned());
         }
+
         let term = message.term.0;
         let text = match &message.body {
             Body::RequestVoteRequest { last, .. } => {
                 let index = last.index.0;
-                let of = last.term.0;
-                format!(r#"{{"term":{term},"lastLogIndex":{index},"lastLogTerm":{of}}}"#)
+                let entry_term = last.term.0;
+                format!(r#"{{"term":{term},"lastLogIndex":{index},"lastLogTerm":{entry_term}}}"#)
             }
             Body::AppendEntriesRequest { previous, entries, leader_commit, .. } => {
                 let entries: Vec<String> =
                     entries.as_slice().iter().map(|entry| self.entry(entry)).collect();
                 let index = previous.index.0;
-                let of = previous.term.0;
+                let entry_term = previous.term.0;
                 let entries = entries.join(",");
                 let commit = leader_commit.0;
                 format!(
-                    r#"{{"term":{term},"prevLogIndex":{index},"prevLogTerm":{of},"entries":[{entries}],"leaderCommit":{commit}}}"#
+                    r#"{{"term":{term},"prevLogIndex":{index},"prevLogTerm":{entry_term},"entries":[{entries}],"leaderCommit":{commit}}}"#
                 )
             }
             Body::RequestVoteResponse { granted } => {
@@ -80,8 +82,8 @@ impl Commands {
                     Verdict::Success { match_index } => (true, match_index.0),
                     Verdict::Refused { previous, .. } => (false, previous.0),
                 };
-                let asked = format!(r#"{{"term":{term},"prevLogIndex":{index},"entries":[]}}"#);
-                format!(r#"{{"term":{term},"success":{success}}},{asked}"#)
+                let request = format!(r#"{{"term":{term},"prevLogIndex":{index},"entries":[]}}"#);
+                format!(r#"{{"term":{term},"success":{success}}},{request}"#)
             }
             Body::PreVoteRequest { .. }
             | Body::PreVoteResponse { .. }
@@ -97,7 +99,7 @@ impl Commands {
     }
 }
 
-fn told(command: &Command) -> String {
+fn describe(command: &Command) -> String {
     if let Command::Put { key, value } = command {
         return format!("{key} = {value}");
     }

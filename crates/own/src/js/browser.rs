@@ -1,6 +1,6 @@
 //! QuickJS as a module of its own, which `web/own/own-engine.js` has started.
 
-use super::interpreter::{Interpreter, MEMORY, PATIENCE, Thrown};
+use super::interpreter::{Interpreter, MAX_INTERRUPTS, MEMORY, Thrown};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -9,7 +9,7 @@ extern "C" {
     type Handle;
 
     #[wasm_bindgen(catch, js_name = newInterpreter)]
-    fn open(memory: usize, patience: u32) -> Result<Handle, JsValue>;
+    fn open(memory: usize, max_interrupts: u32) -> Result<Handle, JsValue>;
     #[wasm_bindgen(catch, method)]
     fn run(this: &Handle, name: &str, text: &str) -> Result<(), JsValue>;
     #[wasm_bindgen(catch, method)]
@@ -22,7 +22,7 @@ pub(crate) struct QuickJs(Handle);
 
 impl Interpreter for QuickJs {
     fn new() -> Result<Self, Thrown> {
-        open(MEMORY, PATIENCE).map(Self).map_err(thrown)
+        open(MEMORY, MAX_INTERRUPTS).map(Self).map_err(thrown)
     }
 
     fn run(&self, name: &str, text: &str) -> Result<(), Thrown> {

@@ -3,13 +3,13 @@
 #[cfg(target_arch = "wasm32")]
 use super::browser::QuickJs;
 use super::interpreter::{Interpreter, Thrown};
-use super::mistake::{Mistake, OWN};
+use super::mistake::{Mistake, USER_FILE};
 #[cfg(not(target_arch = "wasm32"))]
 use super::native::QuickJs;
 use super::source::script;
 use scenario::internal::HANDLERS;
 
-/// A right server, to start from.
+/// The correct reference server.
 pub const SERVER: &str = include_str!("../server.js");
 
 /// The modules of the runtime, each after those that it imports.
@@ -67,22 +67,27 @@ impl Engine {
             let interpreter = QuickJs::new()?;
             interpreter.run("runtime.js", &runtime())?;
             interpreter.run("given.js", SERVER)?;
+
             let file = format!(
                 "__load(module => function () {{{script}\n;return __name => eval(__name)}})"
             );
             interpreter
-                .run(OWN, &file)
+                .run(USER_FILE, &file)
                 .map_err(|why| syntax_error(&interpreter, &script).unwrap_or(why))?;
             let described = interpreter.call("__describe", &HANDLERS.join(" "))?;
             Ok((interpreter, described))
         };
-        let (interpreter, described) = load().map_err(|it| Mistake::of(it, code, "", &[]))?;
+        let (interpreter, described) =
+            load().map_err(|thrown| Mistake::of(thrown, code, "", &[]))?;
+
+        // The description has three lines: the handlers, the fields on disk, and all members.
         let names = |line| described.lines().nth(line).unwrap_or_default().split_whitespace();
         let definition = Definition {
-            handlers: HANDLERS.map(|name| names(0).any(|it| it == name)),
-            on_disk: PERSISTENT.map(|name| names(1).any(|it| it == name)),
-            has_extras: names(1).any(|it| it != "role" && !PERSISTENT.contains(&it)),
+            handlers: HANDLERS.map(|name| names(0).any(|listed| listed == name)),
+            on_disk: PERSISTENT.map(|name| names(1).any(|listed| listed == name)),
+            has_extras: names(1).any(|listed| listed != "role" && !PERSISTENT.contains(&listed)),
         };
+
         let members = names(2).map(str::to_owned).collect();
         Ok(Self { interpreter, definition, members, code: code.to_owned() })
     }
@@ -95,20 +100,21 @@ impl Engine {
         handler: &str,
     ) -> Result<String, Mistake> {
         let result = self.interpreter.call(function, text);
-        result.map_err(|it| Mistake::of(it, &self.code, handler, &self.members))
+        result.map_err(|thrown| Mistake::of(thrown, &self.code, handler, &self.members))
     }
 }
 
 /// The runtime's modules, joined in one scope.
 fn runtime() -> String {
-    let lines = RUNTIME.iter().flat_map(|it| it.split_inclusive('\n'));
-    let lines =
-        lines.filter(|it| !it.starts_with("import ")).map(|it| it.trim_start_matches("export "));
+    let lines = RUNTIME.iter().flat_map(|module| module.split_inclusive('\n'));
+    let lines = lines
+        .filter(|line| !line.starts_with("import "))
+        .map(|line| line.trim_start_matches("export "));
     format!("(() => {{{}}})()", lines.collect::<String>())
 }
 
 /// The syntax error of the bare file: inside a function, an unmatched bracket shows up elsewhere.
 fn syntax_error(interpreter: &QuickJs, script: &str) -> Option<Thrown> {
-    let thrown = interpreter.run(OWN, &format!("throw Error();{script}")).err();
-    thrown.filter(|it| !it.message.is_empty())
+    let thrown = interpreter.run(USER_FILE, &format!("throw Error();{script}")).err();
+    thrown.filter(|thrown| !thrown.message.is_empty())
 }

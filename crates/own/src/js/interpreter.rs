@@ -1,7 +1,7 @@
 //! The contract of both builds of QuickJS: the native one, and the one that a page loads.
 
 /// The number of interrupts after which a call has run too long: ten million steps.
-pub(crate) const PATIENCE: u32 = 1_000;
+pub(crate) const MAX_INTERRUPTS: u32 = 1_000;
 /// The memory of one program, in bytes.
 pub(crate) const MEMORY: usize = 16 << 20;
 
@@ -18,11 +18,11 @@ pub(crate) struct Thrown {
     pub(crate) correction: String,
 }
 
-/// JavaScript that reaches neither files nor network.
+/// A JavaScript interpreter without access to files or the network.
 pub(crate) trait Interpreter: Sized {
     fn new() -> Result<Self, Thrown>;
     /// Runs a file.
     fn run(&self, name: &str, text: &str) -> Result<(), Thrown>;
-    /// Calls a global function from a text to a text.
+    /// Calls a global function that takes a string and returns one.
     fn call(&self, function: &str, text: &str) -> Result<String, Thrown>;
 }

@@ -63,23 +63,33 @@ impl Process {
     ) -> Arc<Step> {
         let journal = Arc::clone(&self.journal);
         let mut steps = journal.steps();
+
         if let Some(known) = steps.get(self.position) {
             if known.handler == handler && known.arguments == arguments {
                 self.position += 1;
                 return Arc::clone(known);
             }
+
+            // A different event branches off, with a copy of the journal so far.
             let steps = Mutex::new(steps[..self.position].to_vec());
             self.journal =
                 Arc::new(Journal { server: journal.server, start: journal.start.clone(), steps });
             return self.step(machine, handler, arguments);
         }
+
         let result = machine.run(&journal, &steps, handler, &arguments).map_err(|mistake| {
             let printed = machine.engine.call("__abort", "", "").unwrap_or_default();
             (mistake, printed.lines().map(printable).collect())
         });
         let step = Step { handler, arguments, result };
+
         // Heartbeats repeat, so an idle server needs one pointer per event.
-        let equal = steps.iter().skip(RECENT * RECENT).rev().take(RECENT).find(|it| ***it == step);
+        let equal = steps
+            .iter()
+            .skip(RECENT * RECENT)
+            .rev()
+            .take(RECENT)
+            .find(|earlier| ***earlier == step);
         let step = equal.cloned().unwrap_or_else(|| Arc::new(step));
         steps.push(Arc::clone(&step));
         self.position += 1;
@@ -108,6 +118,7 @@ impl Machine {
         Ok(Self { engine: Engine::load(code)?, instances: Vec::new(), calls: 0 })
     }
 
+    /// Calls a handler in the journal's instance, after replaying the steps that the instance has missed.
     fn run(
         &mut self,
         journal: &Arc<Journal>,
@@ -115,20 +126,26 @@ impl Machine {
         handler: &str,
         arguments: &str,
     ) -> Result<Report, Mistake> {
-        let live = self.instances.iter().position(|it| it.journal.as_ptr() == Arc::as_ptr(journal));
+        let live = self
+            .instances
+            .iter()
+            .position(|instance| instance.journal.as_ptr() == Arc::as_ptr(journal));
         let slot = live.map_or_else(|| self.start(journal), Ok)?;
         self.calls += 1;
         let instance = &mut self.instances[slot];
+
         let number = slot.to_string();
         let call = |handler: &str, arguments: &str| {
             let event = ["[", &number, ",\"", handler, "\",[", arguments, "]]"].concat();
             self.engine.call("__event", &event, handler)
         };
+
         for step in past.iter().skip(instance.position) {
             call(step.handler, &step.arguments)?;
         }
         instance.position = past.len() + 1;
         instance.used = self.calls;
+
         Report::read(&call(handler, arguments)?).ok_or_else(|| {
             Refused::new(
                 "type",
@@ -141,19 +158,22 @@ impl Machine {
     /// Starts an instance in the slot of one that is no longer needed, or was used least recently.
     fn start(&mut self, journal: &Arc<Journal>) -> Result<usize, Mistake> {
         let server = journal.server;
-        let same = || self.instances.iter().enumerate().filter(|(_, it)| it.server == server);
-        let unused = same().find(|(_, it)| it.journal.strong_count() == 0);
-        let oldest = if MAX_INSTANCES <= same().count() {
-            same().min_by_key(|(_, it)| it.used)
+        let instances =
+            || self.instances.iter().enumerate().filter(|(_, instance)| instance.server == server);
+        let unused = instances().find(|(_, instance)| instance.journal.strong_count() == 0);
+        let oldest = if instances().count() >= MAX_INSTANCES {
+            instances().min_by_key(|(_, instance)| instance.used)
         } else {
             None
         };
         let slot = unused.or(oldest).map_or(self.instances.len(), |(slot, _)| slot);
+
         self.engine.call(
             "__start",
             &format!("[{slot},{},{}]", server.number(), journal.start),
             "",
         )?;
+
         let instance = Instance { server, journal: Arc::downgrade(journal), position: 0, used: 0 };
         match self.instances.get_mut(slot) {
             Some(old) => *old = instance,

@@ -112,6 +112,7 @@ impl Report {
         let mut lines = Lines(text);
         let mut report = Self::default();
         let index = |lines: &mut Lines<'_>| Some(lines.number().map(Index));
+
         loop {
             match lines.text() {
                 "state" => break,
@@ -126,10 +127,11 @@ impl Report {
                 }
                 "disk" => report.extras = Some(lines.text().into()),
                 "misleading" => report.is_misleading = true,
-                "console" => report.printed = lines.list(|it| Some(printable(it.text())))?,
+                "console" => report.printed = lines.list(|lines| Some(printable(lines.text())))?,
                 _ => return None,
             }
         }
+
         Some(Self {
             role: *[Role::Follower, Role::Candidate, Role::Leader].get(lines.number()? as usize)?,
             term: Term(lines.number()?),

@@ -23,11 +23,13 @@ pub(super) fn script(code: &str) -> Result<String, Refused> {
     let is_code = |at: &usize| !matches!(kinds[*at], Token::Space | Token::Comment);
     let places: Vec<usize> = (0..pieces.len()).filter(is_code).collect();
     let words: Vec<&str> = places.iter().map(|at| pieces[*at]).collect();
+
     let mut depth = 0_i32;
     let mut exported = None;
     for at in 0..words.len() {
         let is_top = depth == 0 && (at == 0 || words[at - 1] != ".");
         depth += i32::from("([{".contains(words[at])) - i32::from(")]}".contains(words[at]));
+        // The text that replaces the next `count` words.
         let (replacement, count) = match words[at..] {
             _ if !is_top => continue,
             ["import", ..] => {
@@ -44,36 +46,39 @@ pub(super) fn script(code: &str) -> Result<String, Refused> {
             }
             ["export", "default", ..] => (";module.exports =", 2),
             ["export", "{", ..] => {
-                let list = words[at..].split(|it| *it == "}").next().unwrap_or_default();
+                let list = words[at..].split(|word| *word == "}").next().unwrap_or_default();
                 exported = list
                     .windows(3)
-                    .find(|it| it[1..] == ["as", "default"])
-                    .map(|it| it[0])
+                    .find(|window| window[1..] == ["as", "default"])
+                    .map(|window| window[0])
                     .or(exported);
                 (";", list.len() + 1)
             }
             ["export", ..] => (";", 1),
             _ => continue,
         };
+
         for place in places.iter().skip(at).take(count) {
             pieces[*place] = "";
         }
         pieces[places[at]] = replacement;
     }
+
     pieces.extend(exported.into_iter().flat_map(|name| ["\n;module.exports = ", name]));
     Ok(pieces.concat())
 }
 
 /// The first line that has this word in it, outside of comments.
 pub(crate) fn line_with(code: &str, word: &str) -> Option<u32> {
-    let begins = |line: &str| {
+    let has_word = |line: &str| {
         let code = line.split("//").next().unwrap_or_default();
         code.match_indices(word).any(|(at, _)| {
-            let is_part = |sign: char| sign.is_alphanumeric() || sign == '_';
+            let is_identifier = |character: char| character.is_alphanumeric() || character == '_';
             let after = &code[at + word.len()..];
-            !code[..at].ends_with(is_part)
-                && (!word.ends_with(is_part) || !after.starts_with(is_part))
+            !code[..at].ends_with(is_identifier)
+                && (!word.ends_with(is_identifier) || !after.starts_with(is_identifier))
         })
     };
-    code.lines().zip(1..).find(|(line, _)| begins(line)).map(|(_, number)| number)
+
+    code.lines().zip(1..).find(|(line, _)| has_word(line)).map(|(_, number)| number)
 }

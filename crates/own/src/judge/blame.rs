@@ -30,26 +30,14 @@ pub fn trail(code: &str, script: &Script, record: u64, field: &str) -> Option<(T
 impl Blame {
     /// The blame for a suspect; none if no line of the user's ran in its event.
     pub(super) fn of(mut suspect: Suspect, code: &str, script: &Script) -> Option<Self> {
-        let Difference { part, rule, entries, handler, .. } = suspect.difference;
-        // Stepping down and clearing the vote belong where the term is updated.
-        let is_step_down = matches!(
-            (part, rule),
-            (Part::Role, Rule::RevertsToFollower) | (Part::Vote, Rule::NewerTerm)
-        );
-        let watched = if part == Part::Sender {
-            "appendEntries".to_owned()
-        } else if is_step_down {
-            Part::Term.name().to_owned()
-        } else if rule == Rule::HasEntries {
-            // The line that deleted the entry, and not a later one that appended others.
-            entries.0.next().to_string()
-        } else {
-            part.name().to_owned()
-        };
+        let Difference { part, rule, handler, .. } = suspect.difference;
+        let watched = watched_field(&suspect.difference);
         let (Trail { lines, changed, knew }, _) = trail(code, script, suspect.record, &watched)?;
+
         let text = |line: u32| code.lines().nth(line as usize - 1).unwrap_or_default();
         let mut assignments =
             lines.iter().copied().filter(|line| assigns(text(*line), part.name()));
+
         let line = if let Part::Disk(field) = part {
             declaration(code, field)?
         } else if lines.is_empty() {
@@ -61,7 +49,7 @@ impl Blame {
                 .copied()
                 .rfind(|line| text(*line).contains("send("))
                 .or(lines.last().copied())?
-        } else if is_step_down {
+        } else if is_step_down(&suspect.difference) {
             let changed = changed?;
             assignments.find(|line| line.abs_diff(changed) <= 3).unwrap_or(changed)
         } else if let Some(changed) = changed
@@ -89,7 +77,30 @@ impl Blame {
         } else {
             changed.or_else(|| assignments.next_back()).or(lines.last().copied())?
         };
+
         Some(Self { suspect, line, knew })
+    }
+}
+
+/// True for stepping down and clearing the vote, which both belong where the term is updated.
+const fn is_step_down(difference: &Difference) -> bool {
+    matches!(
+        (difference.part, difference.rule),
+        (Part::Role, Rule::RevertsToFollower) | (Part::Vote, Rule::NewerTerm)
+    )
+}
+
+/// The field, request or log index whose last change the replay records.
+fn watched_field(difference: &Difference) -> String {
+    if difference.part == Part::Sender {
+        "appendEntries".to_owned()
+    } else if is_step_down(difference) {
+        Part::Term.name().to_owned()
+    } else if difference.rule == Rule::HasEntries {
+        // The line that deleted the entry, and not a later one that appended others.
+        difference.entries.0.next().to_string()
+    } else {
+        difference.part.name().to_owned()
     }
 }
 
@@ -102,9 +113,10 @@ fn was_cleared(difference: &Difference, knew: &[(String, String)]) -> bool {
 /// True if the line has an assignment to the field, which a condition may have skipped.
 fn assigns(line: &str, field: &str) -> bool {
     line.split(&format!(".{field}")).skip(1).any(|rest| {
-        let indexed = rest.strip_prefix('[').and_then(|it| it.split_once(']'));
+        let indexed = rest.strip_prefix('[').and_then(|rest| rest.split_once(']'));
         let rest = indexed.map_or(rest, |(_, rest)| rest).trim_start();
-        !rest.starts_with("==") && ["=", "-=", "--", ".set("].iter().any(|it| rest.starts_with(it))
+        !rest.starts_with("==")
+            && ["=", "-=", "--", ".set("].iter().any(|operator| rest.starts_with(operator))
     })
 }
 
@@ -121,9 +133,11 @@ fn without_comments(code: &str) -> String {
 fn empty_function(code: &str, name: &str) -> Option<u32> {
     let code = without_comments(code);
     let is_empty = |(at, _): &(usize, &str)| {
-        let body = code[*at..].split_once(')').and_then(|it| it.1.trim_start().strip_prefix('{'));
-        body.is_some_and(|it| it.trim_start().starts_with('}'))
+        let body =
+            code[*at..].split_once(')').and_then(|(_, rest)| rest.trim_start().strip_prefix('{'));
+        body.is_some_and(|body| body.trim_start().starts_with('}'))
     };
+
     let (at, _) = code.match_indices(&format!("{name}(")).find(is_empty)?;
     Some(1 + code[..at].matches('\n').count() as u32)
 }
@@ -146,18 +160,16 @@ pub(super) fn exception_line(
     let is_state = ["type", "field"].contains(&mistake.error.kind);
     let field = if is_state && mistake.subject != "command" { &mistake.subject } else { "log" };
     let (trail, thrown_at) = trail(code, script, record, field)?;
+
     let line = match mistake.error.kind {
         "reply" => trail.lines.last().copied(),
-        _ => {
-            if is_state {
-                trail.changed
-            } else {
-                None
-            }
-        }
+        _ if is_state => trail.changed,
+        _ => None,
     };
+
     // A thrown value that is no `Error` has no stack.
-    let throws =
-        |line: &u32| code.lines().nth(*line as usize - 1).is_some_and(|it| it.contains("throw"));
-    line.or(Some(thrown_at).filter(|line| 0 < *line)).or(trail.lines.last().copied().filter(throws))
+    let throws = |line: &u32| {
+        code.lines().nth(*line as usize - 1).is_some_and(|text| text.contains("throw"))
+    };
+    line.or(Some(thrown_at).filter(|line| *line > 0)).or(trail.lines.last().copied().filter(throws))
 }

@@ -18,7 +18,7 @@ pub struct Suspect {
     pub difference: Difference,
 }
 
-/// A request for a vote that arrived.
+/// A delivered RequestVote, with its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ballot {
     /// The record in which it arrived.
@@ -44,8 +44,8 @@ pub(super) struct Evidence {
     crashes: Vec<(u64, NodeId)>,
 }
 
-fn affects(it: &Difference, index: Index) -> bool {
-    it.entries.0 < index && index <= it.entries.1
+fn affects(difference: &Difference, index: Index) -> bool {
+    difference.entries.0 < index && index <= difference.entries.1
 }
 
 impl Evidence {
@@ -53,63 +53,72 @@ impl Evidence {
         if let Action::Event(Event::Timeout(server, timer)) = record.action {
             self.timeouts.push((record.number, server, timer));
         }
+
         let Record { number: record, time, ref followed, .. } = *record;
         self.suspects.extend(differences.into_iter().map(|difference| Suspect {
             record,
             time,
             difference,
         }));
-        if let Some(change) = followed.change.filter(|it| it.to == RoleKind::Down) {
+
+        if let Some(change) = followed.change.filter(|change| change.to == RoleKind::Down) {
             self.crashes.push((record, change.server));
         }
-        if let Some(asks) = followed.message.as_ref()
+
+        if let Some(request) = followed.message.as_ref()
             && followed.server.is_some()
-            && matches!(asks.body, Body::RequestVoteRequest { .. })
+            && matches!(request.body, Body::RequestVoteRequest { .. })
         {
             self.ballots.push(Ballot {
                 record,
                 time,
-                voter: asks.to,
-                candidate: asks.from,
-                term: asks.term,
+                voter: request.to,
+                candidate: request.from,
+                term: request.term,
                 answer: None,
             });
         }
-        for sent in followed
+
+        let replies = followed
             .sent
             .iter()
-            .filter(|it| matches!(it.kind, MessageKind::Vote | MessageKind::VoteDenial))
-        {
-            let open = (sent.id.from, sent.id.to, sent.term, None);
-            if let Some(ballot) = self
-                .ballots
-                .iter_mut()
-                .rfind(|it| (it.voter, it.candidate, it.term, it.answer) == open)
-            {
+            .filter(|sent| matches!(sent.kind, MessageKind::Vote | MessageKind::VoteDenial));
+        for sent in replies {
+            let is_answered = |ballot: &&mut Ballot| {
+                ballot.voter == sent.id.from
+                    && ballot.candidate == sent.id.to
+                    && ballot.term == sent.term
+                    && ballot.answer.is_none()
+            };
+            if let Some(ballot) = self.ballots.iter_mut().rfind(is_answered) {
                 ballot.answer = Some(sent.kind == MessageKind::Vote);
             }
         }
     }
 
-    /// The first two answers of one voter to different candidates of a term that pass this test.
+    /// The first two ballots that pass `fits` and went to one voter from different candidates of a term.
     pub(super) fn pair(&self, fits: impl Fn(&Ballot) -> bool) -> Option<[Ballot; 2]> {
-        let ballots = || self.ballots.iter().filter(|it| fits(it));
+        let ballots = || self.ballots.iter().filter(|ballot| fits(ballot));
         ballots().find_map(|second| {
-            let is_rival = |it: &&Ballot| {
-                (it.voter, it.term) == (second.voter, second.term)
-                    && it.candidate != second.candidate
+            let is_rival = |ballot: &&Ballot| {
+                (ballot.voter, ballot.term) == (second.voter, second.term)
+                    && ballot.candidate != second.candidate
             };
-            Some([*ballots().take_while(|it| it.record < second.record).find(is_rival)?, *second])
+            Some([
+                *ballots().take_while(|ballot| ballot.record < second.record).find(is_rival)?,
+                *second,
+            ])
         })
     }
 
+    /// The suspects in which a server did something that Raft forbids, and that pass `fits`.
     fn forbidden(
         &self,
         fits: impl Fn(&Difference) -> bool,
     ) -> impl DoubleEndedIterator<Item = Suspect> {
         self.suspects
             .iter()
-            .filter(move |it| it.difference.is_unsafe && fits(&it.difference))
+            .filter(move |suspect| suspect.difference.is_unsafe && fits(&suspect.difference))
             .copied()
     }
 
@@ -119,48 +128,60 @@ impl Evidence {
         violation: &Violation,
         record: u64,
     ) -> Option<(Suspect, Vec<Ballot>)> {
-        let now = |parts: &[Part]| {
-            self.forbidden(|it| parts.contains(&it.part)).find(|it| it.record == record)
+        let in_this_record = |parts: &[Part]| {
+            self.forbidden(|difference| parts.contains(&difference.part))
+                .find(|suspect| suspect.record == record)
         };
-        let direct = now(&[Part::Answer, Part::Log, Part::Commit]);
+        let direct = in_this_record(&[Part::Answer, Part::Log, Part::Commit]);
+
         let suspect = match violation.property {
             Property::ElectionSafety | Property::OneVotePerTerm => {
                 return self
                     .second_vote(violation)
-                    .or_else(|| Some((self.election(violation)?, Vec::new())));
+                    .or_else(|| Some((self.election_mistake(violation)?, Vec::new())));
             }
-            Property::TermNeverFalls => now(&[Part::Term]),
-            Property::CommitNeverFalls => now(&[Part::Commit]),
+            Property::TermNeverFalls => in_this_record(&[Part::Term]),
+            Property::CommitNeverFalls => in_this_record(&[Part::Commit]),
             Property::LeaderAppendOnly => direct,
             Property::LeaderCompleteness => {
-                let mut early =
-                    self.forbidden(|it| it.part == Part::Commit && affects(it, violation.index));
-                early.next().or_else(|| self.election(violation)).or_else(|| self.entry(violation))
+                let mut early = self.forbidden(|difference| {
+                    difference.part == Part::Commit && affects(difference, violation.index)
+                });
+                early
+                    .next()
+                    .or_else(|| self.election_mistake(violation))
+                    .or_else(|| self.entry_mistake(violation))
             }
             Property::CommittedIsKept | Property::AcknowledgedIsKept => {
-                let volatile = self.forbidden(|it| it.part == Part::Disk("log")).next();
-                volatile.or(direct).or_else(|| self.entry(violation))
+                let volatile =
+                    self.forbidden(|difference| difference.part == Part::Disk("log")).next();
+                volatile.or(direct).or_else(|| self.entry_mistake(violation))
             }
             Property::LogMatching | Property::StateMachineSafety | Property::IndexesInOrder => {
-                direct.or_else(|| self.entry(violation))
+                direct.or_else(|| self.entry_mistake(violation))
             }
             Property::LeaderInTime
             | Property::AgreementInTime
             | Property::ReadsAreCurrent
             | Property::AppliedOnce => None,
         };
+
         let suspect = self.origin(suspect?, violation.index);
         Some((
             suspect,
-            self.ballots.iter().filter(|it| it.record == suspect.record).copied().collect(),
+            self.ballots.iter().filter(|ballot| ballot.record == suspect.record).copied().collect(),
         ))
     }
 
     /// A vote that a crash removed from the memory of this server.
-    fn forgotten(&self, server: NodeId, term: Term, before: u64) -> Option<Suspect> {
-        let is_vote = |it: &Difference| matches!(it.part, Part::Disk(field) if field != "log");
-        let lost =
-            self.forbidden(|it| is_vote(it) && (it.server, it.term) == (server, term)).next()?;
+    fn forgotten_vote(&self, server: NodeId, term: Term, before: u64) -> Option<Suspect> {
+        let is_vote = |difference: &Difference| matches!(difference.part, Part::Disk(field) if field != "log");
+        let lost = self
+            .forbidden(|difference| {
+                is_vote(difference) && (difference.server, difference.term) == (server, term)
+            })
+            .next()?;
+
         self.crashes
             .iter()
             .any(|(at, id)| *id == server && (lost.record..before).contains(at))
@@ -169,105 +190,120 @@ impl Evidence {
 
     /// A voter that granted two candidates in the term of the violation.
     fn second_vote(&self, violation: &Violation) -> Option<(Suspect, Vec<Ballot>)> {
-        let pair = self.pair(|it| it.answer == Some(true) && it.term == violation.term)?;
+        let pair =
+            self.pair(|ballot| ballot.answer == Some(true) && ballot.term == violation.term)?;
         let Ballot { record, time, voter, term, .. } = pair[1];
-        let difference =
-            self.forgotten(voter, term, record).map(|it| it.difference).or_else(|| {
-                let is_it =
-                    |it: &Difference| matches!(it.rule, Rule::GrantsVote | Rule::VotedForAnother);
-                let found = self
-                    .forbidden(|it| is_it(it) && (it.server, it.term) == (voter, term))
-                    .next()?
-                    .difference;
-                let fired = found.fired.filter(|it| it.rule() == Rule::VotedForAnother);
-                Some(Difference { part: Part::Answer, rule: Rule::VotedForAnother, fired, ..found })
-            })?;
+
+        let difference = if let Some(lost) = self.forgotten_vote(voter, term, record) {
+            lost.difference
+        } else {
+            let is_wrong_vote = |difference: &Difference| {
+                matches!(difference.rule, Rule::GrantsVote | Rule::VotedForAnother)
+                    && difference.server == voter
+                    && difference.term == term
+            };
+            let found = self.forbidden(is_wrong_vote).next()?.difference;
+            let fired = found.fired.filter(|fired| fired.rule() == Rule::VotedForAnother);
+            Difference { part: Part::Answer, rule: Rule::VotedForAnother, fired, ..found }
+        };
         Some((Suspect { record, time, difference }, pair.into()))
     }
 
     /// A mistake in the election that the violation is about.
-    fn election(&self, violation: &Violation) -> Option<Suspect> {
+    fn election_mistake(&self, violation: &Violation) -> Option<Suspect> {
         let Violation { property, server, other, term, .. } = *violation;
         let is_involved =
             |id| id == server || property == Property::ElectionSafety && Some(id) == other;
-        let is_for_it =
-            |it: &Difference| it.handler == "requestVote" && it.peer.is_some_and(is_involved);
-        let mut causes = self.forbidden(|it| {
-            it.term == term
-                && match (property, it.part, it.rule) {
+        let answers_involved = |difference: &Difference| {
+            difference.handler == "requestVote" && difference.peer.is_some_and(is_involved)
+        };
+
+        let mut causes = self.forbidden(|difference| {
+            difference.term == term
+                && match (property, difference.part, difference.rule) {
                     (Property::OneVotePerTerm, Part::Vote | Part::Term, _)
                     | (
                         Property::OneVotePerTerm,
                         Part::Answer,
                         Rule::VotedForAnother | Rule::StaleRequest,
-                    ) => it.server == server && it.entries.1 == Index::ZERO,
+                    ) => difference.server == server && difference.entries.1 == Index::ZERO,
                     (Property::OneVotePerTerm, ..) => false,
                     (Property::LeaderCompleteness, Part::Answer, Rule::LogNotUpToDate) => {
-                        is_for_it(it)
+                        answers_involved(difference)
                     }
                     (Property::LeaderCompleteness, Part::Request, Rule::LogNotUpToDate)
-                    | (_, Part::Role, _) => is_involved(it.server),
-                    (_, Part::Votes, _) => it.leads && is_involved(it.server),
+                    | (_, Part::Role, _) => is_involved(difference.server),
+                    (_, Part::Votes, _) => difference.leads && is_involved(difference.server),
                     (Property::ElectionSafety, Part::Vote | Part::Term, _)
                     | (Property::ElectionSafety, _, Rule::VotedForAnother) => {
-                        is_involved(it.server) || is_for_it(it)
+                        is_involved(difference.server) || answers_involved(difference)
                     }
                     _ => false,
                 }
         });
+
         if let Some(cause) = causes.next() {
             return Some(self.origin(cause, Index::ZERO));
         }
         if property == Property::LeaderCompleteness {
             return None;
         }
+
         let voters = [Some(server), other].into_iter().flatten();
-        voters.filter(|id| is_involved(*id)).find_map(|id| self.forgotten(id, term, u64::MAX))
+        voters.filter(|id| is_involved(*id)).find_map(|id| self.forgotten_vote(id, term, u64::MAX))
     }
 
     /// The last mistake with the entry of the violation, unless several kinds of mistake touched it.
-    fn entry(&self, violation: &Violation) -> Option<Suspect> {
+    fn entry_mistake(&self, violation: &Violation) -> Option<Suspect> {
         let is_local =
             matches!(violation.property, Property::LogMatching | Property::IndexesInOrder);
-        let fits = |it: &Difference| {
+        let fits = |difference: &Difference| {
             // A wrong `matchIndex` does harm only through a wrong commit.
-            affects(it, violation.index)
-                && it.part != Part::MatchIndex
-                && !(is_local && (it.server != violation.server || it.part == Part::Commit))
+            affects(difference, violation.index)
+                && difference.part != Part::MatchIndex
+                && !(is_local
+                    && (difference.server != violation.server || difference.part == Part::Commit))
         };
+
         let Some(last) = self.forbidden(fits).next_back() else {
-            let misleads = |it: &Difference| {
-                it.part == Part::Sender
-                    || it.part == Part::Request && it.rule != Rule::LogNotUpToDate
+            let misleads = |difference: &Difference| {
+                difference.part == Part::Sender
+                    || difference.part == Part::Request && difference.rule != Rule::LogNotUpToDate
             };
-            return self.forbidden(|it| misleads(it) && it.term == violation.term).next_back();
+            return self
+                .forbidden(|difference| misleads(difference) && difference.term == violation.term)
+                .next_back();
         };
-        self.forbidden(fits).all(|it| it.difference.rule == last.difference.rule).then_some(last)
+
+        self.forbidden(fits)
+            .all(|suspect| suspect.difference.rule == last.difference.rule)
+            .then_some(last)
     }
 
     /// The earlier mistake that misled the suspect, or the suspect itself.
     fn origin(&self, suspect: Suspect, index: Index) -> Suspect {
         let effect = suspect.difference;
-        let mut earlier = self.forbidden(|it| {
-            it.term == effect.term
-                && match (effect.part, it.part) {
+        let mut earlier = self.forbidden(|cause| {
+            cause.term == effect.term
+                && match (effect.part, cause.part) {
                     (Part::Commit, Part::MatchIndex) => {
                         effect.rule == Rule::Commits
-                            && it.server == effect.server
-                            && affects(it, index)
+                            && cause.server == effect.server
+                            && affects(cause, index)
                     }
                     (Part::Role, Part::Votes) => {
-                        effect.rule != Rule::RevertsToFollower && it.server == effect.server
+                        effect.rule != Rule::RevertsToFollower && cause.server == effect.server
                     }
                     (Part::Log, Part::Request) => {
-                        it.rule == Rule::RefusesEntries && Some(it.server) == effect.peer
+                        cause.rule == Rule::RefusesEntries && Some(cause.server) == effect.peer
                     }
                     (Part::Log | Part::Commit | Part::Answer, Part::Sender) => {
-                        effect.handler == "appendEntries" && Some(it.server) == effect.peer
+                        effect.handler == "appendEntries" && Some(cause.server) == effect.peer
                     }
                     _ => false,
                 }
         });
-        earlier.find(|it| it.record <= suspect.record).unwrap_or(suspect)
+
+        earlier.find(|cause| cause.record <= suspect.record).unwrap_or(suspect)
     }
 }

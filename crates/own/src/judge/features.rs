@@ -24,6 +24,7 @@ enum Feature {
 pub fn unsupported(script: &Script) -> Option<&'static str> {
     let mut settings = script.settings;
     let mut features = Vec::from_iter(Feature::of_settings(&settings));
+
     for timed in &script.acts {
         if let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(&timed.act) {
             setting.set(&mut settings, *amount);
@@ -31,6 +32,7 @@ pub fn unsupported(script: &Script) -> Option<&'static str> {
         }
         features.extend(Feature::of_act(&timed.act));
     }
+
     features.into_iter().min().map(Feature::name)
 }
 

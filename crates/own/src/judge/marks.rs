@@ -5,7 +5,7 @@ use crate::tokens::{Token, tokens};
 /// Words that continue a statement, or that a mark must not precede.
 const CONTINUES: [&str; 8] =
     ["else", "case", "default", "catch", "finally", "in", "of", "instanceof"];
-/// Words after which a statement goes on.
+/// Words after which a statement continues.
 const INCOMPLETE: [&str; 6] = ["const", "let", "var", "new", "in", "of"];
 
 /// The place of the next token.
@@ -24,32 +24,39 @@ enum Place {
 pub(super) fn marked(code: &str) -> String {
     let mut text = String::new();
     // Each open bracket, with the token before it.
-    let mut open: Vec<(&str, &str)> = Vec::new();
+    let mut open_brackets: Vec<(&str, &str)> = Vec::new();
     let mut line = 1;
     let mut last_line = 0;
-    let mut last = "";
+    let mut previous = "";
     let mut place = Place::Inside;
     let mut is_case = false;
     let mut ends_do = false;
+
     for (token, piece) in tokens(code) {
         if !matches!(token, Token::Space | Token::Comment) {
             let is_in_block = matches!(
-                open.last(),
+                open_brackets.last(),
                 Some(("{", ")" | ">" | "else" | "try" | "catch" | "finally" | "do" | "case"))
             );
-            let begins = place == Place::First || place != Place::Inside && last_line < line;
-            if token == Token::Word && begins && is_in_block && !CONTINUES.contains(&piece) {
+            let begins_statement =
+                place == Place::First || place != Place::Inside && last_line < line;
+            if token == Token::Word
+                && begins_statement
+                && is_in_block
+                && !CONTINUES.contains(&piece)
+            {
                 let mark = format!("__at({line},{})", piece == "return");
                 text +=
                     &if place == Place::Body { format!("if({mark});else ") } else { mark + ";" };
             }
-            let mut this = piece;
+
+            let mut current = piece;
             place = match piece {
                 "(" | "[" | "{" => {
-                    open.push((piece, last));
+                    open_brackets.push((piece, previous));
                     Place::First
                 }
-                ")" | "]" | "}" => match open.pop() {
+                ")" | "]" | "}" => match open_brackets.pop() {
                     Some(("(", "if" | "for" | "while")) => Place::Body,
                     Some(("{", "do")) => {
                         ends_do = true;
@@ -58,24 +65,26 @@ pub(super) fn marked(code: &str) -> String {
                     Some(_) | None => Place::Statement,
                 },
                 "while" if std::mem::take(&mut ends_do) => {
-                    this = "";
+                    current = "";
                     Place::Inside
                 }
                 ":" if std::mem::take(&mut is_case) => {
-                    this = "case";
+                    current = "case";
                     Place::First
                 }
                 "else" => Place::Body,
-                "+" | "-" if last == piece => Place::Statement,
+                "+" | "-" if previous == piece => Place::Statement,
                 _ if piece == ";" || token != Token::Sign && !INCOMPLETE.contains(&piece) => {
                     Place::Statement
                 }
                 _ => Place::Inside,
             };
-            is_case |= is_in_block && last != "." && ["case", "default"].contains(&piece);
-            last = this;
+
+            is_case |= is_in_block && previous != "." && ["case", "default"].contains(&piece);
+            previous = current;
             last_line = line;
         }
+
         line += piece.matches('\n').count();
         text += piece;
     }

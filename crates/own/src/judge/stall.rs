@@ -65,30 +65,38 @@ impl Evidence {
                 Proof::Once => first,
                 Proof::Persistent | Proof::Constant(_) => first.midpoint(last),
             };
+
             let is_forbidden =
                 part == Part::Request || (part, rule) == (Part::Term, Rule::ElectionTimeout);
-            let fits = |it: &Difference| {
-                (it.part, it.rule, it.is_unsafe) == (part, rule, is_forbidden)
+            let fits = |difference: &Difference| {
+                (difference.part, difference.rule, difference.is_unsafe)
+                    == (part, rule, is_forbidden)
                     && (part != Part::Omission
-                        || it.peer.is_some_and(|peer| running.contains(peer)))
+                        || difference.peer.is_some_and(|peer| running.contains(peer)))
             };
-            let all = || self.suspects.iter().filter(|it| fits(&it.difference));
-            let recent = || all().filter(|it| from <= it.record);
-            let is_proved = |Suspect { difference: one, .. }: &&Suspect| {
+            let occurrences = || self.suspects.iter().filter(|suspect| fits(&suspect.difference));
+            let recent = || occurrences().filter(|suspect| from <= suspect.record);
+
+            let is_proved = |suspect: &&Suspect| {
                 let Proof::Constant(timer) = proof else { return true };
-                let fired = self
-                    .timeouts
-                    .iter()
-                    .filter(|it| from <= it.0 && (it.1, it.2) == (one.server, timer));
-                let same = recent().filter(|it| {
-                    (it.difference.server, it.difference.peer) == (one.server, one.peer)
+                let Difference { server, peer, .. } = suspect.difference;
+
+                let timeouts = self.timeouts.iter().filter(|(record, id, fired)| {
+                    *record >= from && *id == server && *fired == timer
                 });
-                same.count() == fired.count()
+                let repeats = recent().filter(|other| {
+                    other.difference.server == server && other.difference.peer == peer
+                });
+                repeats.count() == timeouts.count()
             };
+
             let lasting = recent().find(is_proved)?;
             // The first occurrence is the one that the reader sees in the run.
-            all()
-                .find(|it| first <= it.record && it.difference.server == lasting.difference.server)
+            occurrences()
+                .find(|suspect| {
+                    first <= suspect.record
+                        && suspect.difference.server == lasting.difference.server
+                })
                 .or(Some(lasting))
                 .copied()
         })

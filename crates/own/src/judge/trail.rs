@@ -5,7 +5,7 @@ use crate::host::session::Session;
 use crate::js::source::normalized;
 use sim::{Run, Script, Time};
 
-/// The course of one event through the user's file.
+/// The path of one event through the user's file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Trail {
     /// The lines at which a statement began, in their order.
@@ -17,8 +17,8 @@ pub struct Trail {
 }
 
 impl Trail {
-    /// Plays a script again with a mark before each statement, and watches a field in this record. None
-    /// if the marks change the run, which is compared with the script's own.
+    /// Replays a script with a marker before each statement, and watches a field during this record.
+    /// Returns `None` if the markers change the run.
     #[must_use]
     pub fn of(code: &str, script: &Script, record: u64, field: &str) -> Option<Self> {
         Self::with_exception(code, script, record, field).map(|(trail, _)| trail)
@@ -33,30 +33,34 @@ impl Trail {
         field: &str,
     ) -> Option<(Self, u32)> {
         let session = Session::new(&marked(&normalized(code))).ok()?;
-        let ask =
-            |function, text| session.0.with(|it| it.engine.call(function, text, "")).ok()?.ok();
+        let call = |function, text| {
+            session.0.with(|machine| machine.engine.call(function, text, "")).ok()?.ok()
+        };
+
         let watched = session.script(script);
         let mut run = Run::new(&watched);
         let mut plain = Run::new(script);
         let mut thrown_at = 0;
+
         for number in 1..=record {
             if number == record {
-                ask("__watch", field)?;
+                call("__watch", field)?;
             }
             let faults = [run.step(&watched, Time::NEVER)?, plain.step(script, Time::NEVER)?];
-            if let [Some(fault), Some(_)] = faults.map(|it| it.followed.fault.as_ref()) {
+            if let [Some(fault), Some(_)] = faults.map(|record| record.followed.fault.as_ref()) {
                 thrown_at = fault.line;
             } else if run.world().digest() != plain.world().digest() {
                 return None;
             }
         }
-        let report = ask("__trail", "")?;
+
+        let report = call("__trail", "")?;
         let mut parts = report.lines();
         let trail = Self {
-            changed: parts.next()?.parse().ok().filter(|line| 0 < *line),
+            changed: parts.next()?.parse().ok().filter(|line| *line > 0),
             lines: parts.next()?.split(' ').filter_map(|line| line.parse().ok()).collect(),
             knew: parts
-                .filter_map(|it| it.split_once(' '))
+                .filter_map(|line| line.split_once(' '))
                 .map(|(name, value)| (name.into(), value.into()))
                 .collect(),
         };

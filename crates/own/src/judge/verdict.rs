@@ -12,7 +12,7 @@ use raft::NodeId;
 use sim::internal::ActKind;
 use sim::{Act, Fault, Property, Run, Script, ServerAct, Span, Time, Violation};
 
-/// The time for which a run goes on after a second vote: two leaders show the consequence better.
+/// How long a run continues after a second vote, because two leaders show the consequence better.
 const GRACE: Span = Span::ms(60);
 
 /// The result of a run.
@@ -62,12 +62,13 @@ pub fn judge(
     code: &str,
     script: &Script,
     end: Time,
-    most_records: u64,
+    max_records: u64,
 ) -> Result<Judgement, Mistake> {
     let code = &normalized(code);
     let session = Session(OwnServer::read(code, Mode::Judged)?);
     let mut script = session.script(script);
     script.acts.retain(|timed| timed.at <= end);
+
     let mut trial = Trial {
         session: &session,
         script: &script,
@@ -77,8 +78,9 @@ pub fn judge(
         watch: None,
         liveness: None,
     };
-    let (mut outcome, at) = trial.play(end, most_records);
+    let (mut outcome, at) = trial.play(end, max_records);
     let Trial { evidence, mistake, watch, run, .. } = trial;
+
     // A new server has no configuration, and one with a new disk has forgotten its votes.
     let has_failed = outcome != Outcome::Passed;
     let voids = |act: &Act| {
@@ -91,14 +93,14 @@ pub fn judge(
     if !is_at_limit && script.acts.iter().any(|timed| timed.at <= at.0 && voids(&timed.act)) {
         outcome = unsupported(&script).map_or(outcome, Outcome::Unsupported);
     }
+
     let cause = match &mut outcome {
         Outcome::Violation(violation) => evidence.of_violation(violation, at.1),
         Outcome::Stalled(stall) => {
             let watched = (watch.map_or(0, |(first, _)| first), run.world().record().number);
-            let running = run.world().servers().iter().filter(|it| it.running().is_some());
-            evidence
-                .of_stall(*stall, watched, running.map(|it| it.node().id()).collect())
-                .map(|it| (it, Vec::new()))
+            let running = run.world().servers().iter().filter(|server| server.running().is_some());
+            let running = running.map(|server| server.node().id()).collect();
+            evidence.of_stall(*stall, watched, running).map(|suspect| (suspect, Vec::new()))
         }
         Outcome::Stopped { fault, correction, .. } => {
             if let Some(mistake) = mistake
@@ -111,13 +113,14 @@ pub fn judge(
         }
         Outcome::Passed | Outcome::TooLong | Outcome::Unsupported(_) => None,
     };
+
     let (suspect, ballots) = cause.unzip();
     Ok(Judgement {
         outcome,
         at,
-        blame: suspect.and_then(|it| Blame::of(it, code, &script)),
+        blame: suspect.and_then(|suspect| Blame::of(suspect, code, &script)),
         ballots: ballots.unwrap_or_default(),
-        contest: evidence.pair(|it| it.answer.is_some() && it.record <= at.1),
+        contest: evidence.pair(|ballot| ballot.answer.is_some() && ballot.record <= at.1),
     })
 }
 
@@ -134,7 +137,7 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
-    fn play(&mut self, end: Time, most_records: u64) -> (Outcome, (Time, u64)) {
+    fn play(&mut self, end: Time, max_records: u64) -> (Outcome, (Time, u64)) {
         self.observe();
         while self.step(end) {
             let at = self.moment();
@@ -143,14 +146,15 @@ impl Trial<'_> {
                     if violation.property == Property::OneVotePerTerm =>
                 {
                     return self
-                        .second_leader(violation.term, most_records)
+                        .second_leader(violation.term, max_records)
                         .unwrap_or((Outcome::Violation(violation), at));
                 }
                 Some(failure) => return (failure, at),
-                None if most_records < at.1 => return (Outcome::TooLong, at),
+                None if max_records < at.1 => return (Outcome::TooLong, at),
                 None => {}
             }
         }
+
         let at = self.moment();
         // Only progress is judged after the end, and a server that stops makes none.
         while self.liveness.is_none() && self.step(Time::NEVER) {
@@ -158,6 +162,7 @@ impl Trial<'_> {
                 return (stopped, self.moment());
             }
         }
+
         match self.liveness {
             Some(Liveness::Stalled(stall)) => (Outcome::Stalled(stall), at),
             Some(Liveness::Live | Liveness::Unknown) | None => (Outcome::Passed, at),
@@ -168,22 +173,25 @@ impl Trial<'_> {
     fn second_leader(
         &mut self,
         term: raft::Term,
-        most_records: u64,
+        max_records: u64,
     ) -> Option<(Outcome, (Time, u64))> {
         let until = self.moment().0 + GRACE;
         let evidence = self.evidence.clone();
-        while self.moment().1 < most_records && self.step(until) {
+
+        while self.moment().1 < max_records && self.step(until) {
             match self.failure() {
-                Some(Outcome::Violation(it))
-                    if (it.property, it.term) == (Property::ElectionSafety, term) =>
+                Some(Outcome::Violation(violation))
+                    if (violation.property, violation.term) == (Property::ElectionSafety, term) =>
                 {
-                    return Some((Outcome::Violation(it), self.moment()));
+                    return Some((Outcome::Violation(violation), self.moment()));
                 }
-                Some(Outcome::Violation(it)) if it.property == Property::OneVotePerTerm => {}
+                Some(Outcome::Violation(violation))
+                    if violation.property == Property::OneVotePerTerm => {}
                 Some(_) => break,
                 None => {}
             }
         }
+
         self.evidence = evidence;
         None
     }
@@ -211,10 +219,11 @@ impl Trial<'_> {
         if let Some((server, fault)) = followed.server.zip(followed.fault.clone()) {
             return Some(Outcome::Stopped { server, fault, correction: None });
         }
+
         followed
             .violations
             .iter()
-            .find(|it| !it.property.is_of_time())
+            .find(|violation| !violation.property.is_of_time())
             .copied()
             .map(Outcome::Violation)
     }
