@@ -6,7 +6,7 @@ use crate::exhaustive::bounds::Bounds;
 use crate::exhaustive::goal::Goal;
 use crate::exhaustive::replay::Example;
 use crate::exhaustive::search::{Answer, Exhaustive, Plan, Report};
-use crate::exhaustive::start::{Obstacle, moot, obstacle};
+use crate::exhaustive::start::{Obstacle, meaningless_question, obstacle};
 use crate::faults::{Fault, Mix, Share};
 use crate::judge::{MAX_RECORDS, Played, Wanted};
 use crate::random::attempt::Attempt;
@@ -38,10 +38,15 @@ pub struct Combined {
 /// The reason why neither search can answer at the current moment.
 #[must_use]
 pub fn refusal(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
-    let is_too_long = || MAX_RECORDS <= timeline.record() && obstacle(timeline, goal).is_some();
-    (timeline.world().settings().own.map(|_| Obstacle::Program))
-        .or_else(|| moot(timeline, goal))
-        .or_else(|| is_too_long().then_some(Obstacle::TooLong))
+    if timeline.world().settings().own.is_some() {
+        return Some(Obstacle::Program);
+    }
+    if let Some(reason) = meaningless_question(timeline, goal) {
+        return Some(reason);
+    }
+
+    let is_too_long = timeline.record() >= MAX_RECORDS && obstacle(timeline, goal).is_some();
+    is_too_long.then_some(Obstacle::TooLong)
 }
 
 /// The faults of the random runs. Clocks and members change only where a disabled rule is about them, so that both
@@ -49,12 +54,13 @@ pub fn refusal(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
 fn mix(timeline: &Timeline) -> Mix {
     let off = timeline.world().settings().raft.off;
     let share = |theme| {
-        if off.iter().any(|it| Theme::of_rule(it) == Some(theme)) {
+        if off.iter().any(|rule| Theme::of_rule(rule) == Some(theme)) {
             Share::Usual
         } else {
             Share::Never
         }
     };
+
     Mix::default()
         .with(Fault::Clocks, share(Theme::Leases))
         .with(Fault::Members, share(Theme::Members))
@@ -66,18 +72,23 @@ impl Combined {
     /// # Errors
     /// The reason why neither search can answer.
     pub fn new(timeline: &Timeline, goal: Goal, max_bytes: usize) -> Result<Self, Obstacle> {
-        refusal(timeline, goal).map_or(Ok(()), Err)?;
+        if let Some(obstacle) = refusal(timeline, goal) {
+            return Err(obstacle);
+        }
+
         let target = Target::new(goal, timeline.world());
         let settings = *timeline.world().settings();
         let random =
             Attempt::towards(script_so_far(timeline), timeline.now(), target).map(|begin| {
-                let played = Played { most: begin.most, target: Some(target), ..Played::NONE };
+                let played =
+                    Played { max_records: begin.max_records, target: Some(target), ..Played::NONE };
                 let wanted =
                     Wanted { settings, property: None, varies_settings: false, mix: mix(timeline) };
                 let mut generator = Generator::new(wanted, 1);
                 generator.begin = Some(begin);
                 (generator, played)
             });
+
         let exhaustive = Exhaustive::new(timeline, goal, Plan::Rising, max_bytes).ok();
         let search = Self { exhaustive, random, turns: 0, report: Report::default() };
         if search.is_final() { Err(Obstacle::TooLong) } else { Ok(search) }
@@ -85,11 +96,11 @@ impl Combined {
 
     /// Continues an earlier search of the same moment, which has finished these bounds and played so many runs.
     pub fn resume(&mut self, finished: &[Bounds], random_runs: u64) {
-        if let Some(it) = &mut self.exhaustive {
-            it.skip(finished);
+        if let Some(search) = &mut self.exhaustive {
+            search.skip(finished);
         }
-        if let Some(it) = &mut self.random {
-            it.0.reseed(1 + random_runs);
+        if let Some((generator, _)) = &mut self.random {
+            generator.reseed(1 + random_runs);
         }
         self.report.random_runs = random_runs;
     }
@@ -109,14 +120,17 @@ impl Combined {
 
     /// Gives each search a turn.
     pub fn advance(&mut self) -> &Report {
-        if let (false, Some(search)) = (self.is_final(), &mut self.exhaustive) {
+        if !self.is_final()
+            && let Some(search) = &mut self.exhaustive
+        {
             self.report =
                 Report { random_runs: self.report.random_runs, ..search.advance(STATES).clone() };
-            self.exhaustive.take_if(|it| it.report().is_final());
+            self.exhaustive.take_if(|search| search.report().is_final());
         }
+
         self.turns += 1;
         if !self.is_final()
-            && (self.exhaustive.is_none() || HEAD_START < self.turns)
+            && (self.exhaustive.is_none() || self.turns > HEAD_START)
             && let Some(example) = self.play()
         {
             self.report.answer = Answer::Found(example);
@@ -141,9 +155,11 @@ impl Combined {
                 break found;
             }
         };
+
         let mut shrinker = Shrinker::new(found, generator.past());
         let end = played.records + SHRINK_RECORDS;
         while played.records < end && shrinker.advance(played) {}
+
         let script = shrinker.best.script;
         let target = played.target?;
         let mut run = Run::new(&script);

@@ -1,13 +1,13 @@
 //! The kinds of faults in a search, and how often each happens.
 
-/// A kind of fault. What clients ask and what servers do by themselves is none.
+/// A kind of fault. Client requests and a server's own timeouts are not faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// Servers crash and start again.
     Crashes,
-    /// The network is divided, or a server is cut off.
+    /// The network is partitioned, or a server is isolated.
     Links,
-    /// Messages are lost, late or doubled.
+    /// Messages are lost, delayed or duplicated.
     Messages,
     /// Clocks are too fast or too slow.
     Clocks,
@@ -16,11 +16,11 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// All kinds, in the order of their places.
+    /// All kinds, in declaration order.
     pub const ALL: [Self; 5] =
         [Self::Crashes, Self::Links, Self::Messages, Self::Clocks, Self::Members];
 
-    /// The name in commands, as random faults have it in a scenario.
+    /// The name in commands, and in a scenario's random faults.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
@@ -85,7 +85,7 @@ impl Mix {
         self.0[fault as usize]
     }
 
-    /// The same mix, in which this kind happens so often.
+    /// Returns the mix with this frequency for one kind.
     #[must_use]
     pub const fn with(mut self, fault: Fault, share: Share) -> Self {
         self.0[fault as usize] = share;

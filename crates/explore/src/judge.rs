@@ -1,4 +1,4 @@
-//! The judgement of a run: what fails, and whether the rules that are off are the reason.
+//! Decides whether a run fails, and whether the disabled rules are the cause.
 
 use crate::faults::Mix;
 use crate::liveness::{Liveness, LivenessWatch};
@@ -15,7 +15,7 @@ use sim::{
 pub struct Wanted {
     /// The settings, with the rules that are off.
     pub settings: Settings,
-    /// The property that must break; none for any failure.
+    /// The property to violate, or `None` for any failure.
     pub property: Option<Property>,
     /// True if other settings may be tried too. The rules that are off stay off.
     pub varies_settings: bool,
@@ -37,7 +37,7 @@ pub struct Found {
 /// A failure of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// A property broke.
+    /// A property was violated.
     Broken(Violation),
     /// The servers never agree, although nothing has disturbed them for 25 election timeouts. For a user
     /// server: the cluster makes no progress, or a server threw an exception or reached a limit.
@@ -45,7 +45,7 @@ pub enum Failure {
 }
 
 impl Failure {
-    /// The broken property; none if the cluster is stuck.
+    /// The violated property, or `None` if the cluster is stuck.
     #[must_use]
     pub const fn property(&self) -> Option<Property> {
         match self {
@@ -55,11 +55,11 @@ impl Failure {
     }
 }
 
-/// The most records of one run. A run with more is given up.
+/// The maximum number of records in a run. A longer run is abandoned.
 pub const MAX_RECORDS: u64 = 20_000;
 
-/// As many more may follow where something must happen in time: without `steps-back` a leader sends the
-/// same entries again at once, for ever.
+/// The additional records allowed while waiting for progress. Without `steps-back`, a leader resends the
+/// same entries at once, for ever.
 pub(crate) const MAX_WAITING: u64 = 100_000;
 
 /// Runs with other seeds in which the same actions must be harmless while all rules are on.
@@ -73,27 +73,28 @@ const TIMEOUTS: u64 = 25;
 pub(crate) struct Played {
     pub(crate) worlds: u64,
     pub(crate) records: u64,
-    /// The most records of one run.
-    pub(crate) most: u64,
+    /// The limit for a single run.
+    pub(crate) max_records: u64,
     /// The goal of a question. If there is one, a run fails by reaching it, and in no other way.
     pub(crate) target: Option<Target>,
 }
 
 impl Played {
-    pub(crate) const NONE: Self = Self { worlds: 0, records: 0, most: MAX_RECORDS, target: None };
+    pub(crate) const NONE: Self =
+        Self { worlds: 0, records: 0, max_records: MAX_RECORDS, target: None };
 
     /// The time at which a run reaches a target, up to `end`.
     fn reaches(&mut self, script: &Script, target: Target, end: Time) -> Option<Time> {
         let mut run = Run::new(script);
         while !target.is_reached(run.world()) {
-            run.step(script, end).filter(|it| it.number <= self.most)?;
+            run.step(script, end).filter(|record| record.number <= self.max_records)?;
             self.records += 1;
         }
         Some(run.world().now())
     }
 
     /// The first violation of the property (or of any) up to `end`.
-    fn breaks(
+    fn first_violation(
         &mut self,
         script: &Script,
         property: Option<Property>,
@@ -101,12 +102,14 @@ impl Played {
     ) -> Option<(Failure, Time)> {
         let mut run = Run::new(script);
         self.worlds += 1;
-        let is_it = |broken: &&Violation| property.is_none_or(|it| it == broken.property);
+        let is_wanted =
+            |broken: &&Violation| property.is_none_or(|wanted| wanted == broken.property);
         let waits = property.is_some_and(Property::is_of_time);
-        for _ in 0..self.most + if waits { MAX_WAITING } else { 0 } {
+
+        for _ in 0..self.max_records + if waits { MAX_WAITING } else { 0 } {
             let record = run.step(script, end)?;
             self.records += 1;
-            if let Some(broken) = record.followed.violations.iter().find(is_it) {
+            if let Some(broken) = record.followed.violations.iter().find(is_wanted) {
                 return Some((Failure::Broken(*broken), record.time));
             }
         }
@@ -123,22 +126,24 @@ impl Played {
         if let Some(target) = self.target {
             return self.reaches(script, target, end).map(|at| (*failure, at));
         }
+
         match failure {
-            Failure::Broken(broken) => self.breaks(script, Some(broken.property), end),
+            Failure::Broken(broken) => self.first_violation(script, Some(broken.property), end),
             Failure::Stuck if script.settings.own.is_some() => self.stops_or_stalls(script, end),
             Failure::Stuck if must_agree(script) => self.gets_stuck(script),
             Failure::Stuck => None,
         }
     }
 
-    /// The failure to agree, at the time at which all servers must.
+    /// Plays until the deadline for agreement, and fails if the servers still disagree.
     fn gets_stuck(&mut self, script: &Script) -> Option<(Failure, Time)> {
         let mut run = Run::new(script);
         let end = quiet_end(script);
         let mut records = 0;
-        while records < self.most + MAX_WAITING && run.step(script, end).is_some() {
+        while records < self.max_records + MAX_WAITING && run.step(script, end).is_some() {
             records += 1;
         }
+
         self.worlds += 1;
         self.records += records;
         is_stuck(run.world()).then_some((Failure::Stuck, end))
@@ -151,7 +156,8 @@ impl Played {
         let mut liveness = None;
         self.worlds += 1;
         self.records += 1;
-        for _ in 0..self.most + MAX_WAITING {
+
+        for _ in 0..self.max_records + MAX_WAITING {
             if liveness.is_none() && run.acts_done() == script.acts.len() {
                 let world = run.world();
                 liveness =
@@ -160,6 +166,7 @@ impl Played {
             if let Some(Liveness::Stalled(_)) = liveness {
                 return Some((Failure::Stuck, stall_shown_at(script)));
             }
+
             let record = run.step(script, if liveness.is_some() { end } else { Time::NEVER })?;
             self.records += 1;
             if let Some(fault) = &record.followed.fault {
@@ -177,25 +184,28 @@ impl Played {
         if self.target.is_some() || keeps_all_rules(&found.script) {
             return true;
         }
+
         let script = with_rules(&found.script);
         let end = found.at + Span::ms(100);
         match found.failure {
-            Failure::Broken(_) => self.breaks(&script, None, end).is_none(),
+            Failure::Broken(_) => self.first_violation(&script, None, end).is_none(),
             Failure::Stuck => {
                 found.script.settings.own.is_some() || self.gets_stuck(&script).is_none()
             }
         }
     }
 
-    /// True if the rules that are off are the reason, and not luck: with all rules on it does not
-    /// fail under other seeds either. A cluster without a leader has many reasons, so there the two
-    /// are compared. The failure of a user server counts even if it needs this very seed.
+    /// True if the disabled rules cause the failure, and not chance.
+    ///
+    /// With all rules enabled, a safety violation must not occur under other seeds. A lack of progress has many
+    /// causes, so it must only be much rarer. The failure of a user server counts even if it needs this very seed.
     pub(crate) fn is_attributable(&mut self, found: &Found) -> bool {
         if keeps_all_rules(&found.script) || found.script.settings.own.is_some() {
             return true;
         }
+
         let end = found.at + Span::ms(100);
-        let mut count = |script: &Script| {
+        let mut count_failures = |script: &Script| {
             let seeds = (0..SEEDS).map(|more| script.seed.wrapping_add(1 + more));
             let mut fails = |seed: u64| {
                 let script = Script { seed, ..script.clone() };
@@ -207,9 +217,10 @@ impl Played {
             };
             seeds.filter(|seed| fails(*seed)).count()
         };
-        let with_all = count(&with_rules(&found.script));
+
+        let with_all = count_failures(&with_rules(&found.script));
         let is_liveness = found.failure.property().is_none_or(Property::is_of_time);
-        with_all == 0 && !is_liveness || is_liveness && 3 * with_all < count(&found.script)
+        if is_liveness { count_failures(&found.script) > 3 * with_all } else { with_all == 0 }
     }
 }
 
@@ -262,17 +273,19 @@ pub(crate) fn is_stuck(world: &World) -> bool {
     if !is_whole || !is_left_alone || !world.settings().is_timely() || is_held {
         return false;
     }
+
     let Some(leader) = world.leader().and_then(|id| world.server(id)) else { return true };
     let members = leader.node().configuration().0.members();
-    let mut members = world.servers().iter().filter(|it| members.contains(it.node().id()));
+    let mut members = world.servers().iter().filter(|server| members.contains(server.node().id()));
+
     // A leader without an entry of its own term cannot commit, so its followers may know more (§5.4.2). The leader of
     // another program may learn later than they do.
     let has_no_entry = leader.node().log().last_position().term < leader.node().current_term();
     let may_lag = has_no_entry || world.settings().own.is_some();
     members.any(|server| {
-        let theirs = server.node().commit_index();
-        let leaders = leader.node().commit_index();
-        if may_lag { theirs < leaders } else { theirs != leaders }
+        let commit = server.node().commit_index();
+        let leader_commit = leader.node().commit_index();
+        if may_lag { commit < leader_commit } else { commit != leader_commit }
     })
 }
 

@@ -1,6 +1,22 @@
-//! A search for short runs in which a property of Raft breaks.
+//! A search for short runs that violate a property of Raft.
 //!
-//! [`Search::advance`] plays random clusters, and shortens each run that breaks. It has no clock and
+//! This finds what goes wrong if voters do not compare logs:
+//!
+//! ```
+//! use explore::{Mix, Search, Wanted};
+//!
+//! let mut settings = sim::Settings::default();
+//! settings.raft.off = [raft::Rule::LogNotUpToDate].into_iter().collect();
+//!
+//! let wanted = Wanted { settings, property: None, varies_settings: true, mix: Mix::default() };
+//! let mut search = Search::new(wanted, 7);
+//! search.advance(200_000);
+//!
+//! let found = search.shortest().expect("a counterexample");
+//! println!("{:?} after {} actions", found.failure, found.script.acts.len());
+//! ```
+//!
+//! [`Search::advance`] plays random clusters, and shortens each run that fails. It has no clock and
 //! no thread, and its work is counted in records: the same start finds the same run on every machine.
 //!
 //! The module `exhaustive` instead tries every order of events within bounds, and `combined` asks both

@@ -26,7 +26,7 @@ pub struct Operation {
     pub effect: Effect,
     /// The answer; none if it is unknown, or says nothing of the value.
     pub answer: Option<Answer>,
-    /// The place in the log, which is a guess at the order. It decides nothing.
+    /// The position in the log. It only suggests the first order to try.
     pub place: Option<u64>,
 }
 
@@ -61,7 +61,7 @@ pub enum Verdict {
     Linearizable,
     /// No order explains the answers up to the one of this request.
     Impossible(u64),
-    /// The search was given up.
+    /// The search reached its limit of steps.
     Undecided,
 }
 
@@ -71,29 +71,30 @@ type Value = Option<String>;
 impl Operation {
     /// The value after this operation; none if its answer contradicts the value before it.
     fn apply(&self, value: &Value) -> Option<Value> {
-        let (next, was) = match &self.effect {
+        let (next, succeeded) = match &self.effect {
             Effect::Put(new) => (Some(new.clone()), true),
             Effect::Append(more) => {
                 (Some([value.as_deref().unwrap_or_default(), more].concat()), true)
             }
             Effect::CompareAndSet(expected, new) => {
-                let was = value.as_ref() == Some(expected);
-                (if was { Some(new.clone()) } else { value.clone() }, was)
+                let succeeded = value.as_ref() == Some(expected);
+                (if succeeded { Some(new.clone()) } else { value.clone() }, succeeded)
             }
             Effect::Delete => (None, value.is_some()),
             Effect::Read => (value.clone(), true),
         };
+
         let fits = match &self.answer {
             None => true,
             Some(Answer::Value(seen)) if matches!(self.effect, Effect::Append(_)) => *seen == next,
             Some(Answer::Value(seen)) => seen == value,
-            Some(Answer::Was(seen)) => *seen == was,
+            Some(Answer::Was(seen)) => *seen == succeeded,
         };
         fits.then_some(next)
     }
 }
 
-/// Judges the operations on one key. The search for an order is given up after so many steps.
+/// Checks the operations on one key, with at most `steps` steps of search.
 #[must_use]
 pub fn judge(operations: &[Operation], steps: usize) -> Verdict {
     if log_explains(operations) {
@@ -106,26 +107,28 @@ pub fn judge(operations: &[Operation], steps: usize) -> Verdict {
     }
 }
 
-/// True if the order of the log explains all answers. That is so nearly always.
+/// True if the order of the log explains all answers, which is the usual case.
 fn log_explains(operations: &[Operation]) -> bool {
-    let mut placed: Vec<&Operation> = operations.iter().filter(|it| it.place.is_some()).collect();
-    if operations.iter().any(|it| it.place.is_none() && it.end.is_some()) {
+    let mut placed: Vec<&Operation> =
+        operations.iter().filter(|operation| operation.place.is_some()).collect();
+    if operations.iter().any(|operation| operation.place.is_none() && operation.end.is_some()) {
         return false;
     }
-    placed.sort_by_key(|it| (it.place, it.begin));
+
+    placed.sort_by_key(|operation| (operation.place, operation.begin));
     let mut value = None;
     let mut latest = Time::ZERO;
-    placed.iter().all(|operation| {
-        // One that had ended before an earlier one of this order began contradicts it.
-        let is_in_time = operation.end.is_none_or(|end| latest <= end);
-        latest = latest.max(operation.begin);
-        let applied = if is_in_time { operation.apply(&value) } else { None };
-        match applied {
-            Some(next) => value = next,
-            None => return false,
+    for operation in placed {
+        // An operation cannot come after one that began when it had already ended.
+        if operation.end.is_some_and(|end| end < latest) {
+            return false;
         }
-        true
-    })
+        let Some(next) = operation.apply(&value) else { return false };
+
+        latest = latest.max(operation.begin);
+        value = next;
+    }
+    true
 }
 
 /// Searches for an order (Wing and Gong 1993), and remembers the states that led nowhere (Lowe
@@ -136,10 +139,15 @@ fn search(operations: &[Operation], steps: usize) -> Option<bool> {
     for _ in 0..steps {
         let Some((rest, value)) = open.pop() else { return Some(false) };
         let left = || rest.iter().filter_map(|place| operations.get(*place));
-        let Some(first_end) = left().filter_map(|it| it.end).min() else { return Some(true) };
+        let Some(first_end) = left().filter_map(|operation| operation.end).min() else {
+            return Some(true);
+        };
+
         // Only what began before the first answer can be next.
         for (at, place) in rest.iter().enumerate() {
-            let Some(operation) = operations.get(*place).filter(|it| it.begin <= first_end) else {
+            let Some(operation) =
+                operations.get(*place).filter(|operation| operation.begin <= first_end)
+            else {
                 continue;
             };
             let Some(next) = operation.apply(&value) else { continue };
@@ -156,9 +164,12 @@ fn search(operations: &[Operation], steps: usize) -> Option<bool> {
 
 /// The first answer that no order explains, together with all that came before it.
 fn first_impossible(operations: &[Operation], steps: usize) -> Verdict {
-    let mut ends: Vec<(Time, u64)> =
-        operations.iter().filter_map(|it| Some((it.end?, it.request))).collect();
+    let mut ends: Vec<(Time, u64)> = operations
+        .iter()
+        .filter_map(|operation| Some((operation.end?, operation.request)))
+        .collect();
     ends.sort_unstable();
+
     for (end, request) in ends {
         if search(&known_at(operations, end), steps) == Some(false) {
             return Verdict::Impossible(request);
@@ -169,7 +180,7 @@ fn first_impossible(operations: &[Operation], steps: usize) -> Verdict {
 
 /// The operations that had begun at this moment, with the answers until then.
 fn known_at(operations: &[Operation], now: Time) -> Vec<Operation> {
-    let begun = operations.iter().filter(|it| it.begin <= now).cloned();
+    let begun = operations.iter().filter(|operation| operation.begin <= now).cloned();
     let known = begun.map(|operation| match operation.end {
         Some(later) if now < later => Operation { end: None, answer: None, ..operation },
         Some(_) | None => operation,
@@ -202,26 +213,33 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
         Verdict::Linearizable | Verdict::Undecided => None,
     });
     let Some((operations, request)) = impossible.next() else { return Vec::new() };
-    let end = operations.iter().find(|it| it.request == request).and_then(|it| it.end);
+
+    let end = operations
+        .iter()
+        .find(|operation| operation.request == request)
+        .and_then(|operation| operation.end);
     let mut kept = end.map_or_else(Vec::new, |end| known_at(operations, end));
     let mut reported = Vec::new();
-    // Each is freed of its answer: a read says nothing then, and a write may take effect at any time,
-    // or never. What stays impossible did not need it.
+
+    // Remove each answer in turn: a read then says nothing, and a write may take effect at any time, or
+    // never. If the history is still impossible, that answer is not part of the contradiction.
     for place in (0..kept.len()).rev() {
-        let mut freer = kept.clone();
-        let operation = freer.remove(place);
+        let mut relaxed = kept.clone();
+        let operation = relaxed.remove(place);
         if operation.effect != Effect::Read {
-            freer.insert(
+            relaxed.insert(
                 place,
                 Operation { begin: Time::ZERO, end: None, answer: None, ..operation },
             );
         }
-        if search(&freer, steps) == Some(false) {
-            kept = freer;
+
+        if search(&relaxed, steps) == Some(false) {
+            kept = relaxed;
         } else {
             reported.push(kept[place].request);
         }
     }
+
     reported.retain(|request| *request != NO_REQUEST);
     reported.reverse();
     reported
@@ -235,6 +253,7 @@ fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, SeveralKeys> {
             keys.entry(key, Vec::new).push(operation);
         }
     }
+
     let history = |(key, operations): (&String, &Vec<Operation>)| {
         [initial_writes(world, key), merged(operations)].concat()
     };
@@ -249,9 +268,10 @@ const NO_REQUEST: u64 = 0;
 fn initial_writes(world: &World, key: &str) -> Vec<Operation> {
     let settings = world.settings();
     let rows = settings.start.rows(settings.servers);
-    let committed_at_start = rows.iter().map(|it| u64::from(it.commit_index)).max().unwrap_or(0);
+    let committed_at_start = rows.iter().map(|row| u64::from(row.commit_index)).max().unwrap_or(0);
     let mut commands = sim::internal::initial_commands(settings);
     commands.sort_by_key(|(position, _)| position.index);
+
     let mut writes = Vec::new();
     for (position, command) in commands {
         let Command::Put { key: written, value } = command else { continue };
@@ -259,6 +279,7 @@ fn initial_writes(world: &World, key: &str) -> Vec<Operation> {
         if written != key || !is_committed {
             continue;
         }
+
         let has_ended = position.index.0 <= committed_at_start;
         if has_ended {
             writes.clear();
@@ -304,6 +325,8 @@ fn operation(
     if matches!(Keys::of(key), Keys::Beginning(_)) {
         return Err(SeveralKeys);
     }
+
+    // Positions are doubled, so that a read fits between two entries.
     let (asked, ended) = status.records;
     let (end, response, place) = match &status.life {
         RequestStatus::Settled { outcome, .. } => match outcome {
@@ -321,6 +344,7 @@ fn operation(
     if effect == Effect::Read && end.is_none() {
         return Ok(None);
     }
+
     let answer = match response {
         Some(Response::Value(value)) => {
             Some(Answer::Value(value.as_deref().map(ToString::to_string)))
@@ -330,6 +354,7 @@ fn operation(
         Some(Response::NoSession | Response::TooLong) => return Ok(None),
         Some(Response::Done | Response::Found { .. } | Response::Line(_)) | None => None,
     };
+
     let place = match end {
         Some(_) => Some(place),
         None => world.committed(status).map(|index| 2 * index.0),
@@ -351,8 +376,9 @@ fn merged(operations: &[Operation]) -> Vec<Operation> {
             merged.push(operation.clone());
             continue;
         };
+
         same.begin = same.begin.min(operation.begin);
-        let is_earlier = operation.end.is_some_and(|end| same.end.is_none_or(|it| end < it));
+        let is_earlier = operation.end.is_some_and(|end| same.end.is_none_or(|known| end < known));
         if is_earlier {
             same.end = operation.end;
             same.answer = operation.answer.clone();

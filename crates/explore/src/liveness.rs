@@ -64,15 +64,18 @@ impl LivenessWatch {
         let record = world.record();
         let is_write =
             matches!(record.act().map(ActKind::of), Some(ActKind::Client(sim::ClientAct::Put(..))));
-        let is_refused = record.followed.settled.iter().any(|(_, it)| *it == Outcome::Refused);
-        let idle = leader(world).filter(|it| is_write && is_refused && has_committed(it, world));
+        let is_refused =
+            record.followed.settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
+        let idle =
+            leader(world).filter(|node| is_write && is_refused && has_committed(node, world));
+
         Self {
             calm_from: is_calm(script, world).then(|| calm_from(world)),
             first_record: record.number,
-            syncs: world.servers().iter().map(|it| it.disk().syncs()).collect(),
+            syncs: world.servers().iter().map(|server| server.disk().syncs()).collect(),
             stable: None,
             led_at: Time::ZERO,
-            dropped: idle.map(|it| (it.current_term(), it.log().last_index().next())),
+            dropped: idle.map(|node| (node.current_term(), node.log().last_index().next())),
         }
     }
 
@@ -149,13 +152,15 @@ impl LivenessWatch {
 }
 
 fn running(world: &World) -> impl Iterator<Item = &Server> {
-    world.servers().iter().filter(|it| it.standing() != RoleKind::Down)
+    world.servers().iter().filter(|server| server.standing() != RoleKind::Down)
 }
 
 /// The leader, unless a running server is in a newer term.
 fn leader(world: &World) -> Option<&Node> {
     let leader = world.server(world.leader()?)?.node();
-    running(world).all(|it| it.node().current_term() <= leader.current_term()).then_some(leader)
+    running(world)
+        .all(|server| server.node().current_term() <= leader.current_term())
+        .then_some(leader)
 }
 
 /// True if the entries of the leader's term are committed, and every running server knows. Entries of
@@ -163,12 +168,12 @@ fn leader(world: &World) -> Option<&Node> {
 fn has_committed(leader: &Node, world: &World) -> bool {
     let last = leader.log().last_position();
     (last.index <= leader.commit_index() || last.term < leader.current_term())
-        && running(world).all(|it| leader.commit_index() <= it.node().commit_index())
+        && running(world).all(|server| leader.commit_index() <= server.node().commit_index())
 }
 
 /// True if a leader is waiting for the next command.
 pub(crate) fn is_idle(world: &World) -> bool {
-    leader(world).is_some_and(|it| has_committed(it, world))
+    leader(world).is_some_and(|node| has_committed(node, world))
 }
 
 /// True if the action can keep a cluster from working after its faults are healed.
@@ -199,10 +204,11 @@ fn is_calm(script: &Script, world: &World) -> bool {
 
 /// The time by which the messages and timers that began under earlier conditions are over.
 fn calm_from(world: &World) -> Time {
-    let arrivals = world.messages().map(|it| it.arrives_at);
-    let timers = running(world).filter_map(|it| it.running()?.runs(Timer::Heartbeat));
+    let arrivals = world.messages().map(|flight| flight.arrives_at);
+    let timers = running(world).filter_map(|server| server.running()?.runs(Timer::Heartbeat));
     let ends = arrivals.chain(timers.map(|(_, end)| end));
-    let elections = running(world).filter_map(|it| it.running()?.runs(Timer::Election));
+
+    let elections = running(world).filter_map(|server| server.running()?.runs(Timer::Election));
     let timeout = world.settings().longest_timeout();
     let overlong = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
     ends.chain(overlong).fold(world.now().max(sim::internal::links_clear_at(world)), Time::max)

@@ -1,7 +1,7 @@
 //! The goal of a question, as a condition on the records of a random run.
 
 use crate::exhaustive::goal::{Goal, restores};
-use raft::{Entry, Index, Log, LogPosition, NodeSet, StableHash, Term};
+use raft::{Entry, Index, Log, LogPosition, NodeId, NodeSet, StableHash, Term};
 use sim::internal::stay_down;
 use sim::{RoleKind, Server, Violation, World};
 
@@ -18,6 +18,7 @@ pub(crate) struct Target {
     operation: Option<u64>,
 }
 
+/// A hash of an entry without its term.
 fn operation(entry: &Entry) -> u64 {
     let mut hash = 0_u64;
     Entry { term: Term(0), ..entry.clone() }
@@ -34,18 +35,21 @@ impl Target {
             last: LogPosition::default(),
             operation: None,
         };
+
         match goal {
             Goal::Violation(_) => {}
             Goal::Loss(LogPosition { index, term }) => {
                 let mut entries =
-                    world.servers().iter().filter_map(|it| it.node().log().entry(index));
+                    world.servers().iter().filter_map(|server| server.node().log().entry(index));
                 target.operation = entries
-                    .find(|it| it.term == term && world.settings().raft.paxos)
+                    .find(|entry| entry.term == term && world.settings().raft.paxos)
                     .map(operation);
             }
             Goal::Election(id) => {
-                target.last =
-                    world.server(id).map(|it| it.node().log().last_position()).unwrap_or_default()
+                target.last = world
+                    .server(id)
+                    .map(|server| server.node().log().last_position())
+                    .unwrap_or_default()
             }
         }
         target
@@ -54,8 +58,8 @@ impl Target {
     /// The violation that the last record shows, if one is the goal.
     pub(crate) fn violation(&self, world: &World) -> Option<Violation> {
         let Goal::Violation(wanted) = self.goal else { return None };
-        let counts = |it: &&Violation| {
-            wanted.map_or(!it.property.is_of_time(), |wanted| wanted == it.property)
+        let counts = |violation: &&Violation| {
+            wanted.map_or(!violation.property.is_of_time(), |wanted| wanted == violation.property)
         };
         world.record().followed.violations.iter().find(counts).copied()
     }
@@ -69,41 +73,56 @@ impl Target {
             };
             index == position.index && is_same
         };
+
         world.servers().iter().any(Server::is_frozen)
-            || world.messages().any(|it| restores(world, &it.message, position, &is_entry))
+            || world.messages().any(|flight| restores(world, &flight.message, position, &is_entry))
     }
 
     /// True if the last record reaches the goal.
     pub(crate) fn is_reached(&self, world: &World) -> bool {
-        let record = world.record();
-        self.record < record.number
-            && match self.goal {
-                Goal::Violation(_) => self.violation(world).is_some(),
-                Goal::Loss(LogPosition { index, term }) => {
-                    // A snapshot may hold the entry.
-                    let has = |log: &Log| match self.operation {
-                        Some(wanted) => log.entry(index).is_some_and(|it| operation(it) == wanted),
-                        None => log.holds(index, term),
-                    };
-                    let mut up =
-                        world.servers().iter().filter(|it| !self.down.contains(it.node().id()));
-                    !up.any(|it| has(it.node().log()) || has(&it.disk().durable().log))
-                        && !self.may_return(world, LogPosition { index, term })
-                }
-                Goal::Election(id) => {
-                    let won = record
-                        .followed
-                        .change
-                        .filter(|it| it.server == id && it.to == RoleKind::Leader);
-                    won.zip(world.server(id)).is_some_and(|(won, server)| {
-                        let log = server.node().log();
-                        let end = log
-                            .last_not_after(log.last_index(), Term(won.term.0.saturating_sub(1)));
-                        // In Paxos the winner has already replaced its log.
-                        world.settings().raft.paxos
-                            || end == self.last.index && log.holds(end, self.last.term)
-                    })
-                }
+        if world.record().number <= self.record {
+            return false;
+        }
+
+        match self.goal {
+            Goal::Violation(_) => self.violation(world).is_some(),
+            Goal::Loss(position) => {
+                !self.is_stored(world, position) && !self.may_return(world, position)
             }
+            Goal::Election(id) => self.has_just_won(world, id),
+        }
+    }
+
+    /// True if a server that does not stay down has the entry, in memory or on disk.
+    fn is_stored(&self, world: &World, position: LogPosition) -> bool {
+        // A snapshot may hold the entry.
+        let has_entry = |log: &Log| match self.operation {
+            Some(wanted) => {
+                log.entry(position.index).is_some_and(|entry| operation(entry) == wanted)
+            }
+            None => log.holds(position.index, position.term),
+        };
+
+        let mut up =
+            world.servers().iter().filter(|server| !self.down.contains(server.node().id()));
+        up.any(|server| has_entry(server.node().log()) || has_entry(&server.disk().durable().log))
+    }
+
+    /// True if the last record elected this server, with the log that it had at the question.
+    fn has_just_won(&self, world: &World, id: NodeId) -> bool {
+        let Some(change) = world.record().followed.change else { return false };
+        let Some(server) = world.server(id) else { return false };
+        if change.server != id || change.to != RoleKind::Leader {
+            return false;
+        }
+
+        // In Paxos the winner has already replaced its log.
+        if world.settings().raft.paxos {
+            return true;
+        }
+
+        let log = server.node().log();
+        let end = log.last_not_after(log.last_index(), Term(change.term.0.saturating_sub(1)));
+        end == self.last.index && log.holds(end, self.last.term)
     }
 }

@@ -25,6 +25,7 @@ pub(crate) fn restores(
     if message.term < receiver.disk().durable().current_term {
         return false;
     }
+
     if let Body::AppendEntriesRequest { previous, entries, .. } = &message.body {
         return entries.after(previous.index).any(|(index, entry)| is_entry(index, entry));
     }

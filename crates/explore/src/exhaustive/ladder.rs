@@ -40,7 +40,7 @@ impl Requirement {
     #[must_use]
     pub const fn is_met(self, settings: &Settings) -> bool {
         match self {
-            Self::FiveServers => 4 <= settings.servers,
+            Self::FiveServers => settings.servers >= 4,
             Self::SingleEntries => settings.raft.batch == 1 || !settings.leader_noop,
             Self::PreVote => settings.raft.pre_vote,
         }
@@ -106,20 +106,26 @@ impl Ladder {
     /// The next bounds, which none of `finished` includes; none if no bound can be raised.
     pub(super) fn next(&mut self, finished: &[Bounds], settings: &Settings) -> Option<Bounds> {
         let first = raised(Bounds::default(), settings);
-        let chain =
-            || successors(Some(first), |it| Some(raised(*it, settings)).filter(|next| next != it));
-        let is_open = |it: &Bounds| !finished.iter().any(|done| done.includes(*it));
-        let is_smaller = |it: &Bounds| !self.abandoned.iter().any(|large| it.includes(*large));
-        let singles = [first].into_iter().chain(FAULTS.map(|it| first.with(it, 1)));
+        let chain = || {
+            successors(Some(first), |bounds| {
+                Some(raised(*bounds, settings)).filter(|next| next != bounds)
+            })
+        };
+        let is_open = |bounds: &Bounds| !finished.iter().any(|done| done.includes(*bounds));
+        let is_smaller =
+            |bounds: &Bounds| !self.abandoned.iter().any(|large| bounds.includes(*large));
+
+        let singles = [first].into_iter().chain(FAULTS.map(|fault| first.with(fault, 1)));
         // A short counterexample is found early even within bounds that are too large to finish.
         let of_rules = chain().skip(1).take(disabled(settings).map(<[_]>::len).sum());
         let next = (singles.filter(is_smaller))
-            .chain(of_rules.filter(|it| !self.abandoned.contains(it)))
+            .chain(of_rules.filter(|bounds| !self.abandoned.contains(bounds)))
             .chain(chain().take_while(is_smaller))
             .find(is_open);
         if next.is_some() || self.abandoned.is_empty() {
             return next;
         }
+
         *self = Self { max_states: self.max_states.saturating_mul(GROWTH), ..Self::new() };
         self.next(finished, settings)
     }
@@ -147,8 +153,8 @@ pub fn requirement(rule: Rule) -> Option<Requirement> {
 pub fn small_cluster(off: RuleSet) -> Settings {
     let mut settings = Settings { servers: 3, manual: true, ..Settings::default() };
     settings.raft.off = off;
-    for it in off.iter().filter_map(requirement) {
-        it.meet(&mut settings);
+    for needed in off.iter().filter_map(requirement) {
+        needed.meet(&mut settings);
     }
     settings
 }
@@ -162,9 +168,10 @@ fn raised(bounds: Bounds, settings: &Settings) -> Bounds {
             bounds[*bound] < sum[*bound]
         })
     };
+
     let lowest = USUAL.iter().copied().min_by_key(|bound| bounds[*bound]);
     let next = disabled(settings).chain([USUAL]).find_map(first_beyond).or(lowest);
-    let next = if 0 < bounds[Terms] { next.unwrap_or(Terms) } else { Terms };
+    let next = if bounds[Terms] > 0 { next.unwrap_or(Terms) } else { Terms };
     with_timeouts(bounds.with(next, bounds[next].saturating_add(1)), settings)
 }
 

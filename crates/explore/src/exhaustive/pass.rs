@@ -65,6 +65,7 @@ impl Pass {
             if self.done == self.store.end() {
                 return Status::Exhausted;
             }
+
             let next = self.store.read(self.done, &mut old);
             debug_assert!(self.done < next && next <= self.store.end());
             self.model.steps(&old, &mut steps);
@@ -73,6 +74,7 @@ impl Pass {
                 if is_goal {
                     return Status::Reached(self.path(*step));
                 }
+
                 let key = self.model.anonymous(&old, &new);
                 if key.is_none_or(|key| self.anonymous.insert(key, ()).is_none()) {
                     self.store.add(&new, self.done);
@@ -88,6 +90,7 @@ impl Pass {
         let [mut old, mut wanted, mut new] = core::array::from_fn(|_| State::default());
         let mut path = Vec::new();
         let mut steps = Vec::new();
+
         for pair in self.store.path(self.done).windows(2) {
             self.store.read(pair[0], &mut old);
             self.store.read(pair[1], &mut wanted);
@@ -98,6 +101,7 @@ impl Pass {
             debug_assert!(step.is_some(), "a stored state is no successor of its parent");
             path.extend(step);
         }
+
         path.push(last);
         path
     }

@@ -36,17 +36,20 @@ pub(super) fn replay(
         for step in path {
             // Without a stall, a violation can come before the end of the path.
             if reached(start, goal, &driver.world).flatten().is_none() {
-                take(&mut driver, model, *step)?;
+                perform_step(&mut driver, model, *step)?;
             }
         }
+
         if let Goal::Loss(entry) = goal {
             drop_copies(&mut driver, entry)?;
         }
         reached(start, goal, &driver.world).map(|_| driver.witness)
     };
+
     let mut stalled = start.stalled;
     let mut recovery = start.recovery.clone();
     let mut witness = play(stalled, &recovery)?;
+    // Leave out each stall, and then each action of the recovery, if the goal is reached without it.
     for id in start.stalled.iter() {
         let fewer = stalled.without([id].into_iter().collect());
         if let Some(shorter) = play(fewer, &recovery) {
@@ -54,6 +57,7 @@ pub(super) fn replay(
             witness = shorter;
         }
     }
+
     for place in (0..recovery.len()).rev() {
         let act = recovery.remove(place);
         match play(stalled, &recovery) {
@@ -61,6 +65,7 @@ pub(super) fn replay(
             None => recovery.insert(place, act),
         }
     }
+
     // A link has only the script, so that alone must show it too.
     let mut run = Run::new(&witness.script);
     let end = witness.script.acts.last()?.at;
@@ -72,12 +77,13 @@ pub(super) fn replay(
 fn drop_copies(driver: &mut Driver, lost: LogPosition) -> Option<()> {
     let is_entry = |index: Index, entry: &Entry| index == lost.index && entry.term == lost.term;
     let world = &driver.world;
-    let copies = world.messages().filter(|it| restores(world, &it.message, lost, &is_entry));
-    let ids: Vec<MessageId> = copies.map(|it| it.id).collect();
+    let copies =
+        world.messages().filter(|flight| restores(world, &flight.message, lost, &is_entry));
+    let ids: Vec<MessageId> = copies.map(|flight| flight.id).collect();
     ids.into_iter().try_for_each(|id| driver.step(MessageAct::Drop(id)))
 }
 
-fn take(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
+fn perform_step(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
     let id = NodeId::new(step.server as u8 + 1)?;
     match step.event {
         Event::ElectionTimeout => driver.step(ServerAct::ElectionTimeout(id)),
@@ -103,10 +109,13 @@ fn take(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
 
 /// The name of a message in flight; that of its link if it is the oldest there.
 fn find(world: &World, message: &Message) -> Option<MessageId> {
-    let on_link =
-        || world.messages().filter(|it| (it.id.from, it.id.to) == (message.from, message.to));
-    let age = |it: &&InFlight| (it.sent_at, it.id.number);
-    let found = on_link().filter(|it| it.message == *message).min_by_key(age)?.id;
+    let on_link = || {
+        world
+            .messages()
+            .filter(|flight| (flight.id.from, flight.id.to) == (message.from, message.to))
+    };
+    let age = |flight: &&InFlight| (flight.sent_at, flight.id.number);
+    let found = on_link().filter(|flight| flight.message == *message).min_by_key(age)?.id;
     let is_oldest = on_link().min_by_key(age)?.id == found;
     Some(if is_oldest { MessageId { number: 0, ..found } } else { found })
 }
@@ -115,21 +124,27 @@ fn find(world: &World, message: &Message) -> Option<MessageId> {
 fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>> {
     match goal {
         Goal::Violation(property) => {
-            let mut all =
-                world.broken().iter().map(|(_, it)| *it).skip(start.origin.world.broken().len());
-            let counts = |it: Property| {
-                property.map_or(Monitor::PROPERTIES.contains(&it), |wanted| wanted == it)
+            let mut violations = world
+                .broken()
+                .iter()
+                .map(|(_, violation)| *violation)
+                .skip(start.origin.world.broken().len());
+            let counts = |found: Property| {
+                property.map_or(Monitor::PROPERTIES.contains(&found), |wanted| wanted == found)
             };
-            all.find(|it| counts(it.property)).map(Some)
+            violations.find(|violation| counts(violation.property)).map(Some)
         }
         Goal::Loss(entry) => {
-            let up = world.servers().iter().filter(|it| !start.down.contains(it.node().id()));
-            let mut logs = up.flat_map(|it| [it.node().log(), &it.disk().durable().log]);
+            let up =
+                world.servers().iter().filter(|server| !start.down.contains(server.node().id()));
+            let mut logs =
+                up.flat_map(|server| [server.node().log(), &server.disk().durable().log]);
             (!logs.any(|log| log.holds(entry.index, entry.term))).then_some(None)
         }
         Goal::Election(id) => {
             let led = |world: &World| {
-                let server = world.server(id).filter(|it| it.standing() == RoleKind::Leader)?;
+                let server =
+                    world.server(id).filter(|server| server.standing() == RoleKind::Leader)?;
                 Some(server.node().current_term())
             };
             (led(&start.origin.world) < led(world)).then_some(None)

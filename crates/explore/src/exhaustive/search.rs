@@ -97,11 +97,13 @@ impl<T> Report<T> {
             random_runs,
             is_random,
         } = self;
+
         let answer = match answer {
-            Answer::Found(it) => Answer::Found(convert(it)),
+            Answer::Found(example) => Answer::Found(convert(example)),
             Answer::NoneWithin(bounds, states) => Answer::NoneWithin(bounds, states),
             Answer::NotFinished => Answer::NotFinished,
         };
+
         Report {
             answer,
             bounds,
@@ -129,7 +131,7 @@ pub struct Exhaustive {
     goal: Goal,
     /// None if the bounds are fixed.
     ladder: Option<Ladder>,
-    most_bytes: usize,
+    max_bytes: usize,
     pass: Pass,
     report: Report,
 }
@@ -146,9 +148,12 @@ impl Exhaustive {
         timeline: &Timeline,
         goal: Goal,
         plan: Plan,
-        most_bytes: usize,
+        max_bytes: usize,
     ) -> Result<Self, Obstacle> {
-        obstacle(timeline, goal).map_or(Ok(()), Err)?;
+        if let Some(obstacle) = obstacle(timeline, goal) {
+            return Err(obstacle);
+        }
+
         let mut start = Start::of(timeline)?;
         let (ladder, bounds) = match plan {
             Plan::Rising => {
@@ -162,14 +167,16 @@ impl Exhaustive {
         if ladder.is_some() {
             start.allow_lost_writes();
         }
+
         let mut search = Self {
             pass: pass(&start, goal, bounds),
             report: Report { bounds, states: 1, ..Report::default() },
-            most_bytes: most_bytes.min(MAX_BYTES),
+            max_bytes: max_bytes.min(MAX_BYTES),
             start,
             goal,
             ladder,
         };
+
         // The recovery may reach the goal before the first step.
         search.show(&[]);
         Ok(search)
@@ -180,10 +187,11 @@ impl Exhaustive {
         let Some(example) = replay(&self.start, (&self.pass.model, self.goal), path) else {
             return false;
         };
+
         let actions = example.script.acts.len().saturating_sub(self.start.known_acts);
-        self.report.depth = Some(path.len()).filter(|it| *it < actions);
+        self.report.depth = Some(path.len()).filter(|steps| *steps < actions);
         self.report.is_shortest = self.start.stalled.is_empty();
-        let crashes = path.iter().filter(|it| it.event == Event::Crash).count() as u8;
+        let crashes = path.iter().filter(|step| step.event == Event::Crash).count() as u8;
         self.report.bounds[Bound::Crashes] = self.report.bounds[Bound::Crashes].max(crashes);
         self.report.answer = Answer::Found(example);
         true
@@ -200,11 +208,13 @@ impl Exhaustive {
         if self.report.is_final() {
             return &self.report;
         }
+
         let status = self.pass.advance(states);
         let report = &mut self.report;
         report.states = self.pass.states();
+
         match (status, &mut self.ladder) {
-            (Status::Open, _) if self.most_bytes < self.pass.bytes() => {
+            (Status::Open, _) if self.max_bytes < self.pass.bytes() => {
                 report.halt = Some(Halt::Memory)
             }
             (Status::Open, Some(ladder)) if ladder.max_states < report.states => {
@@ -218,7 +228,7 @@ impl Exhaustive {
             (Status::Exhausted, _) => {
                 let bounds = report.bounds;
                 report.answer = Answer::NoneWithin(bounds, report.states);
-                report.finished.retain(|it| !bounds.includes(*it));
+                report.finished.retain(|smaller| !bounds.includes(*smaller));
                 report.finished.push(bounds);
                 self.next_pass();
             }
@@ -236,7 +246,11 @@ impl Exhaustive {
 
     fn next_pass(&mut self) {
         let report = &mut self.report;
-        match self.ladder.as_mut().and_then(|it| it.next(&report.finished, &self.start.settings)) {
+        match self
+            .ladder
+            .as_mut()
+            .and_then(|ladder| ladder.next(&report.finished, &self.start.settings))
+        {
             Some(next) => {
                 report.bounds = next;
                 report.states = 1;

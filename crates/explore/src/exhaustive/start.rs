@@ -81,29 +81,45 @@ impl Start {
     /// # Errors
     /// The feature that the model does not have.
     pub fn of(timeline: &Timeline) -> Result<Self, Obstacle> {
-        missing_feature(timeline).map_or(Ok(()), Err)?;
+        if let Some(obstacle) = missing_feature(timeline) {
+            return Err(obstacle);
+        }
+
         let origin = Origin::of(timeline);
         let stalled = busy_disks(&origin).ok_or(Obstacle::TooLong)?;
         let mut driver = origin.clone().drive(stalled).ok_or(Obstacle::TooLong)?;
         let known_acts = driver.witness.script.acts.len();
         driver.recover_except(stalled);
+
         let world = &driver.world;
         let recovery = &driver.witness.script.acts[known_acts..];
         let down = stay_down(world);
-        if world.servers().iter().any(|it| it.running().is_none() && !down.contains(it.node().id()))
+        if world
+            .servers()
+            .iter()
+            .any(|server| server.running().is_none() && !down.contains(server.node().id()))
         {
             return Err(Obstacle::TooLong);
         }
-        let messages: Vec<Message> = world.messages().map(|it| it.message.clone()).collect();
-        let terms = world.servers().iter().map(|it| it.node().current_term());
+
+        let messages: Vec<Message> =
+            world.messages().map(|flight| flight.message.clone()).collect();
+        let terms = world.servers().iter().map(|server| server.node().current_term());
         Ok(Self {
-            recovery: recovery.iter().map(|it| it.act.clone()).collect(),
+            recovery: recovery.iter().map(|timed| timed.act.clone()).collect(),
             settings: *world.settings(),
-            replicas: world.servers().iter().map(|it| Replica::of(world, it)).collect(),
+            replicas: world.servers().iter().map(|server| Replica::of(world, server)).collect(),
             down,
-            clocks: world.servers().iter().map(|it| it.clock().shows(world.now())).collect(),
+            clocks: world
+                .servers()
+                .iter()
+                .map(|server| server.clock().shows(world.now()))
+                .collect(),
             monitor: monitor(world),
-            term: terms.chain(messages.iter().map(|it| it.term)).max().unwrap_or_default(),
+            term: terms
+                .chain(messages.iter().map(|message| message.term))
+                .max()
+                .unwrap_or_default(),
             messages,
             origin,
             stalled,
@@ -113,8 +129,8 @@ impl Start {
 
     /// Lets each server lose its unfinished writes in a crash that counts against no bound.
     pub(super) fn allow_lost_writes(&mut self) {
-        for it in &mut self.replicas {
-            it.has_free_crash = !it.writes.is_empty();
+        for replica in &mut self.replicas {
+            replica.has_free_crash = !replica.writes.is_empty();
         }
     }
 }
@@ -124,9 +140,10 @@ fn busy_disks(origin: &Origin) -> Option<NodeSet> {
     let all = origin.world.all();
     let mut driver = origin.clone().drive(all)?;
     driver.recover_except(all);
-    let faulty = origin.world.servers().iter().filter(|it| it.disk().state() != DiskState::Fine);
-    let writing = driver.world.servers().iter().filter(|it| 0 < it.disk().waiting());
-    let busy: NodeSet = faulty.chain(writing).map(|it| it.node().id()).collect();
+    let faulty =
+        origin.world.servers().iter().filter(|server| server.disk().state() != DiskState::Fine);
+    let writing = driver.world.servers().iter().filter(|server| server.disk().waiting() > 0);
+    let busy: NodeSet = faulty.chain(writing).map(|server| server.node().id()).collect();
     Some(busy.without(stay_down(&origin.world)))
 }
 
@@ -134,22 +151,25 @@ fn busy_disks(origin: &Origin) -> Option<NodeSet> {
 #[must_use]
 pub fn obstacle(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
     let Goal::Violation(wanted) = goal else {
-        return missing_feature(timeline).or_else(|| moot(timeline, goal));
+        return missing_feature(timeline).or_else(|| meaningless_question(timeline, goal));
     };
-    let unchecked = wanted.filter(|it| !Monitor::PROPERTIES.contains(it)).map(Obstacle::Property);
-    missing_feature(timeline).or(unchecked).or_else(|| moot(timeline, goal))
+    let unchecked =
+        wanted.filter(|property| !Monitor::PROPERTIES.contains(property)).map(Obstacle::Property);
+    missing_feature(timeline).or(unchecked).or_else(|| meaningless_question(timeline, goal))
 }
 
 /// The reason why a search would show nothing.
-pub(crate) fn moot(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
+pub(crate) fn meaningless_question(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
     let settings = &timeline.branch().script().settings;
     if needs_unknown_logs(settings) {
         return Some(Obstacle::UnknownLogs);
     }
+
     let Goal::Violation(wanted) = goal else { return None };
     let impossible = impossible_start(settings);
-    let mut violated = timeline.world().broken().iter().map(|(_, it)| it.property);
-    let counts = |it: &Property| wanted.map_or(!it.is_of_time(), |wanted| wanted == *it);
+    let mut violated = timeline.world().broken().iter().map(|(_, violation)| violation.property);
+    let counts =
+        |property: &Property| wanted.map_or(!property.is_of_time(), |wanted| wanted == *property);
     impossible.map(|_| Obstacle::ImpossibleStart).or(violated.find(counts).map(Obstacle::Violated))
 }
 
@@ -190,10 +210,13 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         (logs == Some(Unsupported::Paxos), Obstacle::Paxos),
         (logs == Some(Unsupported::Edited), Obstacle::Edited),
         (logs == Some(Unsupported::Membership), Obstacle::Membership),
-        (logs == Some(Unsupported::Snapshot) || 0 < raft.snapshot_every, Obstacle::Snapshots),
-        (world.servers().iter().any(|it| it.node().snapshot().is_some()), Obstacle::Snapshots),
+        (logs == Some(Unsupported::Snapshot) || raft.snapshot_every > 0, Obstacle::Snapshots),
+        (
+            world.servers().iter().any(|server| server.node().snapshot().is_some()),
+            Obstacle::Snapshots,
+        ),
         (raft.lease_reads, Obstacle::Leases),
-        (0 < clients.sessions, Obstacle::Sessions),
+        (clients.sessions > 0, Obstacle::Sessions),
     ];
     if let Some((_, obstacle)) = features.into_iter().find(|(is_used, _)| *is_used) {
         return Some(obstacle);

@@ -20,7 +20,7 @@ pub(crate) enum ActionKind {
     Restart,
     Wipe,
     Disk,
-    Divide,
+    Partition,
     Isolate,
     Heal,
     Put,
@@ -40,7 +40,7 @@ impl ActionKind {
     pub(crate) const fn fault(self) -> Option<Fault> {
         match self {
             Self::Crash | Self::Restart | Self::Wipe | Self::Disk => Some(Fault::Crashes),
-            Self::Divide | Self::Isolate | Self::Heal | Self::SlowLink => Some(Fault::Links),
+            Self::Partition | Self::Isolate | Self::Heal | Self::SlowLink => Some(Fault::Links),
             Self::Message => Some(Fault::Messages),
             Self::Clock => Some(Fault::Clocks),
             Self::Members => Some(Fault::Members),
@@ -49,21 +49,15 @@ impl ActionKind {
         }
     }
 
-    /// An action of this kind; none if there is nothing that it could be done to. `count` makes values
-    /// distinct.
+    /// Draws an action of this kind, or `None` if it has no possible target. `count` makes values distinct.
     pub(crate) fn act(self, world: &World, count: usize, rng: &mut Rng) -> Option<Act> {
-        let of = |role: fn(RoleKind) -> bool| -> Vec<NodeId> {
-            let those = world.servers().iter().filter(|server| role(server.standing()));
-            those.map(|server| server.node().id()).collect()
-        };
-        let up = of(|role| role != RoleKind::Down);
+        let running = world.servers().iter().filter(|server| server.standing() != RoleKind::Down);
+        let up: Vec<NodeId> = running.map(|server| server.node().id()).collect();
         let down = restartable(world);
         let all: Vec<NodeId> = world.all().iter().collect();
         let key = || String::from("x");
-        let target = match rng.once_in(4) {
-            true => Target::Server(rng.of(&up)?),
-            false => Target::Leader,
-        };
+        let target = if rng.once_in(4) { Target::Server(rng.of(&up)?) } else { Target::Leader };
+
         Some(match self {
             Self::Timeout => ServerAct::ElectionTimeout(rng.of(&up)?).into(),
             Self::Crash => ServerAct::Crash(rng.of(&up)?).into(),
@@ -74,7 +68,7 @@ impl ActionKind {
                 Some(state) => DiskAct::Becomes(rng.of(&up)?, state).into(),
             },
             Self::Wipe => ServerAct::Wipe(rng.of(&down)?).into(),
-            Self::Divide => {
+            Self::Partition => {
                 let group = random_half(&all, rng);
                 LinkAct::Partition([group].into()).into()
             }
@@ -122,8 +116,8 @@ impl ActionKind {
 
 /// The servers that are down, and do not stay down.
 pub(crate) fn restartable(world: &World) -> Vec<NodeId> {
-    let down = world.servers().iter().filter(|it| it.standing() == RoleKind::Down);
-    down.map(|it| it.node().id()).filter(|id| !stay_down(world).contains(*id)).collect()
+    let down = world.servers().iter().filter(|server| server.standing() == RoleKind::Down);
+    down.map(|server| server.node().id()).filter(|id| !stay_down(world).contains(*id)).collect()
 }
 
 /// Each server with a probability of one half.
@@ -143,7 +137,7 @@ const MAX_SERVERS: usize = 7;
 /// A membership change.
 fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
     Some(match rng.below(4) {
-        0 | 1 if MAX_SERVERS <= all.len() => return None,
+        0 | 1 if all.len() >= MAX_SERVERS => return None,
         0 | 1 => MemberAct::Add(world.next_server()?).into(),
         2 => MemberAct::Remove(rng.of(all)?).into(),
         _ => {
@@ -157,10 +151,11 @@ fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
 
 /// An action on a message in flight, or on all of a kind.
 fn message(world: &World, rng: &mut Rng) -> Option<Act> {
-    let long = Span::ms(rng.of(&[50, 100, 200, 500])?);
+    let delay = Span::ms(rng.of(&[50, 100, 200, 500])?);
     let kind = Several::Kind(rng.of(&MessageKind::ALL)?);
     let flights = world.messages().count();
     let flight = world.messages().nth(rng.below(flights));
+
     // The number of a message changes with everything before it, the kind does not.
     if let Some(flight) = flight
         && rng.once_in(2)
@@ -170,15 +165,16 @@ fn message(world: &World, rng: &mut Rng) -> Option<Act> {
         return Some(match rng.below(4) {
             0 => MessageAct::DropAll(alike).into(),
             1 => MessageAct::DuplicateAll(alike).into(),
-            _ => MessageAct::DelayAll(alike, long).into(),
+            _ => MessageAct::DelayAll(alike, delay).into(),
         });
     }
+
     let flight = flight.map(|flight| flight.id);
     Some(match (rng.below(6), flight) {
         (0, _) => MessageAct::DropAll(kind).into(),
-        (1, _) | (_, None) => MessageAct::DelayAll(kind, long).into(),
+        (1, _) | (_, None) => MessageAct::DelayAll(kind, delay).into(),
         (2, Some(id)) => MessageAct::Drop(id).into(),
         (3, Some(id)) => MessageAct::Duplicate(id).into(),
-        (_, Some(id)) => MessageAct::Delay(id, long).into(),
+        (_, Some(id)) => MessageAct::Delay(id, delay).into(),
     })
 }

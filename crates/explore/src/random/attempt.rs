@@ -18,20 +18,20 @@ pub(crate) const LENGTH: Span = Span::ms(1_700);
 pub(crate) struct Attempt {
     pub(crate) run: Run,
     pub(crate) script: Script,
-    /// The property that must break; none for any.
+    /// The property to violate, or `None` for any.
     property: Option<Property>,
     /// The goal of a question, which then takes the place of any violation.
     pub(crate) target: Option<Target>,
     /// The wanted violation, once it happened.
-    broken: Option<(Violation, Time)>,
+    violation: Option<(Violation, Time)>,
     /// The time at which a user server stopped, its cluster stalled, or the target was reached.
     fault: Option<Time>,
     /// The number of records of this run.
     pub(crate) records: u64,
     /// The number of times at which a rule that is off would have decided.
     missed: u32,
-    /// The most records. A run with more is given up.
-    pub(crate) most: u64,
+    /// The number of records at which the run is abandoned.
+    pub(crate) max_records: u64,
     /// The time at which it ends.
     pub(crate) end: Time,
 }
@@ -45,17 +45,17 @@ impl Attempt {
             script,
             property,
             target: None,
-            broken: None,
+            violation: None,
             fault: None,
             records: 0,
             missed: 0,
-            most: MAX_RECORDS,
+            max_records: MAX_RECORDS,
             end,
         }
     }
 
-    /// A run that goes on from this moment with these rules off too. None if it is too long, or
-    /// breaks a property before.
+    /// Continues a run from this moment, with these rules disabled too. Returns `None` if it is too long, or
+    /// has already violated a property.
     pub(crate) fn after(
         mut script: Script,
         at: Time,
@@ -65,24 +65,26 @@ impl Attempt {
         script.acts.retain(|timed| timed.at <= at);
         let mut attempt = Self::new(script, None);
         attempt.begin_at(at);
+
         let switch = Setting::ALL.iter().find(|row| matches!(row.unsaid, Amount::Rules(_)))?;
         let before = attempt.run.world().settings().raft.off;
         let off = before.iter().chain(off.iter()).collect();
         if before != off {
             attempt.perform(SettingAct::Set((switch, Amount::Rules(off))));
         }
-        let most = attempt.records + MAX_RECORDS;
+
+        let max_records = attempt.records + MAX_RECORDS;
         let end = at + LENGTH;
-        (!attempt.is_over()).then_some(Self { property, most, end, ..attempt })
+        (!attempt.is_over()).then_some(Self { property, max_records, end, ..attempt })
     }
 
     /// A run that goes on from the end of a script until it reaches a target. None if it is too long.
     pub(crate) fn towards(script: Script, at: Time, target: Target) -> Option<Self> {
         let mut attempt = Self { target: Some(target), ..Self::new(script, None) };
         attempt.begin_at(at);
-        let most = attempt.records + MAX_RECORDS;
+        let max_records = attempt.records + MAX_RECORDS;
         let end = at + LENGTH;
-        (attempt.records < MAX_RECORDS).then_some(Self { most, end, ..attempt })
+        (attempt.records < MAX_RECORDS).then_some(Self { max_records, end, ..attempt })
     }
 
     /// Plays up to a moment, and leaves manual mode: the search needs messages and timers that happen by themselves.
@@ -95,9 +97,9 @@ impl Attempt {
         }
     }
 
-    /// True if there is nothing left to play for.
+    /// True if the run has failed, or has reached its limit.
     pub(crate) const fn is_over(&self) -> bool {
-        self.broken.is_some() || self.fault.is_some() || self.most <= self.records
+        self.violation.is_some() || self.fault.is_some() || self.max_records <= self.records
     }
 
     /// Plays one record, unless it is later than `until`. True if a rule that is off would have
@@ -106,17 +108,22 @@ impl Attempt {
         if self.is_over() {
             return None;
         }
+
         let record = self.run.step(&self.script, until)?;
         self.records += 1;
-        let is_it = |broken: &&Violation| self.property.is_none_or(|it| it == broken.property);
-        let broken = record.followed.violations.iter().find(is_it).copied();
-        self.broken = broken.map(|broken| (broken, record.time));
+
+        let is_wanted = |violation: &&Violation| {
+            self.property.is_none_or(|wanted| wanted == violation.property)
+        };
+        let violation = record.followed.violations.iter().find(is_wanted).copied();
+        self.violation = violation.map(|violation| (violation, record.time));
         self.fault = record.followed.fault.as_ref().map(|_| record.time);
         if let Some(target) = &self.target {
             let world = self.run.world();
-            self.broken = None;
+            self.violation = None;
             self.fault = target.is_reached(world).then(|| world.now());
         }
+
         let missed = missed(&self.run);
         Some(core::mem::replace(&mut self.missed, missed) < missed)
     }
@@ -132,6 +139,7 @@ impl Attempt {
         if self.is_over() || self.run.world().allows(&act).is_err() {
             return false;
         }
+
         let (at, after) = self.run.moment();
         self.script.acts.push(TimedAction { at, after, act });
         self.step(at).is_some()
@@ -140,9 +148,10 @@ impl Attempt {
     /// Waits until all servers must agree, and notes if they do not.
     pub(crate) fn wait_for_agreement(mut self) -> Option<Found> {
         let end = quiet_end(&self.script);
-        self.most += MAX_WAITING;
+        self.max_records += MAX_WAITING;
         self.play(end);
-        if self.broken.is_none()
+
+        if self.violation.is_none()
             && self.fault.is_none()
             && must_agree(&self.script)
             && is_stuck(self.run.world())
@@ -160,14 +169,15 @@ impl Attempt {
     /// True if a user server reached a limit of records, steps, time or memory.
     pub(crate) fn is_at_limit(&self) -> bool {
         let fault = self.run.world().record().followed.fault.as_ref();
-        self.broken.is_none() && (self.most <= self.records || fault.is_some_and(is_limit))
+        self.violation.is_none()
+            && (self.max_records <= self.records || fault.is_some_and(is_limit))
     }
 
     pub(crate) fn found(self) -> Option<Found> {
         if let Some(at) = self.fault {
             return Some(Found { script: self.script, failure: Failure::Stuck, at });
         }
-        let (violation, at) = self.broken?;
+        let (violation, at) = self.violation?;
         Some(Found { script: self.script, failure: Failure::Broken(violation), at })
     }
 }

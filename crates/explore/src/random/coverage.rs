@@ -1,9 +1,9 @@
-//! The rules that decided something in a search: what never happened was not searched.
+//! The coverage of a search: which rules have fired.
 
 use raft::{Fired, Rule};
 use sim::World;
 
-/// The rules that decided something at least once.
+/// The rules that fired at least once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Reached(u128);
 
@@ -17,23 +17,23 @@ impl Reached {
 
     /// The rules that decided in this cluster so far.
     pub(crate) fn in_world(world: &World) -> Self {
-        let fired = Rule::ALL.iter().filter(|rule| 0 < world.firing(**rule).count);
-        Self(fired.fold(0, |all, rule| all | Self::bit(*rule)))
+        let fired = Rule::ALL.iter().filter(|rule| world.firing(**rule).count > 0);
+        Self(fired.fold(0, |bits, rule| bits | Self::bit(*rule)))
     }
 
-    /// The rules of two searches.
+    /// The union of two sets.
     #[must_use]
     pub const fn or(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// True if this rule decided.
+    /// True if this rule fired.
     #[must_use]
     pub const fn has(self, rule: Rule) -> bool {
         self.0 & Self::bit(rule) != 0
     }
 
-    /// The rules that never decided, of those that can while they are on.
+    /// The rules that can fire but never did.
     pub fn missing(self) -> impl Iterator<Item = Rule> {
         let all = Fired::EXAMPLES.iter().map(Fired::rule);
         all.filter(move |rule| *rule != Rule::Disregards && !self.has(*rule))

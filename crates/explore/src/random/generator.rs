@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 use raft::Term;
 use sim::{Act, LinkAct, Property, Script, ServerAct, Span, Time};
 
-/// The most moments that are kept.
+/// The maximum number of moments to resume from.
 const MAX_MOMENTS: usize = 64;
 
 /// The source of random runs.
@@ -25,12 +25,12 @@ pub(crate) struct Generator {
     /// The run from whose end each one continues; none if each starts from scratch.
     pub(crate) begin: Option<Attempt>,
     rng: Rng,
-    /// Runs up to moments at which a rule that is off would have decided. Most runs go on from one.
+    /// Runs up to moments at which a disabled rule would have fired. Most runs resume from one.
     moments: Vec<(Attempt, Theme)>,
     /// The place of the moment that the next one replaces.
     oldest: usize,
     pub(crate) reached: Reached,
-    /// The last cluster of another program, and the newest term that it had under its faults.
+    /// The last script for a user server, and its highest term while faults lasted.
     pub(crate) last: Option<(Script, Term)>,
     /// True if a user server reached a limit in the last run.
     pub(crate) is_at_limit: bool,
@@ -63,36 +63,40 @@ impl Generator {
         Some((begin.script.acts.len(), begin.run.world().now()))
     }
 
-    /// Plays a random run until a wanted property breaks, or to its end.
+    /// Plays a random run until it violates a wanted property, or ends.
     pub(crate) fn play(&mut self, played: &mut Played) -> Option<Found> {
         if self.wanted.settings.own.is_some() {
             return self.play_user_server(played);
         }
-        let goes_on = !self.moments.is_empty() && !self.rng.once_in(4);
-        let place = if goes_on { self.rng.below(self.moments.len()) } else { usize::MAX };
-        let (mut attempt, theme, waits) = match self.moments.get(place) {
+
+        let resumes = !self.moments.is_empty() && !self.rng.once_in(4);
+        let place = if resumes { self.rng.below(self.moments.len()) } else { usize::MAX };
+        let (mut attempt, theme, awaits_agreement) = match self.moments.get(place) {
             Some((attempt, theme)) => (attempt.clone(), *theme, false),
             None => self.fresh(),
         };
         let records = attempt.records;
         played.worlds += 1;
+
         // The exhaustive search starts with a recovery too.
-        if !goes_on && attempt.target.is_some() && self.rng.once_in(2) {
+        if !resumes && attempt.target.is_some() && self.rng.once_in(2) {
             heal(&mut attempt);
         }
-        if !goes_on && self.rng.once_in(2) {
+        if !resumes && self.rng.once_in(2) {
             let mix = self.wanted.mix;
             let rng = &mut self.rng;
-            Recipe { attempt: &mut attempt, mix, rng }.follow(theme, waits);
+            Recipe { attempt: &mut attempt, mix, rng }.follow(theme, awaits_agreement);
         }
-        self.disturb(&mut attempt, theme);
+        self.inject_faults(&mut attempt, theme);
         self.reached = self.reached.or(Reached::in_world(attempt.run.world()));
-        if waits {
+
+        if awaits_agreement {
             heal(&mut attempt);
             // The length of a run is known before it is played, closely enough for a slice of work.
             played.records += attempt.records - records + 1_000;
             return attempt.wait_for_agreement();
         }
+
         attempt.play(attempt.end);
         played.records += attempt.records - records;
         attempt.found()
@@ -102,8 +106,9 @@ impl Generator {
     fn play_user_server(&mut self, played: &mut Played) -> Option<Found> {
         self.wanted.mix = self.wanted.mix.with(Fault::Members, Share::Never);
         let Wanted { mut settings, property, varies_settings, mix } = self.wanted;
-        let (mut attempt, theme, waits) = self.fresh();
+        let (mut attempt, theme, awaits_agreement) = self.fresh();
         let records = attempt.records;
+
         if !self.rng.once_in(3) {
             if varies_settings && self.begin.is_none() {
                 schedule::configure(&mut settings, &mut self.rng);
@@ -114,23 +119,26 @@ impl Generator {
             if self.rng.once_in(2) {
                 Recipe { attempt: &mut attempt, mix, rng: &mut self.rng }.follow(theme, false);
             }
-            self.disturb(&mut attempt, theme);
+            self.inject_faults(&mut attempt, theme);
         }
-        let terms = attempt.run.world().servers().iter().map(|it| it.node().current_term());
+
+        let terms = attempt.run.world().servers().iter().map(|server| server.node().current_term());
         let term = terms.max().unwrap_or_default();
-        if attempt.run.world().settings().is_timely() && (property.is_none() || waits) {
+        if attempt.run.world().settings().is_timely() && (property.is_none() || awaits_agreement) {
             let mut running = attempt.run.world().all();
-            let is_bare = mix.has(Fault::Crashes) && self.rng.once_in(2);
-            for _ in 0..if is_bare { running.len() - running.majority() } else { 0 } {
+            let leaves_bare_majority = mix.has(Fault::Crashes) && self.rng.once_in(2);
+            for _ in 0..if leaves_bare_majority { running.len() - running.majority() } else { 0 } {
                 running.remove(running.iter().nth(self.rng.below(running.len()))?);
             }
             probe(&mut attempt, running, self.rng.once_in(4));
         } else {
             attempt.play(attempt.end);
         }
+
         self.last = Some((attempt.script.clone(), term));
         played.worlds += 1;
         played.records = played.records + attempt.records - records + 1;
+
         self.is_at_limit = attempt.is_at_limit();
         if self.is_at_limit {
             // One more record takes a replay over the limit.
@@ -154,17 +162,19 @@ impl Generator {
         if let Some(begin) = &self.begin {
             return (begin.clone(), theme, property.is_some_and(Property::is_of_time));
         }
-        let waits = match property {
+
+        let awaits_agreement = match property {
             Some(property) => property.is_of_time(),
             None => theme.can_get_stuck() && self.rng.once_in(4),
         };
+
         if varies_settings {
             theme.set(&mut settings, &mut self.rng);
             if !is_own && self.rng.once_in(if settings.raft.off.is_empty() { 2 } else { 8 }) {
                 theme::extend(&mut settings, &mut self.rng);
             }
-            if waits {
-                theme::hurry(&mut settings);
+            if awaits_agreement {
+                theme::shorten_timeouts(&mut settings);
             }
 
             // The sites decide the number of servers.
@@ -172,14 +182,15 @@ impl Generator {
                 settings.servers = self.wanted.settings.servers;
             }
         }
+
         let seed = 1 + self.rng.word() % 1_000_000;
         let script = Script { settings, seed, acts: Vec::new() };
-        (Attempt::new(script, property), theme, waits)
+        (Attempt::new(script, property), theme, awaits_agreement)
     }
 
     /// Performs random actions of the theme, and keeps the moments at which a rule that is off would
     /// have decided.
-    fn disturb(&mut self, attempt: &mut Attempt, theme: Theme) {
+    fn inject_faults(&mut self, attempt: &mut Attempt, theme: Theme) {
         let max = self.rng.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
         let gap = LENGTH.0 / (max as u64 + 1);
         for count in 0..max {
@@ -189,11 +200,13 @@ impl Generator {
             if attempt.end <= until {
                 return;
             }
+
             while let Some(is_missed) = attempt.step(until) {
                 if is_missed {
                     self.keep(attempt, theme);
                 }
             }
+
             let act = self.act(attempt, theme, count);
             if attempt.is_over() || act.is_some_and(|act| !attempt.perform(act)) {
                 return;
@@ -208,6 +221,7 @@ impl Generator {
         // A target may need faults of several themes, such as a crash and a partition.
         let is_mixed = attempt.target.is_some() && self.rng.once_in(2);
         let theme = if is_mixed { Theme::basic(&mut self.rng) } else { theme };
+
         (0..TRIES).find_map(|_| {
             let act = theme.action_kind(self.wanted.mix, &mut self.rng)?.act(
                 world,

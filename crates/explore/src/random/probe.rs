@@ -12,7 +12,8 @@ pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) 
     if attempt.is_over() {
         return;
     }
-    attempt.most += MAX_WAITING;
+
+    attempt.max_records += MAX_WAITING;
     attempt.perform(LinkAct::Heal());
     for id in attempt.run.world().all().iter() {
         attempt.perform(DiskAct::Becomes(id, DiskState::Fine));
@@ -22,6 +23,7 @@ pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) 
             ServerAct::Crash(id)
         });
     }
+
     watch(attempt, is_idle);
     if attempt.perform(ClientAct::Put("x".into(), "last".into(), Target::Leader)) {
         watch(attempt, if is_thorough { |_| false } else { is_idle });

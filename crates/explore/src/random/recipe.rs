@@ -1,4 +1,4 @@
-//! Recipes: beginnings of runs that chance alone seldom comes upon. Random actions follow.
+//! Recipes: openings that random actions seldom produce. Random actions follow them.
 
 use crate::faults::{Fault, Mix};
 use crate::random::attempt::Attempt;
@@ -21,13 +21,12 @@ pub(crate) struct Recipe<'a> {
 }
 
 impl Recipe<'_> {
-    /// Prepares a run of this theme. `waits` is true if the cluster must agree at its end. None if
-    /// the recipe cannot be followed here; what it did until then stays.
-    pub(crate) fn follow(mut self, theme: Theme, waits: bool) -> Option<()> {
+    /// Plays the opening for this theme. Returns `None` if it cannot be completed; its actions so far remain.
+    pub(crate) fn follow(mut self, theme: Theme, awaits_agreement: bool) -> Option<()> {
         match theme {
             Theme::Reads | Theme::Leases => self.ask_an_old_leader(theme == Theme::Leases),
             Theme::Elections => self.ask_late_for_a_vote(),
-            Theme::Log if waits => self.campaign_with_stale_log(),
+            Theme::Log if awaits_agreement => self.campaign_with_stale_log(),
             Theme::Log | Theme::Snapshots => self.write_to_an_old_leader(),
             Theme::Disks | Theme::LostDisks | Theme::Sessions | Theme::Members => None,
         }
@@ -39,8 +38,10 @@ impl Recipe<'_> {
         if !self.mix.has(Fault::Links) {
             return None;
         }
+
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
+
         if by_lease {
             if self.mix.has(Fault::Clocks) && self.rng.once_in(2) {
                 self.attempt.perform(ClockAct::Rate(leader, 550_000));
@@ -54,6 +55,7 @@ impl Recipe<'_> {
                 self.attempt.play(now + Span::ms(400 + 10 * (self.rng.word() % 10)));
             }
         }
+
         // The server receives no messages, and perhaps its own are lost too.
         let deaf = LinkSelector { from: None, to: Some(leader), both: false };
         let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { deaf };
@@ -66,6 +68,7 @@ impl Recipe<'_> {
             }
             self.attempt.perform(ServerAct::ElectionTimeout(self.rng.of(&others)?));
         }
+
         self.until(Span::ms(10), |world| world.leader() != Some(leader));
         self.write(Target::Leader);
         self.wait(60);
@@ -79,8 +82,10 @@ impl Recipe<'_> {
         if !self.mix.has(Fault::Links) {
             return None;
         }
+
         self.wait(600);
         let (leader, _) = self.leader_and_others()?;
+
         if self.mix.has(Fault::Messages) && self.rng.once_in(2) {
             // An acknowledgement is sent when it may not be true any more.
             self.write(Target::Leader);
@@ -88,10 +93,12 @@ impl Recipe<'_> {
             let late = Several::Kind(MessageKind::Acknowledgement);
             self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
         }
+
         self.attempt.perform(LinkAct::Cut(LinkSelector::around(leader)));
         for _ in 0..self.rng.below(5) {
             self.write(Target::Server(leader));
         }
+
         self.until(Span::ms(10), |world| world.leader() != Some(leader));
         for _ in 0..self.rng.below(4) {
             self.write(Target::Leader);
@@ -101,18 +108,20 @@ impl Recipe<'_> {
         Some(())
     }
 
-    /// Delays a candidate's request for votes until another server leads the same term. That one has
-    /// an entry of its own, so that its first request for entries is refused.
+    /// Delays a candidate's RequestVote until another server leads the same term. That leader has an extra
+    /// entry, so its first AppendEntries is rejected.
     fn ask_late_for_a_vote(&mut self) -> Option<()> {
         for fault in [Fault::Links, Fault::Messages, Fault::Crashes] {
             if !self.mix.has(fault) {
                 return None;
             }
         }
+
         self.attempt.perform(ServerAct::ElectionTimeout(NodeId::new(1)?));
         self.wait(300);
         let (early, others) = self.leader_and_others()?;
         let late = self.rng.of(&others)?;
+
         self.attempt.perform(LinkAct::Cut(LinkSelector {
             from: Some(early),
             to: None,
@@ -123,6 +132,7 @@ impl Recipe<'_> {
         self.attempt.perform(ServerAct::Crash(early));
         self.attempt.perform(LinkAct::Heal());
         self.attempt.perform(ServerAct::Restart(early));
+
         // The candidate does not learn that the election is over.
         self.attempt.perform(LinkAct::Cut(LinkSelector {
             from: Some(early),
@@ -134,12 +144,14 @@ impl Recipe<'_> {
             world.server(late).is_some_and(|server| server.standing() == RoleKind::Candidate)
         };
         self.until(Span::ms(5), is_candidate);
+
         let requests = self.attempt.run.world().messages();
-        let requests = requests.filter(|it| it.id.from == late);
-        let requests: Vec<_> = requests.map(|it| it.id).collect();
+        let requests = requests.filter(|flight| flight.id.from == late);
+        let requests: Vec<_> = requests.map(|flight| flight.id).collect();
         for request in &requests {
             self.attempt.perform(MessageAct::Delay(*request, Span::ms(1_000)));
         }
+
         self.attempt.perform(ServerAct::ElectionTimeout(early));
         self.until(Span::ms(5), |world| world.leader() == Some(early));
         let voters: Vec<NodeId> = others.into_iter().filter(|id| *id != late).collect();
@@ -150,6 +162,7 @@ impl Recipe<'_> {
             world.server(*id).is_some_and(|server| server.standing() == RoleKind::Follower)
         };
         self.until(Span::ms(1), |world| voters.iter().all(|voter| follows(world, voter)));
+
         for request in requests {
             self.attempt.perform(MessageAct::Deliver(request));
         }
@@ -162,10 +175,12 @@ impl Recipe<'_> {
         if !self.mix.has(Fault::Crashes) || !self.mix.has(Fault::Clocks) {
             return None;
         }
+
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
         let is_up = |id: &NodeId| !stay_down(self.attempt.run.world()).contains(*id);
         let fast = self.rng.of(&others).filter(is_up)?;
+
         self.attempt.perform(ServerAct::Crash(fast));
         self.write(Target::Leader);
         self.wait(100);
@@ -192,10 +207,10 @@ impl Recipe<'_> {
         self.attempt.play(Time(now + 10_000 * (1 + self.rng.word() % (ms / 10))));
     }
 
-    /// Plays on in such steps until this is so, or for forty of them.
-    fn until(&mut self, step: Span, is_so: impl Fn(&World) -> bool) {
+    /// Plays in steps of this length until the condition holds, at most forty times.
+    fn until(&mut self, step: Span, holds: impl Fn(&World) -> bool) {
         for _ in 0..40 {
-            if is_so(self.attempt.run.world()) {
+            if holds(self.attempt.run.world()) {
                 return;
             }
             let now = self.attempt.run.world().now();

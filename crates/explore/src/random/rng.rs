@@ -22,7 +22,7 @@ impl Rng {
         self.word().checked_rem(end as u64).unwrap_or(0) as usize
     }
 
-    /// True if a draw hits one place of `times`.
+    /// True with a probability of one in `times`.
     pub(crate) fn once_in(&mut self, times: usize) -> bool {
         self.below(times) == 0
     }

@@ -45,6 +45,7 @@ impl<'a> Schedule<'a> {
                 schedule.leaders.push(leader);
             }
         }
+
         schedule.attempt.perform(LinkAct::Heal());
         for (from, to, kind) in schedule.held {
             schedule.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind)));
@@ -59,12 +60,14 @@ impl<'a> Schedule<'a> {
         if self.attempt.perform(ServerAct::HeartbeatTimeout(candidate)) {
             self.wait(|_| false);
         }
+
         // A candidate that is one vote short must lose to a rival, whatever replies it gets.
         let all = self.attempt.run.world().all();
         let is_short = self.rng.once_in(10);
         if is_short || self.rng.once_in(8) {
             self.cut(candidate, if is_short { all.len() - all.majority() + 1 } else { 1 });
         }
+
         for round in 0..3 {
             if self.rng.once_in(if round == 0 { 10 } else { 2 }) {
                 let rival = self.any()?;
@@ -76,6 +79,7 @@ impl<'a> Schedule<'a> {
                 let rival = all.iter().find(|id| !world.connects(candidate, *id))?;
                 self.attempt.perform(ServerAct::ElectionTimeout(rival));
             }
+
             self.release(candidate);
             if round == 0 && (is_short || self.rng.once_in(6)) {
                 self.interfere(&[MessageKind::Vote, MessageKind::Vote, MessageKind::VoteRequest]);
@@ -98,12 +102,13 @@ impl<'a> Schedule<'a> {
             let voters = world.servers().iter().filter(|other| end(other) <= end(one));
             world.all().majority() <= voters.count() && world.leader() != Some(one.node().id())
         };
-        let mut all: Vec<NodeId> =
-            world.servers().iter().filter(can_win).map(|it| it.node().id()).collect();
-        if all.iter().any(|id| self.leaders.contains(id)) && !self.rng.once_in(4) {
-            all.retain(|id| self.leaders.contains(id));
+
+        let mut electable: Vec<NodeId> =
+            world.servers().iter().filter(can_win).map(|server| server.node().id()).collect();
+        if electable.iter().any(|id| self.leaders.contains(id)) && !self.rng.once_in(4) {
+            electable.retain(|id| self.leaders.contains(id));
         }
-        if self.rng.once_in(8) { self.any() } else { self.rng.of(&all) }
+        if self.rng.once_in(8) { self.any() } else { self.rng.of(&electable) }
     }
 
     /// Lets a new leader replicate to some of the servers, for a few heartbeats.
@@ -118,11 +123,13 @@ impl<'a> Schedule<'a> {
         } else {
             ([0, spare, spare + 1, spare + 1, spare + 1, all.len()], [0, 0, 1, 1, 2, 3], 0..3)
         };
+
         let unreachable = self.rng.of(&unreachable).unwrap_or(0);
         self.cut(leader, unreachable);
         for _ in 0..self.rng.of(&commands).unwrap_or(0) {
             self.write(leader);
         }
+
         for _ in 0..rounds.start + self.rng.below(rounds.len()) {
             self.wait(|_| false);
             self.release(leader);
@@ -146,6 +153,7 @@ impl<'a> Schedule<'a> {
     fn cut(&mut self, from: NodeId, count: usize) {
         let mut others: Vec<NodeId> =
             self.attempt.run.world().all().iter().filter(|id| *id != from).collect();
+
         // A former leader either keeps its conflicting entries, or has them overwritten.
         let cuts_rivals = self.rng.once_in(2);
         for _ in 0..if self.mix.has(Fault::Links) { count.min(others.len()) } else { 0 } {
@@ -168,23 +176,31 @@ impl<'a> Schedule<'a> {
         if !self.mix.has(Fault::Messages) {
             return;
         }
+
         let since = self.attempt.run.world().now();
-        let is_it =
-            |it: &&InFlight| since <= it.sent_at && MessageKind::from(&it.message.body) == kind;
+        let is_wanted = |flight: &&InFlight| {
+            since <= flight.sent_at && MessageKind::from(&flight.message.body) == kind
+        };
         let first = |world: &World| {
-            world.messages().filter(is_it).map(|it| it.id).find(|id| world.connects(id.from, id.to))
+            world
+                .messages()
+                .filter(is_wanted)
+                .map(|flight| flight.id)
+                .find(|id| world.connects(id.from, id.to))
         };
         self.wait(|world| first(world).is_some());
         // Other servers answer in the same microsecond.
         self.attempt.play(self.attempt.run.world().now());
+
         let world = self.attempt.run.world();
         let arriving = world
             .messages()
-            .filter(is_it)
-            .map(|it| it.id)
+            .filter(is_wanted)
+            .map(|flight| flight.id)
             .filter(|id| world.connects(id.from, id.to));
         let chosen: Vec<_> =
             arriving.take(if self.rng.once_in(2) { 1 } else { world.all().len() }).collect();
+
         let delay = Span(HELD * broadcast_time(world).0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {

@@ -1,4 +1,4 @@
-//! The search: random clusters until one breaks, then shorter and shorter runs, again and again.
+//! The random search: it plays clusters until one fails, shortens that run, and starts over.
 
 use crate::judge::{Found, Played, Wanted};
 use crate::random::attempt::Attempt;
@@ -7,10 +7,10 @@ use crate::random::generator::Generator;
 use crate::shrink::Shrinker;
 use sim::{Script, Time};
 
-/// A search as a value.
+/// A random search, which the caller advances in slices.
 #[derive(Clone, Debug)]
 pub struct Search {
-    worlds: Generator,
+    generator: Generator,
     shrinker: Option<Shrinker>,
     shortest: Option<Found>,
     played: Played,
@@ -47,20 +47,21 @@ impl Search {
     pub const fn new(mut wanted: Wanted, seed: u64) -> Self {
         // The search needs messages and timers that happen by themselves.
         wanted.settings.manual = false;
-        let worlds = Generator::new(wanted, seed);
+        let generator = Generator::new(wanted, seed);
         let played = Played::NONE;
-        Self { worlds, shrinker: None, shortest: None, played }
+        Self { generator, shrinker: None, shortest: None, played }
     }
 
-    /// A search that goes on from this moment of a run, which stays as it is up to there. The rules
-    /// that are off in the wanted settings are off from then on; the other settings are the run's.
-    /// None if a property broke before, or if the run has too many records.
+    /// Creates a search that continues a run from this moment, and never changes its past.
+    ///
+    /// The rules that `wanted` disables are off from then on; the other settings are the run's. Returns `None` if
+    /// the run has already violated a property, or has too many records.
     #[must_use]
     pub fn after(wanted: Wanted, script: Script, at: Time, seed: u64) -> Option<Self> {
         let begin = Attempt::after(script, at, wanted.settings.raft.off, wanted.property)?;
         let mut search = Self::new(wanted, seed);
-        search.played.most = begin.most;
-        search.worlds.begin = Some(begin);
+        search.played.max_records = begin.max_records;
+        search.generator.begin = Some(begin);
         Some(search)
     }
 
@@ -68,10 +69,11 @@ impl Search {
     pub fn advance(&mut self, records: u64) -> Progress {
         let end = self.played.records.saturating_add(records);
         let mut is_shorter = false;
+
         while self.played.records < end {
             match &mut self.shrinker {
                 None => {
-                    is_shorter |= self.look();
+                    is_shorter |= self.play_random_run();
                     if is_at_limit(self) {
                         break;
                     }
@@ -83,6 +85,7 @@ impl Search {
                 }
             }
         }
+
         let phase = match &self.shrinker {
             None => Phase::Searches,
             Some(shrinker) => Phase::Shortens { acts: shrinker.best.script.acts.len() },
@@ -96,33 +99,35 @@ impl Search {
         self.shortest.as_ref()
     }
 
-    /// Takes the last random cluster that ran another program, with its newest term at its last fault.
+    /// Takes the last script that ran a user server, with its highest term at its last fault.
     pub const fn take_last(&mut self) -> Option<(Script, raft::Term)> {
-        self.worlds.last.take()
+        self.generator.last.take()
     }
 
-    /// The rules that decided something so far.
+    /// The rules that have fired so far.
     #[must_use]
     pub const fn reached(&self) -> Reached {
-        self.worlds.reached
+        self.generator.reached
     }
 
-    /// Plays a random cluster. True if it is the first that fails: that run is there at once.
-    fn look(&mut self) -> bool {
-        let found = self.worlds.play(&mut self.played);
+    /// Plays a random cluster. True if it is the first that fails, which is reported before it is shortened.
+    fn play_random_run(&mut self) -> bool {
+        let found = self.generator.play(&mut self.played);
         let Some(found) = found.filter(|found| self.played.is_safe_with_rules(found)) else {
             return false;
         };
+
         let is_first = self.shortest.is_none() && self.played.is_attributable(&found);
         if is_first {
             self.shortest = Some(found.clone());
         }
+
         // Each replay of a run that reaches a limit can take seconds.
-        self.shrinker = (!is_at_limit(self)).then(|| Shrinker::new(found, self.worlds.past()));
+        self.shrinker = (!is_at_limit(self)).then(|| Shrinker::new(found, self.generator.past()));
         is_first
     }
 
-    /// True if the shortened run is the shortest, and no luck. It is taken over then.
+    /// Keeps the shortened run, and returns true, if it is the shortest so far and did not fail by chance.
     fn accept(&mut self) -> bool {
         let Some(Shrinker { best, .. }) = self.shrinker.take() else { return false };
         let length = |found: &Found| run_length(&found.script, found.at);
@@ -138,13 +143,14 @@ impl Search {
 /// True if a user server reached a limit in the last run of this search.
 #[must_use]
 pub const fn is_at_limit(search: &Search) -> bool {
-    search.worlds.is_at_limit
+    search.generator.is_at_limit
 }
 
 /// The run of a user server that is being shortened. Unlike others, it needs no final check against luck.
 #[must_use]
 pub fn half_shortened(search: &Search) -> Option<&Found> {
-    search.shrinker.as_ref().map(|it| &it.best).filter(|it| it.script.settings.own.is_some())
+    let best = &search.shrinker.as_ref()?.best;
+    best.script.settings.own.is_some().then_some(best)
 }
 
 /// The order of failing runs: a shorter one has fewer actions, then fewer servers, then an earlier end.

@@ -11,7 +11,7 @@ use sim::{Settings, Span, SpanRange};
 pub(crate) enum Theme {
     Elections,
     Disks,
-    /// A replaced disk loses what was promised, whatever the rules. So this is no theme for others.
+    /// A replaced disk breaks promises under any rules, so [`Theme::ALL`] leaves this theme out.
     LostDisks,
     Log,
     Snapshots,
@@ -44,7 +44,7 @@ impl Theme {
         rng.of(&Self::ALL).unwrap_or(Self::Elections)
     }
 
-    /// A theme of elections and the log, which is all that another program has.
+    /// Draws a theme of elections and the log, which is all that a user server has.
     pub(crate) fn basic(rng: &mut Rng) -> Self {
         rng.of(&[Self::Elections, Self::Disks, Self::Log]).unwrap_or(Self::Log)
     }
@@ -79,19 +79,21 @@ impl Theme {
         })
     }
 
-    /// A kind of action that matters here, or that shall happen often.
+    /// Draws a kind of action by weight: one of this theme, or one that the mix wants often.
     pub(crate) fn action_kind(self, mix: Mix, rng: &mut Rng) -> Option<ActionKind> {
         let matters = |kind: ActionKind| {
             let mut faults = self.action_kinds().iter().map(|(kind, _)| kind.fault());
             faults.any(|fault| fault == kind.fault())
         };
         let is_often =
-            |kind: ActionKind| kind.fault().is_some_and(|it| mix.share(it) == Share::Often);
+            |kind: ActionKind| kind.fault().is_some_and(|fault| mix.share(fault) == Share::Often);
         let others = Self::ALL.iter().flat_map(|theme| theme.action_kinds());
         let others = others.filter(|(kind, _)| is_often(*kind) && !matters(*kind));
+
         let kinds = self.action_kinds().iter().chain(others).map(|(kind, usual)| {
-            (*kind, kind.fault().map_or(usize::from(*usual), |it| mix.share(it).of(*usual)))
+            (*kind, kind.fault().map_or(usize::from(*usual), |fault| mix.share(fault).of(*usual)))
         });
+
         let mut place = rng.below(kinds.clone().map(|(_, weight)| weight).sum());
         for (kind, weight) in kinds {
             match place.checked_sub(weight) {
@@ -112,7 +114,7 @@ impl Theme {
         match self {
             Self::Elections => &[
                 (ActionKind::Timeout, 6),
-                (ActionKind::Divide, 3),
+                (ActionKind::Partition, 3),
                 (ActionKind::Heal, 3),
                 (ActionKind::Put, 3),
                 (ActionKind::Message, 3),
@@ -132,14 +134,14 @@ impl Theme {
             ],
             Self::Log => &[
                 (ActionKind::Timeout, 6),
-                (ActionKind::Divide, 5),
+                (ActionKind::Partition, 5),
                 (ActionKind::Heal, 4),
                 (ActionKind::Put, 4),
                 (ActionKind::Message, 4),
             ],
             Self::Snapshots => &[
                 (ActionKind::Put, 6),
-                (ActionKind::Divide, 4),
+                (ActionKind::Partition, 4),
                 (ActionKind::Heal, 4),
                 (ActionKind::Message, 5),
                 (ActionKind::Crash, 1),
@@ -156,7 +158,7 @@ impl Theme {
             Self::Reads => &[
                 (ActionKind::Read, 7),
                 (ActionKind::Put, 5),
-                (ActionKind::Divide, 4),
+                (ActionKind::Partition, 4),
                 (ActionKind::Timeout, 3),
                 (ActionKind::SlowLink, 2),
                 (ActionKind::Heal, 1),
@@ -172,7 +174,7 @@ impl Theme {
             Self::Members => &[
                 (ActionKind::Members, 7),
                 (ActionKind::Timeout, 6),
-                (ActionKind::Divide, 5),
+                (ActionKind::Partition, 5),
                 (ActionKind::Heal, 3),
                 (ActionKind::Put, 1),
                 (ActionKind::Transfer, 1),
@@ -188,6 +190,7 @@ impl Theme {
             1 => settings.link.latency = SpanRange::ms(5, 60),
             _ => {}
         }
+
         match self {
             Self::Elections => {
                 settings.raft.pre_vote |= rng.once_in(2);
@@ -231,8 +234,8 @@ impl Theme {
             Self::Leases => {
                 settings.raft.stickiness = true;
                 settings.raft.lease_reads = true;
-                // As far apart as the clocks of its actions are; where a rule is off, what would fail
-                // with it too is left out anyway.
+                // Allow as much drift as the clock actions cause. With a disabled rule this is optional, because
+                // runs that also fail with the rule are discarded.
                 if settings.raft.off.is_empty() || rng.once_in(2) {
                     settings.raft.clock_drift_ppm = 1_000_000;
                 }
@@ -262,7 +265,7 @@ pub(crate) fn extend(settings: &mut Settings, rng: &mut Rng) {
 }
 
 /// Short timeouts, so that a missing leader is noticed within seconds.
-pub(crate) fn hurry(settings: &mut Settings) {
+pub(crate) fn shorten_timeouts(settings: &mut Settings) {
     settings.election_timeout = SpanRange::ms(50, 100);
     settings.heartbeat = Span::ms(20);
     settings.link.latency = SpanRange::ms(1, 3);

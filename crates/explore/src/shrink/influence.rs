@@ -14,25 +14,25 @@ type Acts = u64;
 pub(crate) struct Influence {
     /// By the number of the record.
     records: Vec<Acts>,
-    /// The actions at which a server decided something at once. Others work by what no longer happens, such
-    /// as a crash, and no message carries that.
+    /// The actions that fired a rule at once. Others, such as a crash, work by preventing events, and no
+    /// message carries that influence.
     decided: Acts,
 }
 
 impl Influence {
     pub(crate) fn of(script: &Script, until: Time) -> Self {
         let mut run = Run::new(script);
-        let mut now = Now::BEGIN;
-        let mut all = Self { records: Vec::new(), decided: 0 };
+        let mut spread = Spread::BEGIN;
+        let mut influence = Self { records: Vec::new(), decided: 0 };
         for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };
-            let act = now.add_record(record);
+            let act = spread.add_record(record);
             if record.followed.server.is_some() && !record.followed.rules.is_empty() {
-                all.decided |= act;
+                influence.decided |= act;
             }
-            all.records.push(now.at(record.followed.server));
+            influence.records.push(spread.at(record.followed.server));
         }
-        all
+        influence
     }
 
     /// True if a server decided something in that action.
@@ -53,7 +53,7 @@ fn bit(act: usize) -> Acts {
 }
 
 /// The actions that have reached each server and each message by now.
-struct Now {
+struct Spread {
     acts: usize,
     /// By the number of the server.
     servers: [Acts; NodeId::MAX as usize + 1],
@@ -61,7 +61,7 @@ struct Now {
     messages: Vec<(MessageId, Acts)>,
 }
 
-impl Now {
+impl Spread {
     const BEGIN: Self =
         Self { acts: 0, servers: [0; NodeId::MAX as usize + 1], messages: Vec::new() };
 
@@ -91,6 +91,7 @@ impl Now {
             Action::Event(Event::Deliver(id) | Event::Lose(id)) => (0, self.end(*id)),
             Action::Event(_) => (0, 0),
         };
+
         let server = record.followed.server.map(|id| usize::from(id.number()));
         if let Some(reached) = server.and_then(|number| self.servers.get_mut(number)) {
             *reached |= act | arrives;

@@ -51,6 +51,7 @@ impl Shrinker {
     /// Tries one candidate. False if there are no more.
     pub(crate) fn advance(&mut self, played: &mut Played) -> bool {
         let Some(candidate) = self.candidate() else { return self.next_pass() };
+
         // A run that breaks later than this is no simpler.
         let end = self.best.at + Span::ms(400);
         let failed = played.fails_like(&candidate, &self.best.failure, end);
@@ -58,6 +59,7 @@ impl Shrinker {
             let script = without_later(candidate, at);
             Found { script, failure, at }
         });
+
         match found.filter(|found| played.is_safe_with_rules(found)) {
             Some(found) => {
                 debug_assert!(found.script.acts.len() <= self.best.script.acts.len());
@@ -76,6 +78,7 @@ impl Shrinker {
         let acts = script.acts.len();
         let place = self.place;
         let first = self.past.map_or(0, |(acts, _)| acts);
+
         match self.pass {
             Pass::Drop(size) => {
                 // From the end on: later actions depend on earlier ones.
@@ -90,7 +93,7 @@ impl Shrinker {
                 let servers = script.settings.servers.checked_sub(1 + place as u8)?;
                 let mut fewer = script.clone();
                 fewer.settings.servers = servers;
-                // Another program may need an answer to be elected.
+                // A user server may need a reply to be elected, so it keeps at least one peer.
                 let least = u8::from(script.settings.own.is_some());
                 (place < 1 && least < servers).then_some(fewer)
             }
@@ -108,12 +111,13 @@ impl Shrinker {
             }
             Pass::Round(unit) => {
                 let rounded = |timed: &TimedAction| Time((timed.at.0 + unit / 2) / unit * unit);
-                let is_rough = |(_, timed): &(usize, &TimedAction)| {
+                let needs_rounding = |(_, timed): &(usize, &TimedAction)| {
                     let is_later = self.past.is_none_or(|(_, end)| end < rounded(timed));
-                    is_later && (timed.at != rounded(timed) || 0 < timed.after)
+                    is_later && (timed.at != rounded(timed) || timed.after > 0)
                 };
                 let acts = script.acts.iter().enumerate().skip(first);
-                let (at, _) = acts.filter(is_rough).nth(place)?;
+                let (at, _) = acts.filter(needs_rounding).nth(place)?;
+
                 let mut round = script.clone();
                 let timed = &mut round.acts[at];
                 timed.at = rounded(timed);
@@ -124,7 +128,7 @@ impl Shrinker {
             Pass::Reseed => {
                 let act = place / SEEDS;
                 let more = place % SEEDS;
-                let end = acts.checked_sub(act).filter(|end| 0 < *end)?;
+                let end = acts.checked_sub(act).filter(|end| *end > 0)?;
                 let seed = 1 + more as u64;
                 Some(Script { seed, ..without(script, end - 1, end) })
             }
@@ -136,7 +140,7 @@ impl Shrinker {
     fn next_pass(&mut self) -> bool {
         self.place = 0;
         self.pass = match self.pass {
-            Pass::Drop(size) if 1 < size => Pass::Drop(size / 2),
+            Pass::Drop(size) if size > 1 => Pass::Drop(size / 2),
             Pass::Drop(_) => Pass::Servers,
             Pass::Servers => Pass::Settings,
             Pass::Settings => Pass::Round(100_000),

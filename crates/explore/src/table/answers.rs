@@ -1,6 +1,6 @@
 //! The answers about the logs of a run at one moment.
 
-use super::future::losing;
+use super::future::plan_loss;
 use super::witness::{Driver, Origin, Witness};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -76,8 +76,9 @@ pub struct Question<'a> {
 }
 
 fn logs_of(world: &World) -> Logs {
-    let terms =
-        |it: &Server| it.node().log().iter_from(Index(1)).map(|(_, entry)| entry.term.0).collect();
+    let terms = |server: &Server| {
+        server.node().log().iter_from(Index(1)).map(|(_, entry)| entry.term.0).collect()
+    };
     Logs(world.servers().iter().map(terms).collect())
 }
 
@@ -88,8 +89,9 @@ impl<'a> Question<'a> {
     /// The reason why the logs are no table of Raft logs.
     pub fn of(timeline: &'a Timeline) -> Result<Self, Unsupported> {
         let world = timeline.world();
-        let any = |is_so: fn(&Server) -> bool| world.servers().iter().any(is_so);
+        let any = |holds: fn(&Server) -> bool| world.servers().iter().any(holds);
         let is_grown = world.servers().len() != usize::from(world.settings().servers);
+
         let reasons = [
             (world.settings().own.is_some(), Unsupported::Program),
             (world.settings().raft.paxos, Unsupported::Paxos),
@@ -97,12 +99,16 @@ impl<'a> Question<'a> {
             (
                 is_grown
                     || !sim::internal::recoveries(world).is_empty()
-                    || any(|it| Index::ZERO < it.node().configuration().1),
+                    || any(|server| server.node().configuration().1 > Index::ZERO),
                 Unsupported::Membership,
             ),
-            (any(|it| Index::ZERO < it.node().log().compacted().index), Unsupported::Snapshot),
+            (
+                any(|server| server.node().log().compacted().index > Index::ZERO),
+                Unsupported::Snapshot,
+            ),
         ];
-        match reasons.into_iter().find(|(is_so, _)| *is_so) {
+
+        match reasons.into_iter().find(|(holds, _)| *holds) {
             Some((_, reason)) => Err(reason),
             None => Ok(Self {
                 timeline,
@@ -137,14 +143,16 @@ impl<'a> Question<'a> {
         let world = self.timeline.world();
         let initial = Table::initial(world.settings());
         let start = &world.settings().start;
-        let vote = |it: &Server| Some((it.node().current_term().0, it.node().voted_for()?));
+        let vote =
+            |server: &Server| Some((server.node().current_term().0, server.node().voted_for()?));
         let votes = world.servers().iter().filter_map(vote).collect();
+
         if world.record().number == 0 {
             return Table { votes, ..initial }.with_unknown(self.unknown());
         }
         Table {
             logs: self.logs.clone(),
-            terms: world.servers().iter().map(|it| it.node().current_term().0).collect(),
+            terms: world.servers().iter().map(|server| server.node().current_term().0).collect(),
             are_terms_stated: initial.are_terms_stated,
             are_terms_real: start.is_empty(),
             votes,
@@ -164,6 +172,7 @@ impl<'a> Question<'a> {
         let majority = self.logs.servers().majority();
         let unknown = self.unknown().and(self.up);
         let voters = if unknown.contains(id) { self.up } else { self.logs.voters(id, self.up) };
+
         if !self.up.contains(id) || voters.len() < majority {
             return Some(false);
         }
@@ -173,7 +182,7 @@ impl<'a> Question<'a> {
     /// Answers whether a cluster that follows all rules can have these logs.
     #[must_use]
     pub fn occurrence(&self) -> Occurrence {
-        let is_long = self.logs.0.iter().any(|log| MAX_REPLAYED_ENTRIES < log.len());
+        let is_long = self.logs.0.iter().any(|log| log.len() > MAX_REPLAYED_ENTRIES);
         if is_long && self.is_standard_run() {
             return Occurrence::Possible(Box::new(Witness::of(self.timeline)));
         }
@@ -183,7 +192,7 @@ impl<'a> Question<'a> {
     /// True if the run has followed all rules from a start that can occur, so that it is itself a history of its logs.
     fn is_standard_run(&self) -> bool {
         let world = self.world();
-        let is_safe = world.broken().iter().all(|(_, it)| it.property.is_of_time());
+        let is_safe = world.broken().iter().all(|(_, violation)| violation.property.is_of_time());
         let start = occurrence(&Table::initial(world.settings()));
         is_safe && self.doubt().is_none() && matches!(start, Occurrence::Possible(_))
     }
@@ -221,10 +230,11 @@ impl<'a> Question<'a> {
     #[must_use]
     pub fn is_disrupted(&self) -> bool {
         let world = self.timeline.world();
-        let is_out = |it: &Server| {
-            self.up.contains(it.node().id()) && (it.standing() == RoleKind::Down || it.is_frozen())
+        let is_out = |server: &Server| {
+            self.up.contains(server.node().id())
+                && (server.standing() == RoleKind::Down || server.is_frozen())
         };
-        1 < world.groups().len() || world.servers().iter().any(is_out)
+        world.groups().len() > 1 || world.servers().iter().any(is_out)
     }
 
     /// True if the future depends on the logs alone: no message is in flight, the disks have everything, and no
@@ -232,11 +242,11 @@ impl<'a> Question<'a> {
     #[must_use]
     pub fn is_at_rest(&self) -> bool {
         let world = self.timeline.world();
-        let rests = |it: &Server| {
-            let is_idle_leader = it.standing() == RoleKind::Leader
-                && self.logs.highest() <= it.node().current_term().0
-                && self.logs.electable(self.up).contains(it.node().id());
-            is_idle_leader || matches!(it.standing(), RoleKind::Follower | RoleKind::Down)
+        let rests = |server: &Server| {
+            let is_idle_leader = server.standing() == RoleKind::Leader
+                && self.logs.highest() <= server.node().current_term().0
+                && self.logs.electable(self.up).contains(server.node().id());
+            is_idle_leader || matches!(server.standing(), RoleKind::Follower | RoleKind::Down)
         };
         self.has_nothing_pending() && world.servers().iter().all(rests)
     }
@@ -244,7 +254,7 @@ impl<'a> Question<'a> {
     /// True if no message is in flight or waits at a frozen server, and the disks have everything.
     fn has_nothing_pending(&self) -> bool {
         let world = self.timeline.world();
-        let is_done = |it: &Server| it.disk().waiting() == 0 && !it.is_frozen();
+        let is_done = |server: &Server| server.disk().waiting() == 0 && !server.is_frozen();
         world.messages().next().is_none() && world.servers().iter().all(is_done)
     }
 
@@ -268,6 +278,7 @@ impl<'a> Question<'a> {
             }
             (true | false, _) => Vec::new(),
         };
+
         let knows_all_copies = self.is_at_rest() && self.unknown().and(self.up).is_empty();
         let safe = |log: &Vec<u64>| {
             let mut committed = committed(world, log);
@@ -276,8 +287,9 @@ impl<'a> Question<'a> {
                 let copies = self.up.iter().map(|id| common(log, self.logs.of(id)));
                 committed = committed.min(copies.max().unwrap_or(0));
             }
-            kept.iter().map(|it| common(log, it)).fold(committed, usize::max)
+            kept.iter().map(|prefix| common(log, prefix)).fold(committed, usize::max)
         };
+
         self.doubt().is_none().then(|| self.logs.0.iter().map(safe).collect())
     }
 
@@ -315,31 +327,35 @@ impl<'a> Question<'a> {
         let Some(prefix) = self.logs.of(id).get(..index) else {
             return Fate::Unknown;
         };
-        let is_kept =
-            |logs: &Logs| self.up.iter().any(|it| logs.of(it).get(index - 1) == prefix.last());
+
+        let is_kept = |logs: &Logs| {
+            self.up.iter().any(|server| logs.of(server).get(index - 1) == prefix.last())
+        };
         let is_committed = index <= committed(self.timeline.world(), prefix);
         if !is_kept(&self.logs) && self.is_at_rest() && self.unknown().and(self.up).is_empty() {
             return Fate::OnlyDown;
         }
-        if self.safe_lengths().is_some_and(|all| index <= all[row(id)]) {
+        if self.safe_lengths().is_some_and(|lengths| index <= lengths[row(id)]) {
             let uncommitted = if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
             return if is_committed { Fate::Committed } else { uncommitted };
         }
+
         // A run would start from empty logs that the initial state rules out.
         if self.doubt() == Some(Unsupported::UnknownLogs) {
             return Fate::Unknown;
         }
+
         let attempt = |skips_noop: bool| {
             let mut driver = self.driver()?;
             if skips_noop {
                 driver.skip_noop()?;
             }
-            driver.play(&losing(&logs_of(&driver.world), prefix, self.up)?)?;
+            driver.play(&plan_loss(&logs_of(&driver.world), prefix, self.up)?)?;
             (!is_kept(&logs_of(&driver.world))).then_some(driver.witness)
         };
         attempt(false)
             .or_else(|| attempt(true))
-            .map_or(Fate::Unknown, |it| Fate::Lost(Box::new(it)))
+            .map_or(Fate::Unknown, |witness| Fate::Lost(Box::new(witness)))
     }
 }
 
@@ -366,53 +382,51 @@ pub fn is_safely_committed(timeline: &Timeline, entry: LogPosition) -> bool {
 
 /// Answers whether a table can occur, with a run on the core if it can.
 fn occurrence(table: &Table) -> Occurrence {
-    let replay = |History { leaderships, logs }: History| {
-        let settings = Settings {
-            servers: logs.0.len() as u8,
-            manual: true,
-            leader_noop: false,
-            ..Settings::default()
-        };
-        let mut driver = Origin::new(settings).drive(NodeSet::EMPTY)?;
-        driver.limits = table.limits().to_vec();
-        driver.play(&leaderships)?;
-        let world = &driver.world;
-        // Timeouts can raise any term afterwards.
-        let are_within = world
-            .servers()
-            .iter()
-            .zip(&driver.limits)
-            .all(|(it, limit)| it.node().current_term().0 <= *limit);
-        let leads = |id| {
-            world.server(id).is_some_and(|it| {
-                it.standing() == RoleKind::Leader
-                    && it.node().current_term().0 == table.terms[row(id)]
-            })
-        };
-        let are_committed = logs
-            .0
-            .iter()
-            .zip(&table.commit_indexes)
-            .all(|(log, index)| *index <= committed(world, log));
-        (are_within
-            && are_committed
-            && table.leader.is_none_or(leads)
-            && logs_of(world) == logs
-            && world.broken().is_empty())
-        .then_some(driver.witness)
+    let history = match table.history() {
+        Ok(history) => history,
+        Err(flaw) => return Occurrence::Impossible(flaw),
     };
-    match table.history() {
-        Ok(history) => history
-            .and_then(replay)
-            .map_or(Occurrence::Unknown, |it| Occurrence::Possible(Box::new(it))),
-        Err(flaw) => Occurrence::Impossible(flaw),
+
+    match history.and_then(|history| replay(table, history)) {
+        Some(witness) => Occurrence::Possible(Box::new(witness)),
+        None => Occurrence::Unknown,
     }
+}
+
+/// Plays a history on the core. Returns its run if that ends as the table says.
+fn replay(table: &Table, History { leaderships, logs }: History) -> Option<Witness> {
+    let settings = Settings {
+        servers: logs.0.len() as u8,
+        manual: true,
+        leader_noop: false,
+        ..Settings::default()
+    };
+    let mut driver = Origin::new(settings).drive(NodeSet::EMPTY)?;
+    driver.limits = table.limits().to_vec();
+    driver.play(&leaderships)?;
+
+    // A lower term is enough, because timeouts can raise it afterwards.
+    let world = &driver.world;
+    let mut limits = world.servers().iter().zip(&driver.limits);
+    let terms_fit = limits.all(|(server, limit)| server.node().current_term().0 <= *limit);
+
+    let mut commits = logs.0.iter().zip(&table.commit_indexes);
+    let commits_fit = commits.all(|(log, index)| *index <= committed(world, log));
+
+    let leader_fits = table.leader.is_none_or(|id| {
+        let Some(server) = world.server(id) else { return false };
+        server.standing() == RoleKind::Leader
+            && server.node().current_term().0 == table.terms[row(id)]
+    });
+
+    let fits = terms_fit && commits_fit && leader_fits && logs_of(world) == logs;
+    (fits && world.broken().is_empty()).then_some(driver.witness)
 }
 
 /// The number of committed entries in a log.
 fn committed(world: &World, log: &[u64]) -> usize {
     let is_committed = |(index, term): &(u64, &u64)| {
-        committed_term(world, Index(*index)).is_some_and(|it| it.0 == **term)
+        committed_term(world, Index(*index)).is_some_and(|known| known.0 == **term)
     };
     (1..).zip(log).take_while(is_committed).count()
 }

@@ -5,12 +5,13 @@ use raft::{NodeId, NodeSet};
 use sim::internal::table::{Leadership, Logs, key, row};
 
 /// The leaders that remove the last entry of `prefix` from the logs of `up`; none if none were found.
-pub(super) fn losing(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Leadership>> {
+pub(super) fn plan_loss(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Leadership>> {
     let mut logs = logs.clone();
     let mut future = Vec::new();
     let mut add = |leader, appends, copies| {
         future.push(Leadership { term: 0, leader, appends, copies, commits: 0 })
     };
+
     loop {
         let has = |id: &NodeId| logs.of(*id).starts_with(prefix);
         if let Some(leader) = logs.electable(up).iter().find(|id| !has(id)) {
@@ -19,7 +20,8 @@ pub(super) fn losing(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Lea
             add(leader, 1, up.iter().filter(has).map(|id| (id, length)).collect());
             return Some(future);
         }
-        // Two rivals cut the upper half back to one entry past their fork, which lowers the bar.
+
+        // Two rivals truncate the more up-to-date half to one entry past their fork, so that older logs can win.
         let mut upper: Vec<NodeId> = up.iter().collect();
         sim::ascend(&mut upper, |id| key(logs.of(*id)));
         let upper = upper.split_off(up.len().min(logs.0.len() / 2));
@@ -30,6 +32,7 @@ pub(super) fn losing(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Lea
         if logs.bar(up) <= (after_fork(&low)?, fork + 1) {
             return None;
         }
+
         for leader in [rival, low] {
             let copy = logs.of(leader).get(..=fork)?.to_vec();
             let lacks = |id: &NodeId| *id != low && !logs.of(*id).starts_with(&copy);

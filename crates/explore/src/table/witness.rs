@@ -94,6 +94,7 @@ impl Origin {
         let is_manual = world.settings().manual;
         let witness = Witness::new(script, begins);
         let mut driver = Driver { world, witness, limits: Vec::new() };
+
         for id in stalled.iter() {
             // A disk that is stalled already refuses the action.
             let act = DiskAct::Becomes(id, DiskState::Stalled).into();
@@ -106,6 +107,7 @@ impl Origin {
                 act: set("manual", Amount::Switch(true))?,
             })?;
         }
+
         driver.settle();
         Some(driver)
     }
@@ -125,10 +127,11 @@ impl Driver {
     }
 
     fn perform(&mut self, timed: TimedAction) -> Option<()> {
-        let is_full = MAX_STEPS <= self.witness.script.acts.len();
+        let is_full = self.witness.script.acts.len() >= MAX_STEPS;
         if is_full || self.world.allows(&timed.act).is_err() {
             return None;
         }
+
         wait_until(&mut self.world, timed.at);
         let record = self.world.step(timed.act.clone());
         debug_assert_eq!(record.refused, None, "{:?} was allowed", timed.act);
@@ -148,11 +151,11 @@ impl Driver {
     }
 
     fn term(&self, id: NodeId) -> u64 {
-        self.world.server(id).map_or(0, |it| it.node().current_term().0)
+        self.world.server(id).map_or(0, |server| server.node().current_term().0)
     }
 
     fn leads(&self, id: NodeId) -> bool {
-        self.world.server(id).is_some_and(|it| it.standing() == RoleKind::Leader)
+        self.world.server(id).is_some_and(|server| server.standing() == RoleKind::Leader)
     }
 
     /// Heals the network, starts every server that does not stay down, and repairs every disk.
@@ -163,9 +166,12 @@ impl Driver {
     /// Recovers everything but the disks of `stalled`. Steps that change nothing are refused, and so left out.
     pub fn recover_except(&mut self, stalled: NodeSet) {
         self.step(LinkAct::Heal());
-        if 0 < self.world.settings().link.loss_ppm {
-            set::<Act>("network loss", Amount::Share(0)).and_then(|it| self.step(it));
+        if self.world.settings().link.loss_ppm > 0
+            && let Some(act) = set::<Act>("network loss", Amount::Share(0))
+        {
+            self.step(act);
         }
+
         for id in self.world.all().without(stay_down(&self.world)).iter() {
             self.step(ServerAct::Restart(id));
             self.step(ServerAct::Resume(id));
@@ -194,22 +200,25 @@ impl Driver {
             if is_partial && self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some() {
                 self.witness.limits_batch = true;
             }
+
             let term = self.elect(leadership.leader, leadership.term)?;
             while (self.log(leadership.leader)?.last_index().0 as usize) < length {
                 // Each write has a value of its own, so that conflicting entries look different.
                 let value = (self.world.ended() + self.world.pending().count() + 1).to_string();
                 self.step(ClientAct::Put("x".into(), value, Target::Server(leadership.leader)))?;
             }
+
             for (follower, copied) in &leadership.copies {
                 self.copy(leadership.leader, *follower, Index(*copied as u64))?;
             }
-            if 0 < leadership.commits {
+            if leadership.commits > 0 {
                 for (from, _) in &leadership.copies {
                     let acknowledgement =
                         MessageId { from: *from, to: leadership.leader, number: 0 };
                     while self.step(MessageAct::Deliver(acknowledgement)).is_some() {}
                 }
             }
+
             self.witness.reigns.push((self.world.now(), Leadership { term, ..leadership.clone() }));
         }
         Some(())
@@ -217,11 +226,12 @@ impl Driver {
 
     /// Elects a server in this term, or in the next unused one if that is later. Returns the term.
     fn elect(&mut self, id: NodeId, term: u64) -> Option<u64> {
-        let term = self.world.all().iter().map(|it| self.term(it) + 1).fold(term, u64::max);
+        let term = self.world.all().iter().map(|server| self.term(server) + 1).fold(term, u64::max);
         if self.leads(id) {
             self.step(ServerAct::Crash(id))?;
             self.step(ServerAct::Restart(id))?;
         }
+
         let has_pre_vote = self.world.settings().raft.pre_vote;
         for _ in 0..MAX_TIMEOUTS {
             if term <= self.term(id) + 1 || has_pre_vote {
@@ -234,6 +244,7 @@ impl Driver {
                 self.step(ServerAct::Restart(id))?;
             }
         }
+
         self.step(MessageAct::DropAll(Several::All));
         self.step(ServerAct::ElectionTimeout(id))?;
         for (to, limit) in self.world.all().iter().zip(self.limits.clone()) {
@@ -241,6 +252,7 @@ impl Driver {
                 self.step(MessageAct::Drop(MessageId { from: id, to, number: 0 }))?;
             }
         }
+
         // Requests and replies, twice with a pre-vote.
         for _ in 0..4 {
             if !self.leads(id) {
@@ -254,6 +266,7 @@ impl Driver {
     fn copy(&mut self, leader: NodeId, follower: NodeId, index: Index) -> Option<()> {
         let term = self.log(leader)?.term_at(index)?;
         let oldest = |from, to| MessageAct::Deliver(MessageId { from, to, number: 0 });
+
         // Each entry takes a request and a reply, and so does each step back.
         for _ in 0..8 * (self.log(leader)?.last_index().0 + 2) {
             if self.log(follower)?.holds(index, term) {

@@ -72,6 +72,7 @@ impl Model {
         reductions.orders &= !starts_stalled || waits_for_disk(&start.settings);
         reductions.is_symmetric &=
             reductions.orders && !matches!(goal, Goal::Election(_)) && start.down.is_empty();
+
         let mut tables = Tables::new(start.settings, start.clocks.clone(), reductions.forgets);
         let mut first = State { left: bounds, ..State::default() };
         for (number, replica) in first.head.servers.iter_mut().zip(&start.replicas) {
@@ -81,10 +82,11 @@ impl Model {
         for message in &start.messages {
             insert(&mut first.messages, tables.add_message(message.clone()));
         }
+
         let size = start.replicas.len();
         let known_term = start.term;
         let present_logs =
-            start.origin.world.servers().iter().map(|it| it.node().log().clone()).collect();
+            start.origin.world.servers().iter().map(|server| server.node().log().clone()).collect();
         let mut model = Self {
             tables,
             reductions,
@@ -95,9 +97,10 @@ impl Model {
             present_logs,
             known_term,
             starts_stalled,
-            down: start.down.iter().fold(0, |all, id| all | 1 << (id.number() - 1)),
+            down: start.down.iter().fold(0, |bits, id| bits | 1 << (id.number() - 1)),
         };
-        first.messages.retain(|it| !model.is_dead(&first.head, *it));
+
+        first.messages.retain(|message| !model.is_dead(&first.head, *message));
         model.first = first;
         model
     }
@@ -110,7 +113,7 @@ impl Model {
 
     /// The servers of a state.
     pub fn nodes(&self, state: &State) -> impl Iterator<Item = &Node> {
-        state.head.servers[..self.size].iter().map(|it| &self.tables.replicas[*it].node)
+        state.head.servers[..self.size].iter().map(|number| &self.tables.replicas[*number].node)
     }
 
     fn info(&self, head: &Head, server: usize) -> &ServerInfo {
@@ -126,27 +129,34 @@ impl Model {
                 steps.push(Step { server, event, duplicates });
             }
         };
+
         for copies in messages.chunk_by(|one, other| one == other) {
             let server = self.tables.message_info[copies[0] as usize].to;
             add(server, Event::Receive(copies[0]), false);
-            if 0 < left[Bound::Duplicates] {
+            if left[Bound::Duplicates] > 0 {
                 add(server, Event::Receive(copies[0]), true);
             }
         }
+
         let command = self.bounds[Bound::Commands] - left[Bound::Commands];
         for server in 0..self.size {
-            let it = self.info(head, server);
-            let may = |bound| 0 < left[bound] && u64::from(head.phase) <= it.term.0;
+            let info = self.info(head, server);
+            let allows = |bound| left[bound] > 0 && u64::from(head.phase) <= info.term.0;
             let events = [
-                (it.has_election_timer, Event::ElectionTimeout),
-                (it.has_heartbeat_timer && may(Bound::Heartbeats), Event::HeartbeatTimeout),
-                (it.is_leader && may(Bound::Commands), Event::Command(command.wrapping_add(1))),
-                (may(Bound::Crashes) || it.has_free_crash, Event::Crash),
-                (!it.is_stalled && may(Bound::Stalls), Event::Stall),
-                (it.is_stalled, Event::Sync),
+                (info.has_election_timer, Event::ElectionTimeout),
+                (info.has_heartbeat_timer && allows(Bound::Heartbeats), Event::HeartbeatTimeout),
+                (
+                    info.is_leader && allows(Bound::Commands),
+                    Event::Command(command.wrapping_add(1)),
+                ),
+                (allows(Bound::Crashes) || info.has_free_crash, Event::Crash),
+                (!info.is_stalled && allows(Bound::Stalls), Event::Stall),
+                (info.is_stalled, Event::Sync),
             ];
-            for (_, event) in events.into_iter().filter(|it| it.0) {
-                add(server, event, false);
+            for (is_possible, event) in events {
+                if is_possible {
+                    add(server, event, false);
+                }
             }
         }
     }
@@ -157,12 +167,14 @@ impl Model {
         if !self.reductions.is_symmetric || u64::from(head.phase) <= self.known_term.0 {
             return 0;
         }
+
         let is_twin = |server: &usize| {
-            let it = self.info(head, *server);
-            it.term.0 < head.phase.into()
-                && (0..*server).any(|lower| self.info(head, lower).symmetry_key == it.symmetry_key)
+            let info = self.info(head, *server);
+            info.term.0 < head.phase.into()
+                && (0..*server)
+                    .any(|lower| self.info(head, lower).symmetry_key == info.symmetry_key)
         };
-        (1..self.size).filter(is_twin).fold(0, |all, server| all | 1 << server)
+        (1..self.size).filter(is_twin).fold(0, |bits, server| bits | 1 << server)
     }
 
     /// The first state of a new term without the servers' names; none for any other state.
@@ -172,6 +184,7 @@ impl Model {
         if !self.reductions.is_symmetric || !is_new_term {
             return None;
         }
+
         let mut head = new.head;
         head.servers = self.symmetry_keys(&head);
         Some((head, new.left))
@@ -179,12 +192,12 @@ impl Model {
 
     /// The servers' symmetry keys, ascending.
     fn symmetry_keys(&self, head: &Head) -> [u32; MAX_SERVERS] {
-        let mut all = [0; MAX_SERVERS];
-        for (server, key) in all[..self.size].iter_mut().enumerate() {
+        let mut keys = [0; MAX_SERVERS];
+        for (server, key) in keys[..self.size].iter_mut().enumerate() {
             *key = self.info(head, server).symmetry_key;
         }
-        sim::ascend(&mut all[..self.size], |it| *it);
-        all
+        sim::ascend(&mut keys[..self.size], |key| *key);
+        keys
     }
 
     /// Writes the state after a step to `new`. Returns true if the step reaches the goal, and none if it is beyond
@@ -194,6 +207,7 @@ impl Model {
         let before = *self.info(&old.head, step.server);
         let outcome = self.tables.outcome(from, step.event);
         let ServerInfo { term, durable_term, .. } = self.tables.server_info[outcome.to as usize];
+
         let is_postponed = self.postpones_order(&old.head);
         let new_terms = if is_postponed { 0 } else { self.bounds[Bound::Terms] };
         let last_term = self.known_term.0 + u64::from(new_terms);
@@ -202,6 +216,7 @@ impl Model {
         {
             return None;
         }
+
         new.head = old.head;
         new.left = old.left;
         let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
@@ -209,24 +224,28 @@ impl Model {
         if !is_free && let Some(bound) = cost(step, may_repeat) {
             new.left[bound] = old.left[bound].checked_sub(1)?;
         }
+
         new.messages.clone_from(&old.messages);
         if let (Event::Receive(message), false) = (step.event, step.duplicates) {
             new.messages.remove(old.messages.binary_search(&message).ok()?);
         }
+
         let begins_phase =
             self.reductions.orders && !is_postponed && u64::from(old.head.phase) < term.0;
         if begins_phase {
             self.begin_phase(&mut new.head, term);
         }
         new.head.servers[step.server] = outcome.to;
+
         if begins_phase || durable_term != before.durable_term || before.is_candidate {
-            new.messages.retain(|it| !self.is_dead(&new.head, *it));
+            new.messages.retain(|message| !self.is_dead(&new.head, *message));
         }
         for message in &self.tables.sent[outcome.sent.0 as usize..outcome.sent.1 as usize] {
             if !self.is_dead(&new.head, *message) {
                 insert(&mut new.messages, *message);
             }
         }
+
         Some(self.reaches_goal(&mut new.head, (from, step), outcome))
     }
 
@@ -241,14 +260,14 @@ impl Model {
     /// True if a message can no longer change anything.
     #[inline]
     fn is_dead(&self, head: &Head, message: u32) -> bool {
-        let label = &self.tables.message_info[message as usize];
-        let receiver = self.info(head, label.to);
+        let info = &self.tables.message_info[message as usize];
+        let receiver = self.info(head, info.to);
         let term = receiver.durable_term;
-        let is_late = |is_granted| label.term == term && !(is_granted && receiver.is_candidate);
-        self.down >> label.to & 1 == 1
+        let is_late = |is_granted| info.term == term && !(is_granted && receiver.is_candidate);
+        self.down >> info.to & 1 == 1
             || self.reductions.prunes
-                && !label.outlives_term
-                && (label.term.0 < term.0.max(head.phase.into()) || label.vote.is_some_and(is_late))
+                && !info.outlives_term
+                && (info.term.0 < term.0.max(head.phase.into()) || info.vote.is_some_and(is_late))
     }
 
     /// Makes the servers of earlier terms dormant, and forgets the history that only they could contradict.
@@ -259,6 +278,7 @@ impl Model {
                 head.servers[server] = self.tables.dormant(head.servers[server], term);
             }
         }
+
         if !matches!(self.goal, Goal::Violation(_)) {
             return;
         }
@@ -288,8 +308,9 @@ impl Model {
             Goal::Loss(LogPosition { index, term }) => {
                 let has = |log: &Log| log.holds(index, term);
                 let up = (0..self.size).filter(|server| self.down >> server & 1 == 0);
-                let mut all = up.map(|server| &replicas[head.servers[server]]);
-                outcome.writes && !all.any(|it| has(it.node.log()) || has(&it.disk().log))
+                let mut running = up.map(|server| &replicas[head.servers[server]]);
+                outcome.writes
+                    && !running.any(|replica| has(replica.node.log()) || has(&replica.disk().log))
             }
             Goal::Election(id) => {
                 let old = &replicas[from].node;
@@ -300,6 +321,7 @@ impl Model {
         }
     }
 
+    /// Updates the check history in `head` with an event, and returns the properties that it violates.
     fn violated(
         &mut self,
         head: &mut Head,
@@ -307,25 +329,29 @@ impl Model {
         outcome: Outcome,
     ) -> Properties {
         let known = self.tables.monitors[head.monitor].committed_through();
-        let mut broken = 0;
+        let mut violated = 0;
         if outcome.is_checked {
-            (head.monitor, broken) = self.tables.verdict(head.monitor, from, event);
+            (head.monitor, violated) = self.tables.verdict(head.monitor, from, event);
         }
+
         let Tables { replicas, monitors, server_info, .. } = &self.tables;
         let monitor = &monitors[head.monitor];
         let servers = &head.servers[..self.size];
         let commits = known < monitor.committed_through();
-        let mut leaders = servers.iter().filter(|it| server_info[**it as usize].is_leader);
-        if commits && !leaders.all(|it| monitor.is_complete(&replicas[*it].node)) {
-            broken |= bit(Property::LeaderCompleteness);
+        let mut leaders = servers.iter().filter(|number| server_info[**number as usize].is_leader);
+        if commits && !leaders.all(|number| monitor.is_complete(&replicas[*number].node)) {
+            violated |= bit(Property::LeaderCompleteness);
         }
-        let disks = servers.iter().map(|it| (replicas[*it].node.id(), &replicas[*it].disk().log));
+
+        let disks = servers
+            .iter()
+            .map(|number| (replicas[*number].node.id(), &replicas[*number].disk().log));
         if (commits || outcome.writes)
             && !monitor.is_kept(replicas[from].node.configuration().0, disks)
         {
-            broken |= bit(Property::CommittedIsKept);
+            violated |= bit(Property::CommittedIsKept);
         }
-        broken
+        violated
     }
 }
 
@@ -343,5 +369,5 @@ const fn cost(step: Step, may_repeat: bool) -> Option<Bound> {
 }
 
 fn insert(messages: &mut Vec<u32>, message: u32) {
-    messages.insert(messages.partition_point(|it| *it < message), message);
+    messages.insert(messages.partition_point(|other| *other < message), message);
 }

@@ -28,13 +28,16 @@ impl<T> Default for Pool<T> {
 impl<T: Eq> Pool<T> {
     /// The number of a value, and true if it is new. Equal values must have equal hashes.
     pub(crate) fn add(&mut self, hash: u64, value: T) -> (u32, bool) {
-        let is_same = |it: &(u64, u32)| it.0 == hash && self.values[it.1 as usize] == value;
+        let is_same = |(known_hash, number): &(u64, u32)| {
+            *known_hash == hash && self.values[*number as usize] == value
+        };
         if let Some((_, number)) = self.numbers.find(hash, is_same) {
             return (*number, false);
         }
+
         let number = self.values.len() as u32;
         self.values.push(value);
-        self.numbers.insert_unique(hash, (hash, number), |it| it.0);
+        self.numbers.insert_unique(hash, (hash, number), |(hash, _)| *hash);
         (number, true)
     }
 

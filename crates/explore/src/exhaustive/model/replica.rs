@@ -62,9 +62,10 @@ impl Replica {
     /// A server of a world in which only stalled disks have unfinished writes.
     pub(crate) fn of(world: &World, server: &Server) -> Self {
         let mut node = server.node().clone();
-        let runs = |timer| server.running().is_some_and(|it| it.runs(timer).is_some());
+        let runs = |timer| server.running().is_some_and(|running| running.runs(timer).is_some());
         configure(&mut node, world.settings());
         let disk = server.disk().durable();
+
         Self {
             disk: (disk != persistent(&node)).then(|| disk.clone()),
             writes: pending_writes(server).cloned().collect(),
@@ -89,6 +90,7 @@ impl Replica {
             self.has_election_timer && !is_leader && self.node.current_term().0 + 1 == phase.0;
         let mut node = dormant(&self.node, Term(if can_campaign { phase.0 - 1 } else { 0 }));
         configure(&mut node, settings);
+
         Self {
             node,
             disk: None,
@@ -110,6 +112,7 @@ impl Replica {
     ) -> Self {
         let mut new = self.clone();
         let mut disk = self.disk().clone();
+
         let input = match event {
             Event::ElectionTimeout => {
                 new.has_election_timer = false;
@@ -136,6 +139,7 @@ impl Replica {
             }
             Event::Receive(_) => message.cloned().map(Input::Receive),
         };
+
         if let Some(input) = input {
             new.step(input, context);
         }
@@ -144,6 +148,7 @@ impl Replica {
             disk.write(&write);
             new.step(Input::Persisted(id), context);
         }
+
         // A dormant server gets its timer back when it learns of the new term.
         let is_follower = matches!(new.node.role(), Role::Follower(_));
         new.has_election_timer |= is_follower && self.node.current_term() < new.node.current_term();
@@ -157,8 +162,10 @@ impl Replica {
         let before = Summary::of(&self.node);
         let mut output = Output::default();
         self.node.step(context.now, input, &mut output);
+
         let change = (&before, &self.node);
         context.monitor.observe(change, &output.effects, &mut self.vote, &mut context.broken);
+
         for effect in output.effects {
             let runs = matches!(effect, Effect::Reset(_));
             match effect {
@@ -192,12 +199,13 @@ impl Hash for Replica {
         (node.id(), node.current_term(), node.voted_for(), node.commit_index()).hash(state);
         (node.leader(), self.writes.len(), self.is_stalled, self.vote).hash(state);
         hash_log(node.log(), state);
+
         match node.role() {
             Role::Follower(_) => {}
-            Role::PreCandidate(it) => (it.tally.votes, 0_u8).hash(state),
-            Role::Candidate(it) => it.tally.votes.hash(state),
-            Role::Leader(it) => {
-                for peer in &it.peers {
+            Role::PreCandidate(candidate) => (candidate.tally.votes, 0_u8).hash(state),
+            Role::Candidate(candidate) => candidate.tally.votes.hash(state),
+            Role::Leader(leader) => {
+                for peer in &leader.peers {
                     (peer.next_index, peer.match_index).hash(state);
                 }
             }

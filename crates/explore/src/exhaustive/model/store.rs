@@ -44,6 +44,7 @@ pub(crate) struct Store {
     scratch: Vec<u8>,
 }
 
+/// Appends a variable-length integer: seven bits per byte, with the high bit set if more follow.
 #[inline]
 fn write(bytes: &mut Vec<u8>, mut number: u32) {
     while 0x7f < number {
@@ -53,12 +54,14 @@ fn write(bytes: &mut Vec<u8>, mut number: u32) {
     bytes.push(number as u8);
 }
 
+/// Reads a variable-length integer, and advances past it.
 #[inline]
 fn read(bytes: &mut &[u8]) -> u32 {
     let mut number = 0;
     let mut shift = 0;
     while let [byte, rest @ ..] = *bytes {
-        (*bytes, number) = (rest, number | u32::from(byte & 0x7f) << shift);
+        *bytes = rest;
+        number |= u32::from(byte & 0x7f) << shift;
         if *byte <= 0x7f {
             break;
         }
@@ -74,7 +77,7 @@ fn field<const N: usize>(bytes: &[u8], at: usize) -> [u8; N] {
 
 /// One bit for each message's number modulo 64, which rules out most covering states at once.
 fn signature(state: &State) -> u64 {
-    state.messages.iter().fold(0, |all, it| all | 1 << (it % 64))
+    state.messages.iter().fold(0, |bits, message| bits | 1 << (message % 64))
 }
 
 impl Layout {
@@ -85,30 +88,35 @@ impl Layout {
     /// Writes a state, and returns the length of its key.
     fn encode(&self, State { head, left, messages }: &State, bytes: &mut Vec<u8>) -> usize {
         bytes.clear();
-        for it in &head.servers[..self.servers] {
-            write(bytes, *it);
+        for server in &head.servers[..self.servers] {
+            write(bytes, *server);
         }
         write(bytes, head.monitor);
         write(bytes, head.phase);
         let head_end = bytes.len();
+
         let mut last = 0;
-        for it in &self.counted {
-            write(bytes, left[*it].into());
+        for bound in &self.counted {
+            write(bytes, left[*bound].into());
         }
+
         write(bytes, messages.len() as u32);
-        for it in messages {
-            write(bytes, it - core::mem::replace(&mut last, *it));
+        for message in messages {
+            write(bytes, message - core::mem::replace(&mut last, *message));
         }
+
         if self.covers { head_end } else { bytes.len() }
     }
 
     /// The key of the record at a position.
     fn key<'a>(&self, bytes: &'a [u8], at: u32) -> &'a [u8] {
-        let all = &bytes[at as usize + self.header()..];
-        let mut rest = all;
+        let record = &bytes[at as usize + self.header()..];
+        let mut rest = record;
+        // The head has a number for each server, the monitor and the phase.
         for _ in 0..self.servers + 2 {
             read(&mut rest);
         }
+
         if !self.covers {
             for _ in &self.counted {
                 read(&mut rest);
@@ -117,21 +125,23 @@ impl Layout {
                 read(&mut rest);
             }
         }
-        &all[..all.len() - rest.len()]
+
+        &record[..record.len() - rest.len()]
     }
 
     /// True if these stored events and messages include those of a state.
     fn includes(&self, mut bytes: &[u8], state: &State) -> bool {
-        if !self.counted.iter().all(|it| u32::from(state.left[*it]) <= read(&mut bytes)) {
+        if !self.counted.iter().all(|bound| u32::from(state.left[*bound]) <= read(&mut bytes)) {
             return false;
         }
+
         let count = read(&mut bytes);
         let mut last = 0;
         let mut stored = (0..count).map(|_| {
             last += read(&mut bytes);
             last
         });
-        state.messages.iter().all(|it| stored.find(|known| it <= known) == Some(*it))
+        state.messages.iter().all(|message| stored.find(|known| message <= known) == Some(*message))
     }
 
     /// True if the record at `at`, or an earlier one with the same head, covers a state.
@@ -152,7 +162,7 @@ impl Layout {
 impl Store {
     /// A store with its first state, at position 0.
     pub(crate) fn new(first: &State, servers: usize, covers: bool) -> Self {
-        let is_counted = |it: &Bound| *it != Bound::Terms && 0 < first.left[*it];
+        let is_counted = |bound: &Bound| *bound != Bound::Terms && first.left[*bound] > 0;
         let counted = Bound::ALL.into_iter().filter(is_counted).collect();
         let layout = Layout { servers, covers, first: first.left, counted };
         let mut store = Self {
@@ -184,10 +194,10 @@ impl Store {
     /// The positions from the first state to this one.
     pub(crate) fn path(&self, at: usize) -> Vec<usize> {
         let parent =
-            |at: &usize| (0 < *at).then(|| u32::from_le_bytes(field(&self.bytes, *at)) as usize);
-        let mut all: Vec<usize> = core::iter::successors(Some(at), parent).collect();
-        all.reverse();
-        all
+            |at: &usize| (*at > 0).then(|| u32::from_le_bytes(field(&self.bytes, *at)) as usize);
+        let mut positions: Vec<usize> = core::iter::successors(Some(at), parent).collect();
+        positions.reverse();
+        positions
     }
 
     /// Reads the state at a position, and returns the position of the next.
@@ -196,16 +206,19 @@ impl Store {
         head.servers[..self.layout.servers].fill_with(|| read(bytes));
         head.monitor = read(bytes);
         head.phase = read(bytes);
+
         *left = self.layout.first;
-        for it in &self.layout.counted {
-            left[*it] = read(bytes) as u8;
+        for bound in &self.layout.counted {
+            left[*bound] = read(bytes) as u8;
         }
+
         let mut last = 0;
         messages.clear();
         for _ in 0..read(bytes) {
             last += read(bytes);
             messages.push(last);
         }
+
         self.bytes.len() - bytes.len()
     }
 
@@ -217,22 +230,25 @@ impl Store {
         let at = bytes.len() as u32;
         let hashed = hash(key);
         let header = layout.header();
+
         let previous = match newest
-            .find_mut(hashed, |it| bytes[*it as usize + header..].starts_with(key))
+            .find_mut(hashed, |position| bytes[*position as usize + header..].starts_with(key))
         {
             Some(known) if !layout.covers || layout.is_covered(bytes, (*known, length), state) => {
                 return;
             }
             Some(known) => core::mem::replace(known, at),
             None => {
-                newest.insert_unique(hashed, at, |it| hash(layout.key(bytes, *it)));
+                newest.insert_unique(hashed, at, |position| hash(layout.key(bytes, *position)));
                 NONE
             }
         };
+
         // Doubling would leave up to half of the largest allocation unused.
         if bytes.capacity() - bytes.len() < header + scratch.len() {
             bytes.reserve_exact(bytes.len() / 4 + header + scratch.len());
         }
+
         bytes.extend_from_slice(&(parent as u32).to_le_bytes());
         if layout.covers {
             bytes.extend_from_slice(&previous.to_le_bytes());

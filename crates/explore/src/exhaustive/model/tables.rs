@@ -122,27 +122,35 @@ impl Tables {
         if self.forgets {
             forget_unread(&mut replica.node);
         }
+
         let (number, is_new) = self.replicas.add(hash(&replica), replica);
         if is_new {
-            let it = &self.replicas[number];
-            let term = it.node.current_term();
-            let commit = it.node.commit_index();
+            let replica = &self.replicas[number];
+            let term = replica.node.current_term();
+            let commit = replica.node.commit_index();
             let mut state = FixedState::default().build_hasher();
             (term, commit).hash(&mut state);
-            hash_log(it.node.log(), &mut state);
-            let can_time_out = it.has_election_timer;
-            let is_wiped = it.disk().replaced;
-            let symmetry_key =
-                SymmetryKey { log: it.node.log().clone(), commit, term, can_time_out, is_wiped };
+            hash_log(replica.node.log(), &mut state);
+
+            let can_time_out = replica.has_election_timer;
+            let is_wiped = replica.disk().replaced;
+            let symmetry_key = SymmetryKey {
+                log: replica.node.log().clone(),
+                commit,
+                term,
+                can_time_out,
+                is_wiped,
+            };
+
             self.server_info.push(ServerInfo {
                 term,
-                durable_term: it.disk().current_term,
-                has_free_crash: it.has_free_crash,
-                is_leader: matches!(it.node.role(), Role::Leader(_)),
-                is_candidate: matches!(it.node.role(), Role::Candidate(_)),
-                is_stalled: it.is_stalled,
-                has_election_timer: it.has_election_timer,
-                has_heartbeat_timer: it.has_heartbeat_timer,
+                durable_term: replica.disk().current_term,
+                has_free_crash: replica.has_free_crash,
+                is_leader: matches!(replica.node.role(), Role::Leader(_)),
+                is_candidate: matches!(replica.node.role(), Role::Candidate(_)),
+                is_stalled: replica.is_stalled,
+                has_election_timer: replica.has_election_timer,
+                has_heartbeat_timer: replica.has_heartbeat_timer,
                 symmetry_key: self.symmetry_keys.add(state.finish(), symmetry_key).0,
             });
         }
@@ -152,6 +160,7 @@ impl Tables {
     pub(crate) fn add_message(&mut self, message: Message) -> u32 {
         let mut state = FixedState::default().build_hasher();
         message.words(&mut |word| state.write_u64(word));
+
         let vote = if let Body::RequestVoteResponse { granted } = message.body {
             Some(granted)
         } else {
@@ -164,9 +173,10 @@ impl Tables {
         let outlives_term = is_request && self.settings.raft.stickiness;
         let to = usize::from(message.to.number()) - 1;
         let term = message.term;
-        let label = MessageInfo { to, term, vote, outlives_term };
+        let info = MessageInfo { to, term, vote, outlives_term };
+
         let (number, is_new) = self.messages.add(state.finish(), message);
-        self.message_info.extend(is_new.then_some(label));
+        self.message_info.extend(is_new.then_some(info));
         number
     }
 
@@ -186,9 +196,15 @@ impl Tables {
         let sent = Vec::new();
         let broken = Vec::new();
         let mut context = Context { settings: &self.settings, now, monitor, sent, broken };
-        let message = if let Event::Receive(it) = event { Some(&self.messages[it]) } else { None };
+
+        let message =
+            if let Event::Receive(number) = event { Some(&self.messages[number]) } else { None };
         let new = old.after(event, message, &mut context);
-        (new, context.sent, context.broken.iter().fold(0, |all, it| all | bit(it.property)))
+        (
+            new,
+            context.sent,
+            context.broken.iter().fold(0, |bits, violation| bits | bit(violation.property)),
+        )
     }
 
     #[inline]
@@ -204,11 +220,13 @@ impl Tables {
         let (new, messages, broken) = self.run(from, event, &mut monitor);
         let old = &self.replicas[from];
         let writes = old.node.log() != new.node.log() || old.disk().log != new.disk().log;
+
         let first = self.sent.len() as u32;
         for message in messages {
             let number = self.add_message(message);
             self.sent.push(number);
         }
+
         let outcome = Outcome {
             to: self.add_replica(new),
             sent: (first, self.sent.len() as u32),
@@ -224,6 +242,7 @@ impl Tables {
         if let Some(known) = self.verdicts.get(&(monitor, from, event)) {
             return *known;
         }
+
         let mut new = self.monitors[monitor].clone();
         let (.., broken) = self.run(from, event, &mut new);
         let verdict = (self.add_monitor(new), broken);
@@ -235,6 +254,7 @@ impl Tables {
         if let Some(known) = self.dormant.get(&(replica, phase)) {
             return *known;
         }
+
         let number = self.add_replica(self.replicas[replica].dormant(phase, &self.settings));
         self.dormant.insert((replica, phase), number);
         number
@@ -244,12 +264,14 @@ impl Tables {
         if let Some(known) = self.aged.get(&(monitor, aging)) {
             return *known;
         }
+
         let mut new = self.monitors[monitor].clone();
         match aging {
             Aging::ForgetBefore(term) => new.forget_before(term),
             Aging::ForgetWrites => new.forget_writes(),
             Aging::Know(symmetry_key) => new.know(&self.symmetry_keys[symmetry_key].log),
         }
+
         let number = self.add_monitor(new);
         self.aged.insert((monitor, aging), number);
         number
