@@ -156,10 +156,12 @@ impl File {
         if !self.spans.last().is_some_and(continues) {
             self.spans.push(Span { first, source, number });
         }
+
         let offset = self.next_offset();
         if self.index.last().is_none_or(|(_, last)| *last as usize + STEP <= offset) {
             self.index.push((first, offset as u32));
         }
+
         self.text += line;
         self.count += 1;
         first
@@ -187,14 +189,14 @@ impl File {
         let Some(span) = place.map(|place| self.spans[place]) else { return (None, line + 1) };
         let input = span.source.map(|source| &self.inputs[self.sources[source as usize].input]);
         let path =
-            if 1 < self.inputs.len() { input.map(|input| input.path.as_str()) } else { None };
+            if self.inputs.len() > 1 { input.map(|input| input.path.as_str()) } else { None };
         (path, span.number + (line - span.first))
     }
 
     pub(crate) fn note(&mut self, path: &str, why: Skipped) {
         // Only these can be noted again and again for one file.
         let is_repeated = matches!(why, Skipped::LongLine | Skipped::CutLine | Skipped::Unreadable);
-        if !is_repeated || !self.notes.iter().any(|it| it.why == why && it.path == path) {
+        if !is_repeated || !self.notes.iter().any(|note| note.why == why && note.path == path) {
             self.notes.push(Note { path: path.into(), why });
         }
     }
@@ -207,6 +209,7 @@ pub(crate) fn leave_out(all: &mut Vec<LeftOut>, why: Unread, line: u32) -> bool 
     if all.get(place).is_none_or(|left_out| left_out.why != why) {
         all.insert(place, LeftOut { why, count: 0, first: Vec::new() });
     }
+
     let left_out = &mut all[place];
     left_out.count += 1;
     let is_early = left_out.first.len() < FEW;

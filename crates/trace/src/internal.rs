@@ -106,7 +106,7 @@ impl Details for Trace {
 
     fn is_stated(&self, server: NodeId, field: Field, record: u64) -> bool {
         let stated = self.stated.get(usize::from(server.number()));
-        stated.is_some_and(|it| it.has(field, record))
+        stated.is_some_and(|stated| stated.has(field, record))
     }
 
     fn is_guessed(&self) -> bool {
@@ -166,6 +166,7 @@ impl Details for Trace {
         for source in &file.sources {
             has_events[source.input] |= source.has_events;
         }
+
         let silent = file.inputs.iter().zip(has_events).filter(|(_, has_events)| !has_events);
         let silent =
             silent.map(|(input, _)| Note { path: input.path.clone(), why: Skipped::NoEvents });

@@ -1,7 +1,18 @@
-//! Logs of other Raft clusters: what their servers did, why they had no leader, and what they violated.
+//! Reads the logs of real Raft clusters: what their servers did, why they had no leader, and what they violated.
 //!
-//! [`Trace::read`] takes any text. Each line that tells of a server counts, as JSON, as `key=value` or as
-//! a plain print; the others are listed with a reason.
+//! ```
+//! let log = r#"
+//! {"t": 100, "node": "a", "role": "leader", "term": 3}
+//! {"t": 120, "node": "b", "role": "leader", "term": 3}
+//! "#;
+//! let trace = trace::Trace::read(log.to_owned(), &[], None);
+//!
+//! assert_eq!(trace.servers().len(), 2);
+//! assert_eq!(trace.broken()[0].violation.property, sim::Property::ElectionSafety);
+//! ```
+//!
+//! [`Trace::read`] takes any text. It reads each line about a server, as JSON, as `key=value` or as free-form
+//! text, and lists the others with a reason.
 //!
 //! # Layout
 //!

@@ -98,8 +98,10 @@ impl Log {
             log.file().sources[place].decoder = source.decoder.clone();
             log.parts.insert((source.input, source.path.clone()), place);
         }
+
         log.file().inputs.clone_from(&old.inputs);
         log.file().notes.clone_from(&old.notes);
+
         let mut rest = old.text.as_str();
         for (place, span) in old.spans.iter().enumerate() {
             let count = old.spans.get(place + 1).map_or(old.count, |next| next.first) - span.first;
@@ -184,12 +186,14 @@ impl Log {
             .filter_map(|(at, _)| Some((at, text[at..].split_inclusive('\n').next()?)))
             .filter(|(_, line)| heading::path(line).is_some())
             .collect();
+
         let paths: Vec<&str> =
             headings.iter().filter_map(|(_, line)| heading::path(line)).collect();
         if Limit::Clusters.most() < paths.len() {
             self.file().limit = Some(Limit::Clusters);
             return;
         }
+
         let mut from = 0;
         for (((at, line), path), label) in headings.iter().zip(&paths).zip(labels(&paths)) {
             self.push_part(input, &text[from..*at]);
@@ -217,10 +221,12 @@ impl Log {
             self.reader.reports = Vec::new();
             self.assembly = Assembly::default();
         }
+
         let Options { patterns, unit, assumed, .. } = &self.options;
         file.patterns = [patterns.as_slice(), &self.reader.guessed].concat();
         file.own_patterns = patterns.len();
         file.aliases.extend_from_slice(&self.reader.aliases[file.aliases.len()..]);
+
         self.assembly.update(&self.reader, file, (*unit, assumed));
         file.left_out.clone_from(&self.left_out);
         self.assembly.share(&mut self.file, self.lines);
@@ -255,6 +261,7 @@ impl Log {
         if text.is_empty() || self.file.limit.is_some() {
             return;
         }
+
         let file = self.file();
         let Input { source, lines, .. } = file.inputs[input];
         let text = file.sources[source].decoder.decode(text);
@@ -269,13 +276,15 @@ impl Log {
         let Source { path, input, above: carried, .. } = &file.sources[source];
         let path = path.clone();
         let carried = carried.clone();
-        let is_named = 1 < file.inputs.len() || file.inputs[*input].path != path;
+
+        let is_named = file.inputs.len() > 1 || file.inputs[*input].path != path;
         if stored.replace(source) != Some(source) && is_named {
             file.push(&format!("==> {path} <==\n"), None, 0);
         }
         if !options.discards_others {
             file.text.reserve(text.len());
         }
+
         reader.parts.select(source);
         let mut above = carried.as_str();
         let mut count = 0;
@@ -287,13 +296,15 @@ impl Log {
                 *lines += 1;
                 is_kept |= read_line(reader, file, left_out, (line, above));
             }
+
             if reader.retract_cut_line(line, file.count, line.len() < whole.len()) {
                 file.note(&path, Skipped::CutLine);
                 leave_out(left_out, Unread::Print, file.count);
             }
-            if MAX_MATCHED < line.len() && !line.contains('{') && may_have_event(line) {
+            if line.len() > MAX_MATCHED && !line.contains('{') && may_have_event(line) {
                 file.note(&path, Skipped::LongLine);
             }
+
             if is_kept {
                 file.push(whole, Some(source as u32), first + count);
             }
@@ -304,6 +315,7 @@ impl Log {
                 break;
             }
         }
+
         file.sources[source].above = above.into();
         file.sources[source].has_events |= before < reader.reports.len();
         count
@@ -319,23 +331,24 @@ fn read_line(
 ) -> bool {
     let heading = heading(line);
     if let Some(heading) = heading {
-        reader.parts.take(heading, &mut reader.names, reader.reports.len());
+        reader.parts.apply_heading(heading, &mut reader.names, reader.reports.len());
     }
     // The first line of a test may stand behind its name.
     if matches!(heading, Some(Heading::File(_) | Heading::Again(_) | Heading::End(_))) {
         return true;
     }
+
     let Err(why) = reader.read(file.count, (line, above), file.next_offset()) else { return true };
-    let is_near = matches!(why, Unread::Print | Unread::Nothing)
+    let needs_pattern = matches!(why, Unread::Print | Unread::Nothing)
         && heading.is_none()
         && file.unread.len() < MAX_UNREAD
         && reader.is_noticing()
         && may_have_event(line)
         && suggest::role(line).is_some();
-    if is_near {
+    if needs_pattern {
         file.unread.push(file.count);
     }
-    leave_out(left_out, why, file.count) || is_near || heading.is_some()
+    leave_out(left_out, why, file.count) || needs_pattern || heading.is_some()
 }
 
 fn exceeded(reader: &Reader, file: &File) -> Option<Limit> {
@@ -351,15 +364,15 @@ fn exceeded(reader: &Reader, file: &File) -> Option<Limit> {
 }
 
 impl Trace {
-    /// Reads a file, and returns the cluster with the most to see. `patterns` are for its plain prints,
-    /// and `unit` is that of numbers without one; what is not given is guessed.
+    /// Reads a log, and returns its [most notable](Self::most) cluster. `patterns` are for free-form lines, and
+    /// `unit` is that of numeric timestamps. Both are guessed if they are not given.
     ///
-    /// A text without a line that tells of a server gives a trace without servers, which says why.
+    /// A text without any line about a server gives an empty trace, whose [`Self::left_out`] says why.
     #[must_use]
     pub fn read(text: String, patterns: &[Pattern], unit: Option<Unit>) -> Self {
-        let mut all = Self::read_all("", text, patterns, unit);
-        let max = Self::most(&all);
-        all.swap_remove(max)
+        let mut traces = Self::read_all("", text, patterns, unit);
+        let best = Self::most(&traces);
+        traces.swap_remove(best)
     }
 
     /// Reads all clusters of a file, in the order of their appearance: there is one at least. `name` is the
@@ -379,7 +392,7 @@ impl Trace {
         log.assembly.traces.into_iter().map(Rc::unwrap_or_clone).collect()
     }
 
-    /// The place of the cluster with the most to see: one that broke a property, or that says the most.
+    /// The position of the most notable cluster: one with a violation, then with a leader, then the longest.
     #[must_use]
     pub fn most(all: &[Self]) -> usize {
         most(all.iter())

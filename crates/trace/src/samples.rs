@@ -21,6 +21,7 @@ fn read(text: &str, without: &str) -> String {
     let mut log = Log::new(&["sample.log"], Options::default());
     log.use_formats(Formats::of(patterns));
     log.push(0, text);
+
     let mut sentence = String::new();
     for trace in log.clusters() {
         sentence += &format!("  cluster {}: {:?}\n", trace.name().unwrap_or("-"), trace.status());
@@ -35,10 +36,15 @@ fn read(text: &str, without: &str) -> String {
             );
         }
         for leader in trace.leaders() {
-            sentence += &format!("    leader {} {:?}\n", leader.server, leader.term.map(|it| it.0));
+            sentence +=
+                &format!("    leader {} {:?}\n", leader.server, leader.term.map(|term| term.0));
         }
-        for it in trace.outages().iter().flat_map(|outage| &outage.findings) {
-            sentence += &format!("    {} {}\n", it.symptom.id(), it.peer.as_deref().unwrap_or("-"));
+        for finding in trace.outages().iter().flat_map(|outage| &outage.findings) {
+            sentence += &format!(
+                "    {} {}\n",
+                finding.symptom.id(),
+                finding.peer.as_deref().unwrap_or("-")
+            );
         }
         assert_eq!(trace.suspects(), [], "{text}");
     }
@@ -51,6 +57,7 @@ fn every_format_has_a_sample_that_needs_its_patterns() {
     let mut files: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
     files.sort();
     assert_eq!(files.len(), Format::all().count());
+
     let mut all = String::new();
     let mut unneeded = Vec::new();
     for file in files {
@@ -61,6 +68,7 @@ fn every_format_has_a_sample_that_needs_its_patterns() {
         unneeded.extend((found == read(&sample, &patterns)).then(|| name.clone().into_owned()));
         all += &format!("{name}\n{found}");
     }
+
     let expected = format!("{FOLDER}/tests/samples/expected.txt");
     if std::env::var_os("UPDATE").is_some() {
         fs::write(&expected, &all).expect("a writable file");

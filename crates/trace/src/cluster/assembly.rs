@@ -43,7 +43,7 @@ pub(crate) struct Assembly {
 
 #[derive(Clone, Copy, Debug)]
 enum Target {
-    /// The reports tell of a process, not of a cluster.
+    /// The reports are about a process, not a cluster.
     Ignored,
     /// The reports belong to several traces.
     Split,
@@ -51,6 +51,7 @@ enum Target {
 }
 
 #[derive(Clone, Debug)]
+/// The state needed to append events to a trace.
 struct Growing {
     builder: Builder,
     speakers: Rc<Speakers>,
@@ -80,36 +81,41 @@ impl Assembly {
         (unit, assumed): (Option<Unit>, &[Assumption]),
     ) {
         let context = Context { reader, text: &file.text, assumed };
+
         // Guesses improve with more lines. Repeating them whenever the log doubles keeps the cost linear.
-        let is_settled = SMALL <= self.assembled && reader.reports.len() < 2 * self.assembled;
-        let done = if is_settled && self.extend(context).is_some() { self.done } else { 0 };
-        if done == 0 {
+        let is_settled = self.assembled >= SMALL && reader.reports.len() < 2 * self.assembled;
+        let is_extended = is_settled && self.extend(context).is_some();
+        if !is_extended || self.done == 0 {
             *self = Self::default();
             if let Err(limit) = self.assemble(context, unit) {
                 *self = Self::default();
                 file.limit = Some(limit);
             }
         }
+
         self.done = reader.reports.len();
         if self.traces.is_empty() {
             self.traces = Vec::from([Rc::new(Trace::empty())]);
             self.assembled = 0;
         }
+
         // The other lines of a product are no state changes.
         if !self.products.is_empty() {
             file.unread.clear();
         }
+
         for trace in self.traces.iter_mut().map(Rc::make_mut) {
             let status = trace.final_status();
             trace.is_leaderless = status == Status::NoLeader;
             // A simulated run omits no change.
             trace.gone = if reader.is_simulated { Vec::new() } else { gone(trace, status) };
         }
+
         file.unit = self.times.unit;
         file.is_unit_guessed = self.times.is_unit_guessed;
         file.is_date_guessed = self.times.is_date_guessed;
         file.has_terms = self.traces.iter().any(|trace| {
-            trace.has_own_terms || trace.leaders.last().is_some_and(|it| it.term.is_some())
+            trace.has_own_terms || trace.leaders.last().is_some_and(|leader| leader.term.is_some())
         });
     }
 
@@ -120,7 +126,8 @@ impl Assembly {
             leave_out(left_out, Unread::Print, *first);
             left_out[0].count += self.dropped.len() - 1;
         }
-        let read = lines.saturating_sub(left_out.iter().map(|it| it.count).sum());
+
+        let read = lines.saturating_sub(left_out.iter().map(|left_out| left_out.count).sum());
         for trace in self.traces.iter_mut().map(Rc::make_mut) {
             trace.file = Arc::clone(file);
             trace.counts.lines = lines;
@@ -139,35 +146,41 @@ impl Assembly {
     }
 
     /// True if the report counts. Otherwise its line is noted as left out.
-    fn keeps(&mut self, reader: &Reader, report: &Report) -> bool {
-        let keeps = self.products.keeps(reader, report);
-        if !keeps && self.dropped.last() != Some(&report.line) {
+    fn includes(&mut self, reader: &Reader, report: &Report) -> bool {
+        let includes = self.products.includes(reader, report);
+        if !includes && self.dropped.last() != Some(&report.line) {
             self.dropped.push(report.line);
         }
-        keeps
+        includes
     }
 
+    /// Builds all traces from scratch.
     fn assemble(&mut self, context: Context<'_>, unit: Option<Unit>) -> Result<(), Limit> {
         let reader = context.reader;
         self.assembled = reader.reports.len();
         self.messages = reader.messages.len();
         self.addresses = reader.addresses.values().count();
+
         for report in &reader.reports {
             self.products.note(reader, report);
         }
-        let kept = (0..).zip(&reader.reports).filter(|(_, report)| self.keeps(reader, report));
+        let kept = (0..).zip(&reader.reports).filter(|(_, report)| self.includes(reader, report));
         let places = kept.map(|(place, _)| place).collect();
         let events;
         (self.times, events) = Times::of(reader, places, unit.or(reader.unit));
+
         self.targets = alloc::vec![Target::Ignored; reader.parts.clusters().len()];
         let mut spare = MAX_MISSING;
         for members in members(reader, events, context.assumed.contains(&Assumption::OneRun)) {
             let number = members.number as usize;
             let is_part = members.is_part;
-            let last =
-                members.events.last().map(|it| reader.reports[it.place as usize].cluster as usize);
+            let last = members
+                .events
+                .last()
+                .map(|event| reader.reports[event.place as usize].cluster as usize);
             let before = self.traces.len();
             self.add_runs(context, members, &mut spare)?;
+
             let is_plain = !is_part && last == Some(number) && before < self.traces.len();
             if let Some(last) = last {
                 self.targets[last] =
@@ -191,50 +204,60 @@ impl Assembly {
         for event in &mut events {
             event.server = speakers.owner(report(event));
         }
+
         merge(&mut events, reader, self.times.is_timeless);
         let is_one = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
         let mut starts =
             if is_one { Vec::new() } else { runs::boundaries(&mut events, &reader.reports) };
-        let wins = |it: &Report| it.standing == Some(RoleKind::Leader) && it.basis == Basis::Event;
+        // The first lines after a heading may still come from the previous test. They belong to no run.
+        let wins = |report: &Report| {
+            report.standing == Some(RoleKind::Leader) && report.basis == Basis::Event
+        };
         let is_leftover = |end: &usize| {
             follows_test && *end <= LEFTOVERS && !events[..*end].iter().map(report).any(wins)
         };
         if !starts.first().is_some_and(is_leftover) {
             starts.insert(0, 0);
         }
+
         let ends = starts.iter().copied().skip(1).chain([events.len()]);
         for (run, (start, end)) in (1..).zip(starts.iter().copied().zip(ends)) {
             let events = &mut events[start..end];
             if !is_one {
                 runs::mark_repeated_election(events, &reader.reports);
             }
+
             let silent = if self.products.is_empty() && starts.len() == 1 {
                 reader.silent.get(&number)
             } else {
                 None
             };
             let roster = speakers.roster(reader, events, silent.map_or(&[], Vec::as_slice))?;
+
             let mut trace =
                 Trace { names: roster.named.clone(), name: name.clone(), ..Trace::empty() };
-            if 1 < starts.len() {
+            if starts.len() > 1 {
                 let prefix =
                     name.as_ref().map(|name| alloc::format!("{name}, ")).unwrap_or_default();
                 trace.run = Some(run);
                 trace.name = Some(alloc::format!("{prefix}run {run}"));
             }
+
             let mut builder = Builder::new(roster, reader.is_paxos);
             builder.doubts.files = speakers.files;
             trace.has_file_names = speakers.has_file_names;
-            builder.doubts.previous = (follows_test || 1 < run).then(|| self.last_leader(reader));
+            builder.doubts.previous = (follows_test || run > 1).then(|| self.last_leader(reader));
             trace.entries.spare = *spare;
+
             let growing =
                 Growing::build(&mut trace, context, builder, Rc::clone(&speakers), events);
             *spare = trace.entries.spare;
-            if 0 < trace.records() {
+            if trace.records() > 0 {
                 self.traces.push(Rc::new(trace));
                 self.growing.push(growing);
             }
         }
+
         if Limit::Clusters.most() < self.traces.len() { Err(Limit::Clusters) } else { Ok(()) }
     }
 
@@ -253,16 +276,18 @@ impl Assembly {
         {
             return None;
         }
+
         let mut events = Vec::new();
         for (place, report) in (self.done as u32..).zip(&reader.reports[self.done..]) {
             let changes_clock = self.times.is_timeless && report.stamp.is_some();
             if self.products.note(reader, report) || report.follows_reset || changes_clock {
                 return None;
             }
-            if self.keeps(reader, report) {
+            if self.includes(reader, report) {
                 events.push(Event::new(place, place, self.times.next(reader, report)));
             }
         }
+
         sort(&mut events);
         for event in events {
             let report = &reader.reports[event.place as usize];
@@ -295,22 +320,26 @@ impl Growing {
         let ahead = clocks::ahead(events, &reader.reports);
         if !ahead.is_empty() {
             for event in events.iter_mut() {
-                event.time -= event.server.and_then(|it| ahead.get(&it)).unwrap_or(&0);
+                event.time -= event.server.and_then(|server| ahead.get(&server)).unwrap_or(&0);
             }
             sort(events);
         }
-        trace.ahead =
-            ahead.iter().filter_map(|(it, by)| Some((builder.roster.id(*it)?, *by))).collect();
+
+        trace.ahead = ahead
+            .iter()
+            .filter_map(|(server, by)| Some((builder.roster.id(*server)?, *by)))
+            .collect();
         let first = events.first().map_or(0, |event| event.time);
         let start = if (0..=LATE).contains(&first) { 0 } else { first };
         trace.history = messages(reader, events, &builder.roster, start);
         trace.counts.messages = trace.history.flights().count();
         trace.order.reserve(events.len());
+
         let mut growing = Self { builder, speakers, ahead, start };
         for event in events {
             let (report, naming) = growing.speakers.settle(&reader.reports[event.place as usize]);
             let event = Event { time: event.time - start, ..*event };
-            growing.builder.take(trace, context, (&report, &event, naming));
+            growing.builder.add_report(trace, context, (&report, &event, naming));
         }
         growing
     }
@@ -321,40 +350,47 @@ impl Growing {
         let roster = &self.builder.roster;
         let is_known = self.speakers.knows(report);
         let (report, naming) = self.speakers.settle(report);
-        let id = report.server.and_then(|it| roster.id(it).filter(|id| roster.name(*id).is_some()));
-        let last = id.and_then(|id| trace.life(id).last()).map(|it| it.state.term);
+
+        let id = report
+            .server
+            .and_then(|server| roster.id(server).filter(|id| roster.name(*id).is_some()));
+        let last = id.and_then(|id| trace.life(id).last()).map(|moment| moment.state.term);
         let falls = report.own_term().is_some_and(|term| last.is_none_or(|last| term < last));
-        let ahead = report.server.and_then(|it| self.ahead.get(&it)).unwrap_or(&0);
+
+        let ahead = report.server.and_then(|server| self.ahead.get(&server)).unwrap_or(&0);
         let time = event.time - ahead - self.start;
         let end = trace.end().0 as i64;
+
         let is_new = report.server.is_some() && id.is_none()
-            || report.vote.flatten().is_some_and(|it| !roster.knows(it));
+            || report.vote.flatten().is_some_and(|candidate| !roster.knows(candidate));
         let may_start_run = runs::is_election(&report)
             && report.own_term().is_some_and(|term| term <= runs::first_term(&report));
         if !is_known || is_new || may_start_run || id.is_some() && falls || time < end - LAG {
             return None;
         }
+
         let event = Event { time: time.max(end), server: report.server, ..event };
-        self.builder.take(trace, context, (&report, &event, naming));
+        self.builder.add_report(trace, context, (&report, &event, naming));
         Some(())
     }
 }
 
 /// Returns a history with the messages of these events.
 fn messages(reader: &Reader, events: &[Event], roster: &Roster, start: i64) -> History {
-    let mut all: Vec<(Time, &Message)> = Vec::new();
+    let mut sent: Vec<(Time, &Message)> = Vec::new();
     // Most logs have no messages, and a million lookups would take time.
     if !reader.messages.is_empty() {
         for event in events {
             let time = Time((event.time - start) as u64);
-            all.extend(reader.messages_of(event.place).iter().map(|message| (time, message)));
+            sent.extend(reader.messages_of(event.place).iter().map(|message| (time, message)));
         }
     }
+
     let of_written = |written| match written {
         Written::Seconds(stamp) => {
             u64::try_from(stamp.microseconds(Unit::Seconds) - start).ok().map(Time)
         }
         Written::Number(_) | Written::Again(..) => None,
     };
-    History::of(Vec::new(), Vec::new(), flights(&all, roster, of_written))
+    History::of(Vec::new(), Vec::new(), flights(&sent, roster, of_written))
 }

@@ -58,7 +58,7 @@ impl Builder {
     }
 
     /// Adds a report whose server is settled. The time of `event` counts from the start of the trace.
-    pub(crate) fn take(
+    pub(crate) fn add_report(
         &mut self,
         trace: &mut Trace,
         context: Context<'_>,
@@ -69,28 +69,32 @@ impl Builder {
         let server = id(report.server);
         let peer = id(report.peer);
         self.note_symptom(trace, context, report, time);
-        let Some(server) = server.filter(|it| usize::from(it.number()) < self.servers.len()) else {
+        let Some(server) = server.filter(|id| usize::from(id.number()) < self.servers.len()) else {
             return;
         };
+
         let number = usize::from(server.number());
         trace.lives.resize_with(self.servers.len(), Vec::new);
         let before = trace.lives[number].last().copied();
         let old = before.map_or(State::UNKNOWN, |before| before.state);
+
         // These lines say only that the server does not lead. A candidate stays one.
         let denies = [Symptom::LostLeader, Symptom::NoQuorum, Symptom::LostLeadership];
         let is_vague = report.standing == Some(RoleKind::Follower)
             && old.standing != RoleKind::Leader
-            && report.symptom.is_some_and(|it| denies.contains(&it));
+            && report.symptom.is_some_and(|symptom| denies.contains(&symptom));
         let without_role = is_vague.then(|| Report { standing: None, ..report.clone() });
         let report = without_role.as_ref().unwrap_or(report);
+
         let record = trace.records() + 1;
         // A server that has logged a start would log the next one too.
         let infers_starts = !context.assumed.contains(&Assumption::NoRestart)
             && !self.servers[number].0.logs_starts;
-        let (mut new, starts) = next(&old, report, infers_starts);
+        let (mut new, starts) = next_state(&old, report, infers_starts);
         let (sources, log) = &mut self.servers[number];
         let leads = sources.leads_in(report, record);
         new.term = leads.map_or(new.term, |(term, _)| term);
+
         if let Some(vote) = report.vote {
             new.vote = vote.and_then(|vote| self.roster.id(vote));
         } else if new.standing == RoleKind::Candidate
@@ -99,30 +103,27 @@ impl Builder {
             // "To begin an election, a follower … votes for itself" (§5.2).
             new.vote = Some(server);
         }
+
         if let Some(range) = &report.log {
             trace.entries.holder = (Some(server), record);
             let count = log.take(&mut trace.entries, context.text, range, report.from.index());
             new.log = if count.is_some() { new.log } else { log.place };
             new.last = count.unwrap_or(trace.entries.last(log.place));
         }
+
         let now = Moment { record, time, server, line: report.line, starts, state: new };
         let proof = sources.prove((report, event), (&old, &now), context.reader.is_simulated);
         let proof = Proof { leads: leads.map(|(_, support)| support), ..proof };
         self.doubts.note((report, event), context.reader.parts.stream(report.source), naming);
         self.outages.observe(&mut trace.outages, (report, peer), (&old, &now));
-        self.lead(trace, context, (report, &now), leads.map(|(term, _)| term));
+        self.record_leadership(trace, context, (report, &now), leads.map(|(term, _)| term));
         story::add_line(trace, context.text, before.as_ref(), &now);
-        self.checks.take(&trace.entries, before.as_ref(), &now, (&proof, report.basis));
+        self.checks.check(&trace.entries, before.as_ref(), &now, (&proof, report.basis));
         self.judge(trace, context, &now);
+
         trace.order.push((server, trace.lives[number].len() as u32));
         trace.lives[number].push(now);
-        trace.has_word_names |=
-            naming == Naming::Word && !context.assumed.contains(&Assumption::Names);
-        trace.has_prose |= report.origin == Origin::General;
-        trace.has_guesses = trace.has_prose && !context.assumed.contains(&Assumption::Wording);
-        trace.has_product |= report.origin == Origin::Product;
-        trace.has_known_roles |=
-            matches!(report.origin, Origin::Product | Origin::Format) && report.standing.is_some();
+        record_origin(trace, context, report, naming);
         trace.stated.resize_with(self.servers.len(), Default::default);
         trace.stated[number].note(report, &now);
         count(&mut trace.counts, report, starts);
@@ -139,12 +140,14 @@ impl Builder {
         if report.symptom.is_none() && trace.symptoms.is_empty() {
             return;
         }
-        let name = |slot: Option<Slot>| slot.map(|it| context.reader.names.get(it));
-        let server = report.server.and_then(|it| self.roster.id(it));
+
+        let name = |slot: Option<Slot>| slot.map(|slot| context.reader.names.get(slot));
+        let server = report.server.and_then(|slot| self.roster.id(slot));
         let reporter = name(report.server.or(report.writer));
         if let Some(reporter) = reporter {
             self.outages.see(reporter);
         }
+
         let is_own = report.peer.is_some() && report.peer == report.server;
         let leader = name(report.leader);
         let quote = Quote { line: report.line, time };
@@ -161,7 +164,7 @@ impl Builder {
             add_late_symptom(&mut trace.outages, statement, Span::ms(report.took_ms.into()));
         }
 
-        let followed = report.named_leader().and_then(|it| self.roster.id(it));
+        let followed = report.named_leader().and_then(|slot| self.roster.id(slot));
         let period = self.outages.findings(&mut trace.outages);
         for (findings, scope) in [(period, Scope::Period), (&mut trace.symptoms, Scope::Log)] {
             let is_hearsay = report.symptom == Some(Symptom::DeniedLeader);
@@ -177,14 +180,14 @@ impl Builder {
             if let (Some(RoleKind::Leader), Some(winner)) = (report.standing, server) {
                 end_requests(findings, winner);
             }
-            if let Some(it) = &statement {
-                it.add_to(findings, scope);
+            if let Some(statement) = &statement {
+                statement.add_to(findings, scope);
             }
         }
     }
 
-    /// Notes who leads.
-    fn lead(
+    /// Records the leadership that a line announces, claims or names, and ends an outage with it.
+    fn record_leadership(
         &mut self,
         trace: &mut Trace,
         context: Context<'_>,
@@ -198,13 +201,13 @@ impl Builder {
         let named = if let Some(leader) = leader
             && is_announced
         {
-            let lacks_leader =
-                trace.leader.is_none() || trace.outages.last().is_some_and(|it| it.end.is_none());
+            let lacks_leader = trace.leader.is_none()
+                || trace.outages.last().is_some_and(|outage| outage.end.is_none());
             let name = context.reader.names.get(leader);
             let place = self.leaders.announce(&mut trace.leaders, (name, now), lacks_leader);
             place.map(|place| (place, self.roster.id(leader)))
         } else if now.state.standing == RoleKind::Leader
-            && leader.is_none_or(|it| Some(it) == report.server)
+            && leader.is_none_or(|slot| Some(slot) == report.server)
         {
             let name = self.roster.name(now.server).unwrap_or_default();
             let is_win = report.standing.is_some() && report.basis == Basis::Event;
@@ -216,38 +219,51 @@ impl Builder {
             if now.state.standing != RoleKind::Leader {
                 self.leaders.resign(now.server);
             }
-            // A server that has stepped down may still name itself.
-            let heard = report.term.term().filter(|term| Term(0) < *term);
-            let leader = leader.filter(|it| heard.is_some() || Some(*it) != report.server);
-            leader.and_then(|leader| {
-                let id = self.roster.id(leader);
-                let name = id.and_then(|id| self.roster.name(id));
-                // A name without a term adds nothing to a log that has terms.
-                let is_useful = heard.is_some()
-                    || name.is_some()
-                    || !trace.has_own_terms
-                    || report.standing.is_some();
-                let name = name.unwrap_or(context.reader.names.get(leader));
-                let hear =
-                    || self.leaders.record_named_leader(&mut trace.leaders, (name, now), heard);
-                Some((is_useful.then(hear)??, id))
-            })
+            leader
+                .and_then(|leader| self.record_named_leader(trace, context, (report, now), leader))
         };
+
         trace.has_own_terms |= own_term.is_some();
         // A server that only describes itself as a leader, without a term, may be a stale one.
-        let has_term = self.outages.leader.is_some_and(|it| it.term.is_some());
+        let has_term = self.outages.leader.is_some_and(|leader| leader.term.is_some());
         let is_stale = |(place, server): &(usize, _)| {
             has_term
                 && report.basis == Basis::Description
                 && *server == Some(now.server)
                 && trace.leaders[*place].term.is_none()
         };
-        if let Some((place, server)) = named.filter(|it| !is_stale(it)) {
+        if let Some((place, server)) = named.filter(|named| !is_stale(named)) {
             let current = Current { place, server, term: trace.leaders[place].term };
             let quote = Quote { line: report.line, time: now.time };
             self.outages.elect(&mut trace.outages, current, (now.server, quote));
             trace.leader = self.outages.leader.map(|leader| leader.place);
         }
+    }
+
+    /// Records the leader that a server names. Returns the position of that leadership, and the leader's id.
+    fn record_named_leader(
+        &mut self,
+        trace: &mut Trace,
+        context: Context<'_>,
+        (report, now): (&Report, &Moment),
+        leader: Slot,
+    ) -> Option<(usize, Option<raft::NodeId>)> {
+        // A server that has stepped down may still name itself.
+        let term = report.term.term().filter(|term| *term > Term(0));
+        if term.is_none() && Some(leader) == report.server {
+            return None;
+        }
+
+        // A name without a term adds nothing to a log that has terms.
+        let id = self.roster.id(leader);
+        let name = id.and_then(|id| self.roster.name(id));
+        if term.is_none() && name.is_none() && trace.has_own_terms && report.standing.is_none() {
+            return None;
+        }
+
+        let name = name.unwrap_or(context.reader.names.get(leader));
+        let place = self.leaders.record_named_leader(&mut trace.leaders, (name, now), term)?;
+        Some((place, id))
     }
 
     /// Sorts what the checks have found into violations and warnings.
@@ -257,36 +273,54 @@ impl Builder {
         }
         for Suspect { broken, mut assumptions } in self.checks.found.drain(..) {
             let sim::Violation { property, term, .. } = broken.violation;
-            let known =
-                || trace.suspects.iter().filter(|it| it.broken.violation.property == property);
-            let is_done =
-                |it: &Suspect| it.assumptions.is_empty() && it.broken.violation.term == term;
+            let known = || {
+                trace
+                    .suspects
+                    .iter()
+                    .filter(|suspect| suspect.broken.violation.property == property)
+            };
+            let is_done = |suspect: &Suspect| {
+                suspect.assumptions.is_empty() && suspect.broken.violation.term == term
+            };
             if known().any(is_done)
-                || known().filter(|it| it.assumptions.is_empty()).count() == MAX_SUSPECTS
+                || known().filter(|suspect| suspect.assumptions.is_empty()).count() == MAX_SUSPECTS
             {
                 continue;
             }
+
             if !context.reader.is_simulated {
                 let more = self.doubts.assumptions(&broken);
-                assumptions.retain(|it| !more.contains(it));
+                assumptions.retain(|assumption| !more.contains(assumption));
                 assumptions.splice(..0, more);
                 if assumptions.is_empty() && self.doubts.rests_on_guess(&broken) {
                     assumptions.push(Assumption::Wording);
                 }
             }
-            assumptions.retain(|it| !context.assumed.contains(it));
-            let is_known = known().any(|it| it.broken.violation.term == term);
-            let is_far = MAX_ASSUMPTIONS < assumptions.len();
-            if !assumptions.is_empty() && (is_known || is_far || MAX_SUSPECTS <= known().count()) {
+            assumptions.retain(|assumption| !context.assumed.contains(assumption));
+
+            let is_known = known().any(|suspect| suspect.broken.violation.term == term);
+            let is_far = assumptions.len() > MAX_ASSUMPTIONS;
+            if !assumptions.is_empty() && (is_known || is_far || known().count() >= MAX_SUSPECTS) {
                 continue;
             }
-            if assumptions.is_empty() && known().all(|it| !it.assumptions.is_empty()) {
+
+            if assumptions.is_empty() && known().all(|suspect| !suspect.assumptions.is_empty()) {
                 story::add_violation(trace, now, broken.violation);
                 trace.broken.push(broken.clone());
             }
             trace.suspects.push(Suspect { broken, assumptions });
         }
     }
+}
+
+/// Records how a line was read, which decides how far the trace can be trusted.
+fn record_origin(trace: &mut Trace, context: Context<'_>, report: &Report, naming: Naming) {
+    trace.has_word_names |= naming == Naming::Word && !context.assumed.contains(&Assumption::Names);
+    trace.has_prose |= report.origin == Origin::General;
+    trace.has_guesses = trace.has_prose && !context.assumed.contains(&Assumption::Wording);
+    trace.has_product |= report.origin == Origin::Product;
+    trace.has_known_roles |=
+        matches!(report.origin, Origin::Product | Origin::Format) && report.standing.is_some();
 }
 
 fn count(counts: &mut Counts, report: &Report, starts: bool) {
@@ -297,8 +331,8 @@ fn count(counts: &mut Counts, report: &Report, starts: bool) {
     counts.commits += usize::from(report.commit.index().is_some());
 }
 
-/// The state after a line but for its vote and its log, and true if the server started there.
-fn next(old: &State, report: &Report, infers_starts: bool) -> (State, bool) {
+/// The state after a line, except for its vote and its log, and whether the server started there.
+fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool) {
     let is_up = report.standing.is_some_and(|role| role != RoleKind::Down);
     // Not every program says that it starts, but a follower forgets its commit index only then.
     let forgets = infers_starts
@@ -310,11 +344,14 @@ fn next(old: &State, report: &Report, infers_starts: bool) -> (State, bool) {
         || forgets
         || old.standing == RoleKind::Down && is_up;
     let mut new = if starts { old.restarted() } else { *old };
+
     // A request for votes may be printed after its election is over.
-    let is_late = report.basis == Basis::Asks && report.term.term().is_some_and(|it| it < old.term);
+    let is_late =
+        report.basis == Basis::Asks && report.term.term().is_some_and(|term| term < old.term);
     if is_late || matches!(report.basis, Basis::Mention | Basis::Begins) {
         return (new, starts);
     }
+
     // Term 0 at a start is no fallen term: the server has not read its disk yet.
     if let Some(term) = report.term.term().filter(|term| !(starts && *term == Term(0))) {
         if old.term < term {
@@ -325,6 +362,7 @@ fn next(old: &State, report: &Report, infers_starts: bool) -> (State, bool) {
         }
         new.term = term;
     }
+
     let asks = report.basis == Basis::Asks && new.standing != RoleKind::Leader;
     new.standing = report.standing.unwrap_or(if asks { RoleKind::Candidate } else { new.standing });
     if new.standing == RoleKind::Down {

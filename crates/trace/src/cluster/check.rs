@@ -1,7 +1,7 @@
-//! The properties of Raft, checked over what a file says.
+//! Checks the properties of Raft against the lines of a log.
 //!
-//! Each is judged by the order of one server's own lines, or without any order: so clocks that differ
-//! break none. A check uses only values whose source is known; see [`Proof`].
+//! Each check relies on the order of one server's own lines, or on no order at all, so clock skew cannot cause a
+//! violation. A check uses only values whose source is known; see [`Proof`].
 
 use crate::cluster::entries::{Entries, Place};
 use crate::cluster::leaders::ByTerm;
@@ -13,10 +13,10 @@ use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
 use sim::{Property, RoleKind, Sorted, Violation, ascend};
 
-/// A property that broke, with the lines that show it.
+/// A violated property, with the lines that show it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Broken {
-    /// The property, and who broke it.
+    /// The property, and the servers that violated it.
     pub violation: Violation,
     /// The lines that show it, in the order of time. The last one contradicts the others.
     pub evidence: Vec<Evidence>,
@@ -33,16 +33,16 @@ pub struct Suspect {
     pub assumptions: Vec<Assumption>,
 }
 
-/// One line that shows how a property broke.
+/// One line of the evidence for a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Evidence {
     /// The record; see [`Moment::record`].
     pub record: u64,
-    /// The fact that the line tells.
+    /// The fact that the line states.
     pub fact: Fact,
 }
 
-/// A fact that a line tells of its server.
+/// A fact that a line states about its server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// The server leads its term.
@@ -70,7 +70,7 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// The field of the line that tells it.
+    /// The field that states it.
     #[must_use]
     pub const fn field(self) -> Field {
         match self {
@@ -91,7 +91,7 @@ impl Fact {
 pub enum Cause {
     /// Term and vote were not on disk before the server answered (Figure 2, thesis §3.8).
     NotOnDisk,
-    /// The vote was given without a look at the one given before (§5.2).
+    /// The server granted a vote without checking its earlier one (§5.2).
     ForgotVote,
     /// An entry of an earlier term was committed by counting its copies (§5.4.2).
     CountedOldTerm,
@@ -114,7 +114,7 @@ impl Cause {
         }
     }
 
-    /// The section that tells how it is done right.
+    /// The section that describes the correct behaviour.
     #[must_use]
     pub const fn section(self) -> &'static str {
         match self {
@@ -163,7 +163,7 @@ pub(crate) struct Checks {
     is_paxos: bool,
     /// The violations of the last record, with the assumptions about their values.
     pub(crate) found: Vec<Suspect>,
-    /// The properties that something in the file could break.
+    /// The properties for which the log has enough data.
     pub(crate) judged: Vec<Property>,
 }
 
@@ -173,7 +173,7 @@ impl Checks {
     }
 
     /// Checks a server's new state. `before` is the one before it, with its record.
-    pub(crate) fn take(
+    pub(crate) fn check(
         &mut self,
         entries: &Entries,
         before: Option<&Moment>,
@@ -183,27 +183,29 @@ impl Checks {
         if now.starts {
             self.starts.insert(now.server, now.record);
         }
+
         if let Some(term) = proof.leads {
-            self.one_leader(now, term, basis);
+            self.check_election_safety(now, term, basis);
         }
         if let Some(term) = proof.vote {
-            self.one_vote(now, term);
+            self.check_one_vote(now, term);
         }
+
         let old = before.map_or(State::UNKNOWN, |before| before.state);
-        self.never_falls(&old, now, proof);
+        self.check_monotonicity(&old, now, proof);
         if self.is_paxos {
             return;
         }
         let Some(log) = proof.log else { return };
         if let Some(source) = proof.leader_log {
-            self.only_appends(entries, (&old, source), now);
+            self.check_append_only(entries, (&old, source), now);
         }
-        self.logs_match(entries, &old, now);
-        self.one_history(entries, &old, (now, log));
-        self.leader_has_all(entries, &old, (now, log));
+        self.check_log_matching(entries, &old, now);
+        self.check_state_machine_safety(entries, &old, (now, log));
+        self.check_leader_completeness(entries, &old, (now, log));
     }
 
-    fn judge(&mut self, property: Property) {
+    fn mark_checked(&mut self, property: Property) {
         if !self.judged.contains(&property) {
             self.judged.push(property);
         }
@@ -220,7 +222,7 @@ impl Checks {
     ) {
         let server = now.server;
         let term = now.state.term;
-        let (mut all, mut assumptions): (Vec<Evidence>, Vec<_>) = Default::default();
+        let mut all: Vec<Evidence> = Vec::new();
         let stated = sources.iter().map(|(source, fact)| (source.record, *fact));
         for (record, fact) in evidence.iter().copied().flatten().chain(stated) {
             if all.iter().all(|known| known.record != record) {
@@ -228,9 +230,14 @@ impl Checks {
             }
         }
         ascend(&mut all, |evidence| evidence.record);
-        for it in sources.iter().flat_map(|(source, _)| source.assumptions()) {
-            assumptions.extend((!assumptions.contains(&it)).then_some(it));
+
+        let mut assumptions = Vec::new();
+        for assumption in sources.iter().flat_map(|(source, _)| source.assumptions()) {
+            if !assumptions.contains(&assumption) {
+                assumptions.push(assumption);
+            }
         }
+
         let violation = Violation { property, server, other, term, index };
         self.found
             .push(Suspect { broken: Broken { violation, evidence: all, cause }, assumptions });
@@ -239,7 +246,10 @@ impl Checks {
     /// Returns the first leader or vote of a term. A certain one replaces one that needs an assumption.
     fn first(&mut self, key: (Option<NodeId>, Term), new: First) -> First {
         let place = *self.places.entry(key).or_insert(self.firsts.len());
-        self.firsts.extend((place == self.firsts.len()).then_some(new));
+        if place == self.firsts.len() {
+            self.firsts.push(new);
+        }
+
         let first = &mut self.firsts[place];
         if first.term.assumptions().next().is_some() && first.server == new.server {
             return core::mem::replace(first, new);
@@ -253,10 +263,11 @@ impl Checks {
         (from < start && start < to).then_some((start, Fact::Starts))
     }
 
-    fn one_leader(&mut self, now: &Moment, term: Support, basis: Basis) {
-        self.judge(Property::ElectionSafety);
+    fn check_election_safety(&mut self, now: &Moment, term: Support, basis: Basis) {
+        self.mark_checked(Property::ElectionSafety);
         let first = self
             .first((None, now.state.term), First { server: now.server, record: now.record, term });
+
         // A server that forgot its term can win the same election twice.
         let start = self.start_between(now.server, first.record, now.record);
         let start =
@@ -265,39 +276,41 @@ impl Checks {
             let about = (Property::ElectionSafety, Some(first.server), Index(0));
             let evidence =
                 [Some((first.record, Fact::Leads)), start, Some((now.record, Fact::Leads))];
-            let sources = [first.term, term].map(|it| (it, Fact::InTerm(now.state.term)));
+            let sources = [first.term, term].map(|source| (source, Fact::InTerm(now.state.term)));
             self.report(now, about, &evidence, &sources, start.map(|_| Cause::NotOnDisk));
         }
     }
 
-    fn one_vote(&mut self, now: &Moment, term: Support) {
+    fn check_one_vote(&mut self, now: &Moment, term: Support) {
         let Some(vote) = now.state.vote else { return };
-        self.judge(Property::OneVotePerTerm);
+        self.mark_checked(Property::OneVotePerTerm);
         let key = (Some(now.server), now.state.term);
         let first = self.first(key, First { server: vote, record: now.record, term });
         if first.server == vote {
             return;
         }
+
         let fact_of = |vote| if vote == now.server { Fact::Stands } else { Fact::VotesFor(vote) };
         let start = self.start_between(now.server, first.record, now.record);
         let cause = if start.is_some() { Cause::NotOnDisk } else { Cause::ForgotVote };
         let evidence =
             [Some((first.record, fact_of(first.server))), start, Some((now.record, fact_of(vote)))];
-        let sources = [first.term, term].map(|it| (it, Fact::InTerm(now.state.term)));
+        let sources = [first.term, term].map(|source| (source, Fact::InTerm(now.state.term)));
         let about = (Property::OneVotePerTerm, Some(first.server), Index(0));
         self.report(now, about, &evidence, &sources, Some(cause));
     }
 
-    fn never_falls(&mut self, old: &State, now: &Moment, proof: &Proof) {
+    fn check_monotonicity(&mut self, old: &State, now: &Moment, proof: &Proof) {
         let new = &now.state;
         if let Some((term, source)) = proof.term {
-            self.judge(Property::TermNeverFalls);
+            self.mark_checked(Property::TermNeverFalls);
             if new.term < term {
                 let evidence = [Some((now.record, Fact::InTerm(new.term)))];
                 let about = (Property::TermNeverFalls, None, Index(0));
                 self.report(now, about, &evidence, &[(source, Fact::InTerm(term))], None);
             }
         }
+
         let indexes = [
             (old.commit, new.commit, Fact::Commits as fn(Index) -> Fact),
             (old.applied, new.applied, Fact::Applies),
@@ -307,7 +320,7 @@ impl Checks {
                 continue;
             }
             let Some(source) = source else { continue };
-            self.judge(Property::CommitNeverFalls);
+            self.mark_checked(Property::CommitNeverFalls);
             if new < old {
                 let evidence = [Some((now.record, fact(new)))];
                 let about = (Property::CommitNeverFalls, None, new);
@@ -316,53 +329,71 @@ impl Checks {
         }
     }
 
-    fn only_appends(&mut self, entries: &Entries, (old, source): (&State, Support), now: &Moment) {
+    fn check_append_only(
+        &mut self,
+        entries: &Entries,
+        (old, source): (&State, Support),
+        now: &Moment,
+    ) {
         let new = &now.state;
         let leads = |state: &State| state.standing == RoleKind::Leader;
         if !leads(old) || !leads(new) || old.term != new.term || old.log == Place::EMPTY {
             return;
         }
-        self.judge(Property::LeaderAppendOnly);
+
+        self.mark_checked(Property::LeaderAppendOnly);
         let last = entries.last(old.log);
         if entries.up_to(new.log, last) == old.log {
             return;
         }
+
         let end = entries.last(new.log);
         // A log that became shorter may have been compacted, or printed only in part.
         let is_known = entries.get(old.log).term != Term(0);
-        let index =
-            entries.parting(old.log, new.log).or((end < last && is_known).then(|| end.next()));
+        let index = entries
+            .first_conflict(old.log, new.log)
+            .or((end < last && is_known).then(|| end.next()));
         let Some(index) = index else { return };
-        let evidence = [Some((now.record, held(entries, new.log, index)))];
-        let sources = [(source, held(entries, old.log, index))];
+
+        let evidence = [Some((now.record, entry_fact(entries, new.log, index)))];
+        let sources = [(source, entry_fact(entries, old.log, index))];
         self.report(now, (Property::LeaderAppendOnly, None, index), &evidence, &sources, None);
     }
 
     /// New entries are compared with the first that had their index and term. The violation has that index,
     /// and the evidence has the index at which the logs differ.
-    fn logs_match(&mut self, entries: &Entries, old: &State, now: &Moment) {
+    fn check_log_matching(&mut self, entries: &Entries, old: &State, now: &Moment) {
         let log = now.state.log;
         if log == old.log || log == Place::EMPTY {
             return;
         }
-        self.judge(Property::LogMatching);
-        let divergence = entries.parting(old.log, log);
+
+        self.mark_checked(Property::LogMatching);
+        let divergence = entries.first_conflict(old.log, log);
         let shared = divergence.map_or(entries.last(old.log), |index| Index(index.0 - 1));
         let Some((first, other)) = entries.other(log, shared) else { return };
-        let Some(index) = entries.parting(first, other) else { return };
+        let Some(index) = entries.first_conflict(first, other) else { return };
+
         let (server, record) = entries.get(first).holder;
         let terms =
             [first, log].map(|log| entries.at(log, index).map(|entry| entries.get(entry).term));
-        let evidence =
-            [(record, held(entries, first, index)), (now.record, held(entries, log, index))]
-                .map(Some);
+        let evidence = [
+            (record, entry_fact(entries, first, index)),
+            (now.record, entry_fact(entries, log, index)),
+        ]
+        .map(Some);
         let cause = if terms[0] != terms[1] { Some(Cause::WrongTruncation) } else { None };
         let about = (Property::LogMatching, server, entries.last(other));
         self.report(now, about, &evidence, &[], cause);
     }
 
     /// Two servers never commit different entries at one index.
-    fn one_history(&mut self, entries: &Entries, old: &State, (now, log): (&Moment, Support)) {
+    fn check_state_machine_safety(
+        &mut self,
+        entries: &Entries,
+        old: &State,
+        (now, log): (&Moment, Support),
+    ) {
         let state = &now.state;
         let known = entries.last(state.log);
         let commit = state.commit.max(state.applied).min(known);
@@ -370,18 +401,25 @@ impl Checks {
             return;
         }
         let Some(entry) = entries.at(state.log, commit) else { return };
-        self.judge(Property::StateMachineSafety);
+
+        self.mark_checked(Property::StateMachineSafety);
         let both = commit.min(Index(self.committed.len() as u64));
         if let Some(theirs) = both.0.checked_sub(1).map(|place| self.committed[place as usize]) {
             let ours = entries.up_to(entry, both);
-            let divergence =
-                if theirs.entry != ours { entries.parting(theirs.entry, ours) } else { None };
+            let divergence = if theirs.entry != ours {
+                entries.first_conflict(theirs.entry, ours)
+            } else {
+                None
+            };
             if let Some(index) = divergence {
                 let first = self.committed[index.0 as usize - 1];
-                let theirs = held(entries, first.entry, index);
-                let ours = held(entries, state.log, index);
-                let line = |record, log: Support, held| {
-                    Some((record, if log.record == record { held } else { Fact::Commits(index) }))
+                let theirs = entry_fact(entries, first.entry, index);
+                let ours = entry_fact(entries, state.log, index);
+                let line = |record, log: Support, entry_fact| {
+                    Some((
+                        record,
+                        if log.record == record { entry_fact } else { Fact::Commits(index) },
+                    ))
                 };
                 let evidence = [line(first.record, first.log, theirs), line(now.record, log, ours)];
                 let about = (Property::StateMachineSafety, Some(first.server), index);
@@ -389,6 +427,7 @@ impl Checks {
                 return;
             }
         }
+
         for index in both.0 + 1..=commit.0 {
             if let Some(entry) = entries.at(state.log, Index(index)) {
                 let term = state.term;
@@ -400,7 +439,7 @@ impl Checks {
     }
 
     /// A new leader has every entry that was committed in an earlier term.
-    fn leader_has_all(
+    fn check_leader_completeness(
         &mut self,
         entries: &Entries,
         old: &State,
@@ -411,17 +450,19 @@ impl Checks {
         if now.state.standing != RoleKind::Leader || !is_new || log == Place::EMPTY {
             return;
         }
+
         let earlier = self.committed.partition_point(|committed| committed.term < now.state.term);
         let Some(last) = earlier.checked_sub(1).map(|last| self.committed[last]) else { return };
-        self.judge(Property::LeaderCompleteness);
+        self.mark_checked(Property::LeaderCompleteness);
         let shared = entries.last(log).min(entries.last(last.entry));
-        let index = entries.parting(log, last.entry);
+        let index = entries.first_conflict(log, last.entry);
         let index = index.or((shared < entries.last(last.entry)).then(|| shared.next()));
         let Some(index) = index else { return };
+
         let lost = self.committed[index.0 as usize - 1];
         let term = entries.get(lost.entry).term;
         let cause = if term < lost.term { Cause::CountedOldTerm } else { Cause::StaleCandidate };
-        let ours = held(entries, log, index);
+        let ours = entry_fact(entries, log, index);
         let leads = if source.record == now.record { ours } else { Fact::Leads };
         let evidence = [(lost.record, Fact::Commits(index)), (now.record, leads)].map(Some);
         let sources = [(lost.log, Fact::Holds(index, term)), (source, ours)];
@@ -431,7 +472,7 @@ impl Checks {
 }
 
 /// The entry of a log at this index, as a fact.
-fn held(entries: &Entries, log: Place, index: Index) -> Fact {
+fn entry_fact(entries: &Entries, log: Place, index: Index) -> Fact {
     match entries.at(log, index) {
         Some(entry) => Fact::Holds(index, entries.get(entry).term),
         None => Fact::Lacks(index),

@@ -90,19 +90,25 @@ impl Doubts {
             is_loose: report.is_loose,
             is_guess: report.origin == Origin::General && !is_complete,
         });
+
         let record = self.witnesses.len() as u64;
         if event.is_boundary {
             self.boundary = record;
         }
-        let is_pause =
-            self.pause.0.replace(event.time).is_some_and(|it| LONG_PAUSE <= event.time - it);
+        let is_pause = self
+            .pause
+            .0
+            .replace(event.time)
+            .is_some_and(|previous| event.time - previous >= LONG_PAUSE);
         if is_pause && report.own_term().is_none_or(|term| term <= first_term(report)) {
             self.pause.1 = record;
         }
+
         let term = self.terms.entry(server, Term::default);
         *term = report.own_term().unwrap_or_default().max(*term);
         let known = self.streams.entry(server, || Some(stream));
         *known = known.filter(|known| *known == stream);
+
         for other in [report.vote.flatten(), report.leader, report.peer].into_iter().flatten() {
             if is_product && other != server && self.links.values().nth(MAX_LINKS).is_none() {
                 self.links.insert((server, other), ());
@@ -112,7 +118,11 @@ impl Doubts {
 
     /// True if a violation needs a free-form line that does not itself state its server and its term.
     pub(crate) fn rests_on_guess(&self, broken: &Broken) -> bool {
-        broken.evidence.iter().filter_map(|it| self.witness(it.record)).any(|it| it.is_guess)
+        broken
+            .evidence
+            .iter()
+            .filter_map(|evidence| self.witness(evidence.record))
+            .any(|witness| witness.is_guess)
     }
 
     fn witness(&self, record: u64) -> Option<Witness> {
@@ -121,41 +131,53 @@ impl Doubts {
 
     /// Returns the assumptions about servers and runs that a violation needs.
     pub(crate) fn assumptions(&self, broken: &Broken) -> Vec<Assumption> {
-        let all: Vec<Witness> =
-            broken.evidence.iter().filter_map(|it| self.witness(it.record)).collect();
+        let witnesses: Vec<Witness> =
+            broken.evidence.iter().filter_map(|evidence| self.witness(evidence.record)).collect();
         let (Some(one), Some(other), Some(first)) =
-            (all.first(), all.last(), broken.evidence.first())
+            (witnesses.first(), witnesses.last(), broken.evidence.first())
         else {
             return Vec::new();
         };
+
         let property = broken.violation.property;
         let term = broken.violation.term;
         let are_rivals = property == Property::ElectionSafety && one.server != other.server;
         let is_early = term <= BOOTSTRAP;
+
         // Two wins of a term are a violation whichever servers won.
-        let is_mixed = |it: &Witness| {
-            it.naming == Naming::File
-                && !(are_rivals && it.is_event)
-                && !(it.is_product && 1 < self.files)
+        let is_mixed = |witness: &Witness| {
+            witness.naming == Naming::File
+                && !(are_rivals && witness.is_event)
+                && !(witness.is_product && self.files > 1)
         };
-        let is_spread = |it: &Witness| self.streams.get(&it.server) == Some(&None);
+
+        let is_spread = |witness: &Witness| self.streams.get(&witness.server) == Some(&None);
         let is_leftover = self.previous.is_some_and(|leader| {
-            let is_old = |it: &Witness| !it.is_event && leader == Some((it.server, term));
+            let is_old =
+                |witness: &Witness| !witness.is_event && leader == Some((witness.server, term));
             let falls = matches!(first.fact, Fact::InTerm(_) | Fact::Commits(_) | Fact::Applies(_));
-            if are_rivals { all.iter().any(is_old) } else { falls && first.record <= LEFTOVERS }
+            if are_rivals {
+                witnesses.iter().any(is_old)
+            } else {
+                falls && first.record <= LEFTOVERS
+            }
         });
         let may_be_two = first.record < self.boundary
             || first.record < self.pause.1 && is_early
-            || one.stream != other.stream && all.iter().any(is_spread)
+            || one.stream != other.stream && witnesses.iter().any(is_spread)
             || are_rivals && one.is_product && self.are_strangers(one, other, term)
             || is_leftover;
+
         let needs = [
             (may_be_two, Assumption::OneRun),
-            (all.iter().any(is_mixed), Assumption::ServerPerFile),
-            (all.iter().any(|it| it.naming == Naming::Word), Assumption::Names),
-            (all.iter().any(|it| it.is_loose), Assumption::Wording),
+            (witnesses.iter().any(is_mixed), Assumption::ServerPerFile),
+            (witnesses.iter().any(|witness| witness.naming == Naming::Word), Assumption::Names),
+            (witnesses.iter().any(|witness| witness.is_loose), Assumption::Wording),
         ];
-        needs.into_iter().filter_map(|(is_needed, it)| is_needed.then_some(it)).collect()
+        needs
+            .into_iter()
+            .filter_map(|(is_needed, assumption)| is_needed.then_some(assumption))
+            .collect()
     }
 
     /// True if two servers seem to be in different clusters: no chain of mentions connects them, although
@@ -163,28 +185,38 @@ impl Doubts {
     fn are_strangers(&self, one: &Witness, other: &Witness, term: Term) -> bool {
         let are_apart = one.writer != other.writer || self.terms.values().count() == 2;
         let (one, other) = (one.server, other.server);
-        let known = |from: Slot| {
-            let mut all = Vec::from([from]);
-            let mut next = 0;
-            while let Some(server) = all.get(next).copied() {
-                for ((a, b), ()) in
-                    self.links.iter().filter(|((a, b), ())| *a == server || *b == server)
-                {
-                    let peer = if *a == server { *b } else { *a };
-                    all.extend((!all.contains(&peer)).then_some(peer));
-                }
-                next += 1;
-            }
-            all
-        };
-        let ours = known(one);
+
+        let ours = self.connected(one);
         // A bootstrap has several lines: at least a follower's or a candidate's, and the leader's.
         let has_history = |server: Slot| {
-            self.witnesses.iter().take(1_000).filter(|it| it.server == server).nth(1).is_some()
+            self.witnesses
+                .iter()
+                .take(1_000)
+                .filter(|witness| witness.server == server)
+                .nth(1)
+                .is_some()
         };
         // A server that is its own cluster wins without anybody else entering its term.
-        let are_alone = are_apart && self.terms.values().filter(|it| term <= **it).count() == 2;
+        let are_alone =
+            are_apart && self.terms.values().filter(|highest| term <= **highest).count() == 2;
         let are_new = term <= BOOTSTRAP && are_alone && has_history(one) && has_history(other);
-        !ours.contains(&other) && (are_new || 1 < ours.len() && 1 < known(other).len())
+        !ours.contains(&other) && (are_new || ours.len() > 1 && self.connected(other).len() > 1)
+    }
+
+    /// A server, and all that a chain of mentions connects it to.
+    fn connected(&self, from: Slot) -> Vec<Slot> {
+        let mut reached = Vec::from([from]);
+        let mut next = 0;
+
+        while let Some(server) = reached.get(next).copied() {
+            for (&(one, other), ()) in self.links.iter() {
+                let peer = if one == server { other } else { one };
+                if (one == server || other == server) && !reached.contains(&peer) {
+                    reached.push(peer);
+                }
+            }
+            next += 1;
+        }
+        reached
     }
 }

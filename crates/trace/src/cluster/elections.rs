@@ -43,6 +43,7 @@ impl Elections {
         if !is_announcement && !is_stated && !expires {
             return false;
         }
+
         let attempt = self.0.entry(now.server, Attempt::default);
         attempt.has_expired |= expires;
         let is_new = if is_announcement {
@@ -53,6 +54,7 @@ impl Elections {
         if !is_new {
             return false;
         }
+
         let is_same = attempt.counted.is_some_and(|(time, was_announcement)| {
             was_announcement != is_announcement && now.time.0 <= time.0 + NEAR
         });
@@ -66,15 +68,18 @@ impl Attempt {
         let has_term = report.own_term().is_some();
         let had_term = !core::mem::replace(&mut self.lacks_term, !has_term);
         let is_event = report.basis == Basis::Event;
-        core::mem::take(&mut self.has_expired)
-            || match (old.standing, new.standing) {
-                (RoleKind::PreCandidate, RoleKind::Candidate) => false,
-                (RoleKind::PreCandidate, _) => is_event,
-                (RoleKind::Candidate, RoleKind::Candidate) if has_term => {
-                    had_term && old.term < new.term
-                }
-                (RoleKind::Candidate, RoleKind::Candidate) => is_event,
-                _ => true,
+        if core::mem::take(&mut self.has_expired) {
+            return true;
+        }
+
+        match (old.standing, new.standing) {
+            (RoleKind::PreCandidate, RoleKind::Candidate) => false,
+            (RoleKind::PreCandidate, _) => is_event,
+            (RoleKind::Candidate, RoleKind::Candidate) if has_term => {
+                had_term && old.term < new.term
             }
+            (RoleKind::Candidate, RoleKind::Candidate) => is_event,
+            _ => true,
+        }
     }
 }

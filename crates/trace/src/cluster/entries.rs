@@ -1,14 +1,14 @@
-//! The entries of all logs, each once.
+//! The entries of all logs, stored once each.
 //!
-//! An entry knows the one before it. So a log is the place of its last entry: a log of any length is
-//! copied in no time, and two logs that share their beginning share its entries.
+//! Each entry points to its predecessor, so a log is identified by its last entry. Copying a log takes constant
+//! time, and logs with a common prefix share its entries.
 
 use alloc::vec::Vec;
 use core::ops::Range;
 use raft::{Index, NodeId, Term};
 use sim::Sorted;
 
-/// The place of an entry; as a log, the place of its last one.
+/// The position of a stored entry. It also identifies the log that ends with this entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place(u32);
 
@@ -27,8 +27,8 @@ pub(crate) struct Written {
     /// The server that had it first, and its record.
     pub(crate) holder: Holder,
     before: Place,
-    /// An entry much further before, to find an old one in few steps.
-    far: Place,
+    /// A skip pointer to a much earlier entry.
+    skip: Place,
 }
 
 /// A server, and one of its records.
@@ -52,8 +52,8 @@ impl Entries {
     pub(crate) fn new() -> Self {
         let holder = (None, 0);
         let before = Place::EMPTY;
-        let far = Place::EMPTY;
-        let none = Written { index: Index(0), term: Term(0), command: 0..0, holder, before, far };
+        let skip = Place::EMPTY;
+        let none = Written { index: Index(0), term: Term(0), command: 0..0, holder, before, skip };
         Self {
             all: Vec::from([none]),
             first: Sorted::new(),
@@ -76,8 +76,8 @@ impl Entries {
     pub(crate) fn up_to(&self, log: Place, index: Index) -> Place {
         let mut here = log;
         while index < self.last(here) {
-            let far = self.get(here).far;
-            here = if index <= self.last(far) { far } else { self.get(here).before };
+            let skip = self.get(here).skip;
+            here = if index <= self.last(skip) { skip } else { self.get(here).before };
         }
         here
     }
@@ -90,9 +90,10 @@ impl Entries {
 
     /// The first index at which two logs differ, up to the end of the shorter; none if they do not, or
     /// if one of them is not known there.
-    pub(crate) fn parting(&self, one: Place, other: Place) -> Option<Index> {
+    pub(crate) fn first_conflict(&self, one: Place, other: Place) -> Option<Index> {
         let index = self.first_difference(one, other)?;
-        let is_known = |log| self.at(log, index).is_some_and(|it| Term(0) < self.get(it).term);
+        let is_known =
+            |log| self.at(log, index).is_some_and(|entry| Term(0) < self.get(entry).term);
         (is_known(one) && is_known(other)).then_some(index)
     }
 
@@ -102,17 +103,17 @@ impl Entries {
         let mut divergence = None;
         while one != other {
             divergence = Some(self.last(one));
-            // Entries of the same index skip as many, so both come to the same index again.
+            // Skip pointers depend only on the index, so both logs stay at the same index.
             let ours = self.get(one);
             let theirs = self.get(other);
-            let is_beyond = ours.far == theirs.far;
+            let is_beyond = ours.skip == theirs.skip;
             (one, other) =
-                if is_beyond { (ours.before, theirs.before) } else { (ours.far, theirs.far) };
+                if is_beyond { (ours.before, theirs.before) } else { (ours.skip, theirs.skip) };
         }
         divergence
     }
 
-    /// The log with one more entry. `text` is what the commands are written in.
+    /// Returns the log with one more entry. `command` is a range of `text`.
     pub(crate) fn append(
         &mut self,
         log: Place,
@@ -123,22 +124,24 @@ impl Entries {
         let index = self.last(log).next();
         let describe =
             |range: &Range<u32>| text.get(range.start as usize..range.end as usize).unwrap_or("");
-        let is_it = |place: &Place| {
-            let it = self.get(*place);
-            it.before == log && describe(&it.command) == describe(&command)
+        let is_same_entry = |place: &Place| {
+            let entry = self.get(*place);
+            entry.before == log && describe(&entry.command) == describe(&command)
         };
+
         let first = self.first.get(&(index, term)).copied();
-        if let Some(known) = first.filter(is_it) {
+        if let Some(known) = first.filter(is_same_entry) {
             return known;
         }
         let others = self.others.get(&(log, term));
-        if let Some(known) = others.and_then(|others| others.iter().copied().find(is_it)) {
+        if let Some(known) = others.and_then(|others| others.iter().copied().find(is_same_entry)) {
             return known;
         }
+
         let place = Place(self.all.len() as u32);
-        let far = self.far(log);
+        let skip = self.skip(log);
         let holder = self.holder;
-        self.all.push(Written { index, term, command, holder, before: log, far });
+        self.all.push(Written { index, term, command, holder, before: log, skip });
         if first.is_none() {
             self.first.insert((index, term), place);
         } else {
@@ -147,8 +150,8 @@ impl Entries {
         place
     }
 
-    /// The same; but where the entries before are not known, the log is the one of a server that has
-    /// this entry and knows them: equal entries have equal ones before them.
+    /// Like `append`, but if the preceding entries are unknown, adopts those of a server that has the same
+    /// entry (Log Matching).
     pub(crate) fn append_or_adopt(
         &mut self,
         log: Place,
@@ -170,22 +173,22 @@ impl Entries {
     pub(crate) fn other(&self, log: Place, shared: Index) -> Option<(Place, Place)> {
         let mut here = log;
         while !self.others.is_empty() && shared < self.last(here) {
-            let it = self.get(here);
-            let first = self.first(it.index, it.term).filter(|first| *first != here);
+            let entry = self.get(here);
+            let first = self.first(entry.index, entry.term).filter(|first| *first != here);
             if let Some(first) = first {
                 return Some((first, here));
             }
-            here = it.before;
+            here = entry.before;
         }
         None
     }
 
-    /// Skips as long as the two before it together, if those are equally long: so an entry among a
+    /// The skip pointer of the entry after `before`. Two skips of equal length merge into one, so an entry among a
     /// million is found in about forty steps.
-    fn far(&self, before: Place) -> Place {
-        let near = self.get(before).far;
+    fn skip(&self, before: Place) -> Place {
+        let near = self.get(before).skip;
         let length = |from: Place, to: Place| self.last(from).0 - self.last(to).0;
-        let farther = self.get(near).far;
+        let farther = self.get(near).skip;
         if length(before, near) == length(near, farther) { farther } else { before }
     }
 }
@@ -210,7 +213,7 @@ mod tests {
         assert_eq!(entries.at(long, Index(10_001)), None);
         let (mut here, mut steps) = (long, 0);
         while here != Place::EMPTY {
-            (here, steps) = (entries.get(here).far, steps + 1);
+            (here, steps) = (entries.get(here).skip, steps + 1);
         }
         assert!(steps < 30, "{steps}");
     }
@@ -223,7 +226,7 @@ mod tests {
             let one = log(&mut entries, shared, &alloc::vec![2; ours]);
             let other = log(&mut entries, shared, &alloc::vec![3; theirs]);
             let parts = (0 < ours && 0 < theirs).then_some(Index(101));
-            assert_eq!(entries.parting(one, other), parts, "{ours} {theirs}");
+            assert_eq!(entries.first_conflict(one, other), parts, "{ours} {theirs}");
             assert_eq!(log(&mut entries, shared, &alloc::vec![2; ours]), one);
         }
     }
@@ -237,6 +240,6 @@ mod tests {
         assert_ne!(one, other);
         assert_eq!(entries.append(Place::EMPTY, Term(1), 8..11, text), one);
         assert_eq!(entries.append(Place::EMPTY, Term(1), 4..7, text), other);
-        assert_eq!(entries.parting(one, other), Some(Index(1)));
+        assert_eq!(entries.first_conflict(one, other), Some(Index(1)));
     }
 }

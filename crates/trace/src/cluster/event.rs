@@ -30,7 +30,7 @@ impl Event {
     }
 }
 
-/// The most by which a clock is set back, in microseconds. What is older is another file.
+/// The largest step back of a clock, in microseconds. An older line is taken to come from another file.
 const SET_BACK: i64 = 60_000_000;
 /// The fewest lines between two steps back of a clock, on average.
 pub(crate) const FEWEST_BETWEEN: usize = 6;
@@ -49,6 +49,7 @@ pub(crate) fn merge(events: &mut [Event], reader: &Reader, is_timeless: bool) {
             *rank = term.max(*rank);
             event.rank = *rank;
         }
+
         if is_timeless {
             for event in events.iter_mut() {
                 event.time = 0;
@@ -59,6 +60,7 @@ pub(crate) fn merge(events: &mut [Event], reader: &Reader, is_timeless: bool) {
             }
         }
     }
+
     if !events.is_sorted_by_key(|event| event.time) {
         keep_own_order(events, reader);
     }
@@ -75,6 +77,7 @@ fn keep_own_order(events: &mut [Event], reader: &Reader) {
     let mut clocks: Sorted<(u32, Option<Slot>), (i64, i64)> = Sorted::new();
     let mut changes = Vec::new();
     let mut steps = 0;
+
     for (place, event) in events.iter().enumerate() {
         let report = &reader.reports[event.place as usize];
         let (last, latest) =
@@ -88,6 +91,7 @@ fn keep_own_order(events: &mut [Event], reader: &Reader) {
         }
         *last = event.time;
     }
+
     // Lines that are in no order at all are sorted by their timestamps.
     if steps * FEWEST_BETWEEN <= events.len().max(FEWEST_BETWEEN) {
         for (place, time) in changes {

@@ -86,6 +86,7 @@ impl Finding {
             self.quote = quote;
             self.window.clear();
         }
+
         self.count += 1;
         self.last = quote;
         self.is_over = false;
@@ -94,7 +95,7 @@ impl Finding {
     }
 
     fn slide(&mut self, now: Time) {
-        while self.window.pop_front_if(|it| it.time.0 + BEFORE < now.0).is_some() {}
+        while self.window.pop_front_if(|quote| quote.time.0 + BEFORE < now.0).is_some() {}
     }
 
     /// Drops the lines that are too old for a period that starts now. True if the finding still counts.
@@ -104,6 +105,7 @@ impl Finding {
         if self.symptom == Symptom::Unreachable {
             return !self.is_over && (self.is_lasting || !self.window.is_empty());
         }
+
         let Some(first) = self.window.front() else { return false };
         self.quote = *first;
         self.count = self.window.len() as u32;
@@ -138,7 +140,7 @@ impl Finding {
 
     /// True if the peer is unreachable, or has left several vote requests without an answer.
     pub(crate) fn is_unanswered(&self) -> bool {
-        self.is_failure() || self.symptom == Symptom::Asked && 1 < self.count
+        self.is_failure() || self.symptom == Symptom::Asked && self.count > 1
     }
 
     /// True if the peer is still unreachable, as far as the lines say.
@@ -150,15 +152,15 @@ impl Finding {
 
 /// Ends the failures to reach a server: those of one reporter, or of all.
 pub(super) fn end_failures(findings: &mut [Finding], peer: &str, reporter: Option<NodeId>) {
-    for it in findings.iter_mut().filter(|it| it.is_failure()) {
-        it.is_over =
-            it.peer.as_deref() == Some(peer) && (reporter.is_none() || it.server == reporter);
+    for finding in findings.iter_mut().filter(|finding| finding.is_failure()) {
+        finding.is_over = finding.peer.as_deref() == Some(peer)
+            && (reporter.is_none() || finding.server == reporter);
     }
 }
 
 /// Drops the unanswered vote requests of a server that has won. A leader does not log the answers that come later.
 pub(super) fn end_requests(findings: &mut Vec<Finding>, winner: NodeId) {
-    findings.retain(|it| it.symptom != Symptom::Asked || it.server != Some(winner));
+    findings.retain(|finding| finding.symptom != Symptom::Asked || finding.server != Some(winner));
 }
 
 impl Statement<'_> {
@@ -166,38 +168,45 @@ impl Statement<'_> {
     pub(crate) fn add_to(&self, findings: &mut Vec<Finding>, scope: Scope) {
         let is_lasting = self.symptom == Symptom::Disconnected;
         let symptom = if is_lasting { Symptom::Unreachable } else { self.symptom };
-        let is_own =
-            |it: &Finding| it.server == self.server && it.reporter.as_deref() == self.reporter;
-        let is_pair = |it: &Finding| is_own(it) && it.peer.as_deref() == self.peer;
+        let is_own = |finding: &Finding| {
+            finding.server == self.server && finding.reporter.as_deref() == self.reporter
+        };
+        let is_pair = |finding: &Finding| is_own(finding) && finding.peer.as_deref() == self.peer;
+
         // A server that shuts down closes its connections, which says nothing about its peers.
-        if let Some(stop) = findings.iter_mut().find(|it| it.symptom == Symptom::Stop && is_own(it))
+        if let Some(stop) =
+            findings.iter_mut().find(|finding| finding.symptom == Symptom::Stop && is_own(finding))
         {
             stop.is_over |= symptom == Symptom::Start;
             if symptom == Symptom::Unreachable && !stop.is_over {
                 return;
             }
         }
+
         if let (Symptom::Start, Some(name)) = (symptom, self.reporter) {
             end_failures(findings, name, None);
         }
         if symptom.is_answer() {
-            findings.retain(|it| !(it.symptom == Symptom::Asked && is_pair(it)));
+            findings.retain(|finding| !(finding.symptom == Symptom::Asked && is_pair(finding)));
         }
         if symptom.is_answer() || symptom == Symptom::Reachable {
-            let failures = findings.iter_mut().filter(|it| it.is_failure() && is_pair(it));
-            for it in failures {
-                it.is_over = true;
+            let failures =
+                findings.iter_mut().filter(|finding| finding.is_failure() && is_pair(finding));
+            for finding in failures {
+                finding.is_over = true;
             }
         }
         // A leader that replicates to a candidate has won it back.
         if symptom == Symptom::Reachable && scope == Scope::Log && self.peer.is_some() {
-            for refusal in findings.iter_mut().filter(|it| it.refused() == self.peer) {
+            for refusal in findings.iter_mut().filter(|finding| finding.refused() == self.peer) {
                 refusal.is_over = true;
             }
         }
 
-        let is_same = |it: &&mut Finding| {
-            it.symptom == symptom && is_pair(it) && it.leader.as_deref() == self.leader
+        let is_same = |finding: &&mut Finding| {
+            finding.symptom == symptom
+                && is_pair(finding)
+                && finding.leader.as_deref() == self.leader
         };
         if let Some(known) = findings.iter_mut().find(is_same) {
             let lasting_error = if known.is_over { None } else { known.error };

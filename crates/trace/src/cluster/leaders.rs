@@ -53,16 +53,16 @@ impl Leaders {
     /// if the line reports an election, and not only a state.
     pub(crate) fn claim(
         &mut self,
-        all: &mut Vec<Leadership>,
+        leaderships: &mut Vec<Leadership>,
         (name, now): (&str, &Moment),
         (term, is_win): (Option<Term>, bool),
     ) -> usize {
         if let Some(place) = self.of_server.get(&now.server).copied() {
             // A win without a term is a new leadership if another server has won in between.
-            let is_again = is_win && place + 1 < all.len();
-            match (all[place].term, term) {
+            let is_again = is_win && place + 1 < leaderships.len();
+            match (leaderships[place].term, term) {
                 (None, Some(term)) if !is_again => {
-                    all[place].term = Some(term);
+                    leaderships[place].term = Some(term);
                     self.by_term.entry((None, term)).or_insert(place);
                     return place;
                 }
@@ -71,21 +71,28 @@ impl Leaders {
                 _ => {}
             }
         }
-        let is_near =
-            self.last.is_some_and(|(by, time)| by != now.server && now.time.0 - time.0 < NEAR);
-        let is_it = |it: &Leadership| it.server == name || it.term.is_none() && is_near;
+
+        let is_near = self
+            .last
+            .is_some_and(|(reporter, time)| reporter != now.server && now.time.0 - time.0 < NEAR);
+        let is_same_leader =
+            |known: &Leadership| known.server == name || known.term.is_none() && is_near;
         let heard = match term {
             Some(term) => self.of_term(term),
-            None => all.last().filter(|it| is_it(it)).map(|_| all.len() - 1),
+            None => leaderships
+                .last()
+                .filter(|known| is_same_leader(known))
+                .map(|_| leaderships.len() - 1),
         };
+
         let own = Leadership { term, server: name.into(), record: now.record };
         let place = match heard.filter(|place| self.is_heard[*place]) {
             Some(place) => {
-                all[place] = Leadership { term: term.or(all[place].term), ..own };
+                leaderships[place] = Leadership { term: term.or(leaderships[place].term), ..own };
                 self.is_heard[place] = false;
                 place
             }
-            None => self.add(all, own, now, false),
+            None => self.add(leaderships, own, now, false),
         };
         self.of_server.insert(now.server, place);
         place
@@ -94,36 +101,47 @@ impl Leaders {
     /// Notes that a server names its leader, and returns the position of that leadership if it is certain.
     pub(crate) fn record_named_leader(
         &mut self,
-        all: &mut Vec<Leadership>,
+        leaderships: &mut Vec<Leadership>,
         (name, now): (&str, &Moment),
         term: Option<Term>,
     ) -> Option<usize> {
-        let last = all.len().checked_sub(1);
+        let last = leaderships.len().checked_sub(1);
         // A term has a second leader after a violation.
-        if all.last().is_some_and(|it| it.server == name && it.term == term) {
+        if leaderships.last().is_some_and(|known| known.server == name && known.term == term) {
             return last;
         }
         if let Some(known) = term.and_then(|term| self.of_term(term)) {
             return Some(known);
         }
-        let is_same = |it: &Leadership| it.server == name && (it.term.is_none() || term.is_none());
-        if all.last().is_some_and(is_same) {
+
+        let is_same =
+            |known: &Leadership| known.server == name && (known.term.is_none() || term.is_none());
+        if leaderships.last().is_some_and(is_same) {
             return last;
         }
+
         // A leader that has its own lines may be known under another name there.
         if term.is_none()
-            && self.of_server.iter().any(|(id, it)| *id != now.server && Some(*it) == last)
+            && self
+                .of_server
+                .iter()
+                .any(|(id, position)| *id != now.server && Some(*position) == last)
         {
             return None;
         }
-        Some(self.add(all, Leadership { term, server: name.into(), record: now.record }, now, true))
+        Some(self.add(
+            leaderships,
+            Leadership { term, server: name.into(), record: now.record },
+            now,
+            true,
+        ))
     }
 
     /// Notes that a server announces a leader, perhaps by a name that no other line uses. Returns the position of
     /// the leadership, unless the line may be about one that is known under another name.
     pub(crate) fn announce(
         &mut self,
-        all: &mut Vec<Leadership>,
+        leaderships: &mut Vec<Leadership>,
         (name, now): (&str, &Moment),
         lacks_leader: bool,
     ) -> Option<usize> {
@@ -131,15 +149,17 @@ impl Leaders {
         if now.state.standing == RoleKind::Leader {
             return None;
         }
+
         let is_echo = self.last.is_some_and(|(_, time)| now.time.0 < time.0 + NEAR)
-            && all.last().map(|it| &it.server) != previous.as_ref();
-        let is_known = all.last().is_some_and(|it| it.server == name);
-        if !is_echo && !is_known && previous.as_ref().is_some_and(|it| it != name) {
+            && leaderships.last().map(|known| &known.server) != previous.as_ref();
+        let is_known = leaderships.last().is_some_and(|known| known.server == name);
+        if !is_echo && !is_known && previous.as_ref().is_some_and(|earlier| earlier != name) {
             let new = Leadership { term: None, server: name.into(), record: now.record };
-            return Some(self.add(all, new, now, true));
+            return Some(self.add(leaderships, new, now, true));
         }
+
         let counts = lacks_leader || !is_echo && previous.is_none();
-        counts.then(|| self.record_named_leader(all, (name, now), None))?
+        if counts { self.record_named_leader(leaderships, (name, now), None) } else { None }
     }
 
     /// The position of the first leadership of a term.
@@ -151,17 +171,17 @@ impl Leaders {
 
     fn add(
         &mut self,
-        all: &mut Vec<Leadership>,
+        leaderships: &mut Vec<Leadership>,
         new: Leadership,
         now: &Moment,
         is_heard: bool,
     ) -> usize {
         if let Some(term) = new.term {
-            self.by_term.entry((None, term)).or_insert(all.len());
+            self.by_term.entry((None, term)).or_insert(leaderships.len());
         }
         self.last = Some((now.server, now.time));
         self.is_heard.push(is_heard);
-        all.push(new);
-        all.len() - 1
+        leaderships.push(new);
+        leaderships.len() - 1
     }
 }

@@ -1,4 +1,4 @@
-//! The entries that a line says its server has.
+//! Parses the log entries that a line lists.
 
 use crate::cluster::entries::{Entries, Place};
 use crate::text::field::Field;
@@ -9,7 +9,7 @@ use raft::{Index, Term};
 /// The longest stretch of entries that may be missing before those that a line names.
 const MAX_MISSING: u64 = 100_000;
 
-/// A server's log, and the text that said it last.
+/// A server's log, and the text that last listed it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownLog {
     pub(crate) place: Place,
@@ -26,8 +26,8 @@ struct Element {
 }
 
 impl KnownLog {
-    /// Takes in the entries at `range` in the text, the first of which has the index `from`. None if
-    /// the text gives only their number, which is returned.
+    /// Reads the entries at `range` in the text, the first of which has the index `from`. If the text gives only
+    /// their number, returns that.
     pub(crate) fn take(
         &mut self,
         entries: &mut Entries,
@@ -36,26 +36,29 @@ impl KnownLog {
         from: Option<Index>,
     ) -> Option<Index> {
         let slice = |range: &Range<u32>| &text[range.start as usize..range.end as usize];
-        let sentence = slice(range);
-        if let Some(count) = Value(sentence).number() {
+        let listed = slice(range);
+        if let Some(count) = Value(listed).number() {
             return Some(Index(count));
         }
-        // Programs that print the whole log print mostly what they printed before.
+
+        // A program that prints its whole log mostly repeats itself, so only the new suffix is parsed.
         let before = self.whole.as_ref().and_then(|range| slice(range).strip_suffix(']'));
-        let goes_on = |before: &&str| {
-            let rest = if 1 < before.len() && from.is_none() {
-                sentence.strip_prefix(*before)
+        let continues = |before: &&str| {
+            let rest = if before.len() > 1 && from.is_none() {
+                listed.strip_prefix(*before)
             } else {
                 None
             };
             rest.is_some_and(|rest| rest.trim_start().starts_with([',', ']']))
         };
-        let same = before.map(str::trim_end).filter(goes_on);
+        let same = before.map(str::trim_end).filter(continues);
+
         let (rest, mut log) = match same {
             Some(before) => (range.start as usize + before.len(), Some(self.place)),
             None => (range.start as usize + 1, None),
         };
         let rest = text[rest..range.end as usize].trim_start_matches([',', ' ']);
+
         let mut is_first = same.is_none();
         for value in elements(rest) {
             let element = Element::of(value, text);
@@ -71,6 +74,7 @@ impl KnownLog {
             let Some(here) = log else { break };
             log = Some(entries.append_or_adopt(here, element.term, element.command, text));
         }
+
         // An empty log, or nothing from an index on.
         if is_first {
             log = self.before(entries, from.unwrap_or(Index(1)));
@@ -84,9 +88,10 @@ impl KnownLog {
     fn before(&self, entries: &mut Entries, first: Index) -> Option<Place> {
         let end = Index(first.0.saturating_sub(1));
         let missing = end.0.saturating_sub(entries.last(self.place).0);
-        if MAX_MISSING < missing {
+        if missing > MAX_MISSING {
             return None;
         }
+
         entries.spare = entries.spare.checked_sub(missing as usize)?;
         let known = entries.up_to(self.place, end);
         Some((0..missing).fold(known, |log, _| entries.append(log, Term(0), 0..0, "")))
@@ -100,6 +105,7 @@ impl Element {
             let from = (value.as_ptr() as usize - text.as_ptr() as usize) as u32;
             from..from + value.len() as u32
         };
+
         let mut element = Self::default();
         if let Some(members) = value.members() {
             let mut rank = usize::MAX;

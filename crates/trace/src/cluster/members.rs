@@ -29,17 +29,23 @@ impl Products {
         if report.origin != Origin::Product || report.standing.is_none() {
             return false;
         }
+
         self.has_role.resize(reader.names.len(), false);
         let names = [Some(reader.parts.stream(report.source)), report.server].into_iter().flatten();
-        0 < names.filter(|it| !core::mem::replace(&mut self.has_role[it.place()], true)).count()
+        let mut is_new = false;
+        for name in names {
+            is_new |= !core::mem::replace(&mut self.has_role[name.place()], true);
+        }
+        is_new
     }
 
     /// True if the report counts.
-    pub(crate) fn keeps(&self, reader: &Reader, report: &Report) -> bool {
+    pub(crate) fn includes(&self, reader: &Reader, report: &Report) -> bool {
         if !matches!(report.origin, Origin::General | Origin::Record) || self.has_role.is_empty() {
             return true;
         }
-        let has = |name: Slot| self.has_role.get(name.place()).is_some_and(|it| *it);
+
+        let has = |name: Slot| self.has_role.get(name.place()).is_some_and(|has_role| *has_role);
         let is_known = report.server.is_some_and(has);
         let is_elsewhere = !has(reader.parts.stream(report.source));
         if report.origin == Origin::Record {
@@ -70,39 +76,51 @@ fn states_role(report: &Report) -> bool {
 
 /// True if the report counts even without a group, in a log that has groups.
 pub(crate) fn stands_alone(report: &Report) -> bool {
-    let is_trouble =
-        |it: Symptom| !it.is_marker() && !matches!(it, Symptom::Stop | Symptom::Answered);
+    let is_trouble = |symptom: Symptom| {
+        !symptom.is_marker() && !matches!(symptom, Symptom::Stop | Symptom::Answered)
+    };
     states_role(report) || report.symptom.is_some_and(is_trouble)
 }
 
 /// Groups events into clusters. With `is_one_run`, no file counts as a run of its own.
 pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> Vec<Members> {
     let mut parts = reader.parts.clone();
-    let of = parts.assign(&reader.reports);
+    let cluster_of = parts.assign(&reader.reports);
     let clusters = parts.clusters();
-    let mut all: Vec<Vec<Event>> = alloc::vec![Vec::new(); clusters.len()];
-    if let [only] = all.as_mut_slice() {
+    let mut events_by_cluster: Vec<Vec<Event>> = alloc::vec![Vec::new(); clusters.len()];
+    if let [only] = events_by_cluster.as_mut_slice() {
         *only = events;
     } else {
         for event in events {
-            all[of[event.place as usize] as usize].push(event);
+            events_by_cluster[cluster_of[event.place as usize] as usize].push(event);
         }
     }
-    let grouped =
-        clusters.iter().zip(&all).filter(|(it, events)| it.group.is_some() && !events.is_empty());
-    let has_groups: Sorted<u32, ()> = grouped.map(|(it, _)| (it.test, ())).collect();
-    let first_test =
-        clusters.iter().zip(&all).find(|(_, it)| !it.is_empty()).map(|(it, _)| it.test);
-    let has_tests = clusters.iter().zip(&all).any(|(it, events)| 0 < it.test && !events.is_empty());
+
+    let grouped = clusters
+        .iter()
+        .zip(&events_by_cluster)
+        .filter(|(cluster, events)| cluster.group.is_some() && !events.is_empty());
+    let has_groups: Sorted<u32, ()> = grouped.map(|(cluster, _)| (cluster.test, ())).collect();
+    let first_test = clusters
+        .iter()
+        .zip(&events_by_cluster)
+        .find(|(_, events)| !events.is_empty())
+        .map(|(cluster, _)| cluster.test);
+    let has_tests = clusters
+        .iter()
+        .zip(&events_by_cluster)
+        .any(|(cluster, events)| cluster.test > 0 && !events.is_empty());
+
     let mut members = Vec::new();
-    for (number, (cluster, events)) in (0..).zip(clusters.iter().zip(all)) {
+    for (number, (cluster, events)) in (0..).zip(clusters.iter().zip(events_by_cluster)) {
         let mut reports = events.iter().map(|event| &reader.reports[event.place as usize]);
         // Lines without a group beside those of groups are about the process.
         let is_process = cluster.group.is_none() && has_groups.get(&cluster.test).is_some();
         // Servers that are created before the heading of their test print their initial state.
         let is_preamble = has_tests && cluster.test == 0 && parts.name(*cluster).is_none();
-        let is_initial = |it: &Report| {
-            it.standing != Some(RoleKind::Leader) && it.own_term().is_none_or(|it| it.0 == 0)
+        let is_initial = |report: &Report| {
+            report.standing != Some(RoleKind::Leader)
+                && report.own_term().is_none_or(|term| term.0 == 0)
         };
         if is_preamble && reports.clone().all(is_initial) {
             continue;
@@ -110,14 +128,20 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
         if events.is_empty() || is_process && !reports.any(stands_alone) {
             continue;
         }
+
         let name = parts.name(*cluster).map(|name| reader.names.get(name).into());
         let follows_test = first_test != Some(cluster.test);
-        let by_kind = cluster.group.is_none().then(|| by_kind(reader, &events)).flatten();
-        match by_kind.or_else(|| (!is_one_run).then(|| by_file(reader, &events))?) {
+        let mut split = if cluster.group.is_none() { by_kind(reader, &events) } else { None };
+        if split.is_none() && !is_one_run {
+            split = by_file(reader, &events);
+        }
+
+        match split {
             None => members.push(Members { number, name, is_part: false, follows_test, events }),
             Some(split) => members.extend(split.into_iter().map(|(part, events)| {
-                let name =
-                    Some(name.as_ref().map_or(part.into(), |it| alloc::format!("{part}: {it}")));
+                let name = Some(
+                    name.as_ref().map_or(part.into(), |name| alloc::format!("{part}: {name}")),
+                );
                 Members { number, name, is_part: true, follows_test, events }
             })),
         }
@@ -138,22 +162,30 @@ fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
     let kind = |writer: Slot| numbered(reader.names.get(writer)).0.trim_end_matches(['-', '_']);
     let is_container =
         |writer: &Slot| !reader.parts.is_file(*writer) && reader.parts.is_prefix(*writer);
+
     let mut pairs: Vec<(Slot, Slot)> = Vec::new();
-    for report in events.iter().map(report).filter(|it| it.basis == Basis::Event && !it.is_word) {
+    for report in
+        events.iter().map(report).filter(|report| report.basis == Basis::Event && !report.is_word)
+    {
         let has_state = report.standing.is_some() || report.term.term().is_some();
         let pair =
             if has_state { report.server.zip(report.writer.filter(is_container)) } else { None };
         pairs.extend(pair.filter(|pair| pairs.len() < MAX_PAIRS && !pairs.contains(pair)));
     }
+
     let differs = |(one, by): &(Slot, Slot)| {
         pairs.iter().any(|(other, writer)| one == other && kind(*by) != kind(*writer))
     };
-    pairs.iter().find(|pair| differs(pair))?;
+    if !pairs.iter().any(differs) {
+        return None;
+    }
+
     let mut split: Vec<(&str, Vec<Event>)> = Vec::new();
     for name in pairs.iter().map(|(_, writer)| kind(*writer)) {
         if split.iter().all(|(known, _)| *known != name) {
-            let is_it = |event: &&Event| report(event).writer.is_none_or(|it| kind(it) == name);
-            split.push((name, events.iter().filter(is_it).copied().collect()));
+            let is_of_kind =
+                |event: &&Event| report(event).writer.is_none_or(|writer| kind(writer) == name);
+            split.push((name, events.iter().filter(is_of_kind).copied().collect()));
         }
     }
     Some(split)
@@ -165,28 +197,33 @@ fn by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
     let report = |event: &Event| &reader.reports[event.place as usize];
     let stream = |event: &Event| reader.parts.stream(report(event).source);
     let first = stream(events.first()?);
-    events.iter().find(|event| stream(event) != first)?;
+    if events.iter().all(|event| stream(event) == first) {
+        return None;
+    }
+
     let mut files: Sorted<Slot, (Term, Vec<Slot>)> = Sorted::new();
     for event in events {
-        let it = report(event);
-        let acts = matches!(it.basis, Basis::Event | Basis::State) && it.standing.is_some();
-        if let Some((server, term)) = it.server.zip(it.own_term())
+        let line = report(event);
+        let acts = matches!(line.basis, Basis::Event | Basis::State) && line.standing.is_some();
+        if let Some((server, term)) = line.server.zip(line.own_term())
             && acts
-            && !it.is_word
+            && !line.is_word
         {
             let (_, servers) = files.entry(stream(event), || (term, Vec::new()));
-            servers.extend(
-                (servers.len() < MAX_PAIRS && !servers.contains(&server)).then_some(server),
-            );
+            if servers.len() < MAX_PAIRS && !servers.contains(&server) {
+                servers.push(server);
+            }
         }
     }
+
     let (_, model) = files.values().next()?;
     let is_run = |(term, servers): &(Term, Vec<Slot>)| {
-        term.0 <= 2 && 1 < servers.len() && servers.iter().any(|it| model.contains(it))
+        term.0 <= 2 && servers.len() > 1 && servers.iter().any(|server| model.contains(server))
     };
     if files.values().count() < 2 || !files.values().all(is_run) {
         return None;
     }
+
     let mut split: Sorted<Slot, Vec<Event>> = Sorted::new();
     for event in events {
         split.entry(stream(event), Vec::new).push(*event);

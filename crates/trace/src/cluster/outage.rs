@@ -84,13 +84,46 @@ impl Outage {
         }
     }
 
+    /// Records whether a refused vote shows that the previous leader may still lead.
+    fn record_refusal(&mut self, report: &Report, now: &Moment, is_timeout: bool) {
+        let has_leader = report.symptom == Some(Symptom::RejectedLeader)
+            && !is_campaigning(now.state.standing)
+            || report.symptom == Some(Symptom::DeniedLeader);
+        if has_leader && !self.opening.is_confirmed() && !self.is_total {
+            self.named = Some(Time(now.time.0 + 1));
+        }
+
+        // A voter that times out itself no longer has the leader that it named.
+        let has_refused = |finding: &Finding| {
+            finding.symptom == Symptom::RejectedLeader && finding.server == Some(now.server)
+        };
+        if is_timeout && self.findings.iter().any(has_refused) {
+            self.named = None;
+        }
+    }
+
+    /// Records the leader's own line that ends its leadership. A period that was only partial starts again here.
+    fn confirm(&mut self, opening: Opening, leader: NodeId, quote: Quote) {
+        if self.is_partial {
+            self.start = quote;
+            self.since = quote;
+            self.is_partial = false;
+            self.elections = 0;
+            self.findings.retain_mut(|finding| finding.narrow(quote.time));
+        }
+
+        self.server = leader;
+        self.shown_by = quote;
+        self.opening = opening;
+    }
+
     /// True if no leader is known to have failed, and the servers have been followers for longer than any timeout.
     fn has_settled(&self, now: Time) -> bool {
         self.end.is_none()
             && matches!(self.opening, Opening::TimedOut | Opening::Election)
             && self
                 .followed
-                .is_some_and(|it| self.disturbed <= it && it.0 + LONGEST_TIMEOUT < now.0)
+                .is_some_and(|time| self.disturbed <= time && time.0 + LONGEST_TIMEOUT < now.0)
     }
 }
 
@@ -137,7 +170,7 @@ pub(crate) struct Outages {
     /// The time of the last line.
     last: Time,
     /// The greatest term that a server has entered.
-    top: Term,
+    highest_term: Term,
     elections: Elections,
     /// The number of servers with lines of their own.
     servers: usize,
@@ -150,28 +183,28 @@ pub(super) const LONGEST_TIMEOUT: u64 = 20_000_000;
 /// The time without a line after which a period is not taken to have continued.
 const LONG_SILENCE: u64 = 600_000_000;
 
-fn open(all: &mut [Outage]) -> Option<&mut Outage> {
-    all.last_mut().filter(|it| it.end.is_none())
+fn open(outages: &mut [Outage]) -> Option<&mut Outage> {
+    outages.last_mut().filter(|outage| outage.end.is_none())
 }
 
 /// Adds a slow operation to the ended periods during which it ran. A server logs it only once it has completed.
-pub(super) fn add_late_symptom(all: &mut [Outage], statement: &Statement<'_>, took: Span) {
-    let ended = all.iter_mut().rev().filter_map(|outage| Some((outage.end?.0.time, outage)));
+pub(super) fn add_late_symptom(outages: &mut [Outage], statement: &Statement<'_>, took: Span) {
+    let ended = outages.iter_mut().rev().filter_map(|outage| Some((outage.end?.0.time, outage)));
     for (_, outage) in ended.take_while(|(end, _)| *end + took > statement.quote.time) {
         statement.add_to(&mut outage.findings, Scope::Period);
     }
 }
 
 fn disconnects(findings: &[Finding], now: Time) -> Vec<Disconnect> {
-    let mut all = Vec::new();
-    for finding in findings.iter().filter(|it| it.symptom == Symptom::Unreachable) {
+    let mut found = Vec::new();
+    for finding in findings.iter().filter(|finding| finding.symptom == Symptom::Unreachable) {
         if let Some(peer) = finding.peer.clone()
             && finding.may_last_until(now)
         {
-            all.push(Disconnect { peer, quote: finding.quote, is_over: finding.is_over });
+            found.push(Disconnect { peer, quote: finding.quote, is_over: finding.is_over });
         }
     }
-    all
+    found
 }
 
 impl Outages {
@@ -180,8 +213,8 @@ impl Outages {
     }
 
     /// The findings of the open period, or else those since the last one.
-    pub(crate) fn findings<'a>(&'a mut self, all: &'a mut [Outage]) -> &'a mut Vec<Finding> {
-        open(all).map_or(&mut self.recent, |open| &mut open.findings)
+    pub(crate) fn findings<'a>(&'a mut self, outages: &'a mut [Outage]) -> &'a mut Vec<Finding> {
+        open(outages).map_or(&mut self.recent, |open| &mut open.findings)
     }
 
     /// Ends the failures before the next period to reach a server that has written a line since.
@@ -192,7 +225,7 @@ impl Outages {
     /// Notes a line that names a leader. `reporter` is its server.
     pub(crate) fn elect(
         &mut self,
-        all: &mut Vec<Outage>,
+        outages: &mut Vec<Outage>,
         new: Current,
         (reporter, quote): (NodeId, Quote),
     ) {
@@ -200,101 +233,94 @@ impl Outages {
         if old.and_then(|old| old.term).zip(new.term).is_some_and(|(old, new)| new < old) {
             return;
         }
+
         let same = if old.is_none() { self.leader } else { None };
         // A follower may know its leader by another name, such as its address.
-        let known = if new.server != Some(reporter) { same.and_then(|it| it.server) } else { None };
+        let known =
+            if new.server != Some(reporter) { same.and_then(|leader| leader.server) } else { None };
         self.leader = Some(Current { server: known.or(new.server), ..new });
         let is_same = same.is_some();
+
         // A line that tells of a new term and names its leader shows no time without one.
-        if let Some(empty) = all.pop_if(|it| !is_same && it.end.is_none() && it.start == quote) {
+        if let Some(empty) =
+            outages.pop_if(|outage| !is_same && outage.end.is_none() && outage.start == quote)
+        {
             self.recent = empty.findings;
         }
-        if let Some(open) = open(all) {
+
+        if let Some(open) = open(outages) {
             // A follower that has not noticed anything yet still names the old leader.
             let returns = open.server == reporter
                 && matches!(open.opening, Opening::TimedOut | Opening::Election);
-            if !is_same || returns && new.term.is_none_or(|term| self.top <= term) {
+            if !is_same || returns && new.term.is_none_or(|term| self.highest_term <= term) {
                 open.end = Some((quote, new.place));
                 open.is_partial = open.is_partial || is_same;
-                self.recent = open.findings.iter().filter(|it| it.is_failure()).cloned().collect();
+                self.recent =
+                    open.findings.iter().filter(|finding| finding.is_failure()).cloned().collect();
             } else if new.term.is_none() && open.start.time.0 + OUTLIVES <= quote.time.0 {
                 open.named = Some(quote.time);
             }
         } else if !is_same {
-            let stops = |it: &Finding| it.symptom == Symptom::Stop && it.server == new.server;
-            self.recent.retain(|it| it.is_failure() || stops(it) && !it.is_over);
+            let stops = |finding: &Finding| {
+                finding.symptom == Symptom::Stop && finding.server == new.server
+            };
+            self.recent
+                .retain(|finding| finding.is_failure() || stops(finding) && !finding.is_over);
         }
     }
 
     /// Notes the new state of a server. `peer` is the server that its symptom names.
     pub(crate) fn observe(
         &mut self,
-        all: &mut Vec<Outage>,
+        outages: &mut Vec<Outage>,
         (report, peer): (&Report, Option<NodeId>),
         (old, now): (&State, &Moment),
     ) {
         let quote = Quote { line: report.line, time: now.time };
-        self.top = self.top.max(now.state.term);
-        let is_leader = self.leader.is_some_and(|it| it.server == Some(now.server));
+        self.highest_term = self.highest_term.max(now.state.term);
+        let is_leader = self.leader.is_some_and(|leader| leader.server == Some(now.server));
         let opening = self.opening(report, peer, (old, now));
         let ends_leadership = opening.is_some_and(Opening::is_confirmed);
+
         let is_quiet =
             now.state.standing == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
         let quiet = core::mem::replace(&mut self.quiet, is_quiet.then_some(now.time));
         // A follower that times out long after the last election has had a leader meanwhile.
         let is_timeout =
             matches!(opening, Some(Opening::TimedOut | Opening::Election)) && !now.starts;
-        if let Some(old) = all.pop_if(|it| is_timeout && it.has_settled(now.time)) {
+        if let Some(old) = outages.pop_if(|outage| is_timeout && outage.has_settled(now.time)) {
             self.recent = old.findings;
         }
+
         let was_silent = core::mem::replace(&mut self.last, now.time).0 + LONG_SILENCE < now.time.0;
-        if let Some(open) = open(all) {
+        if let Some(open) = open(outages) {
             open.has_gap |=
-                !now.starts && quiet.is_some_and(|it| it.0 + LONGEST_TIMEOUT < now.time.0);
+                !now.starts && quiet.is_some_and(|time| time.0 + LONGEST_TIMEOUT < now.time.0);
             if was_silent && open.has_gap {
                 open.since = quote;
             }
-            let is_unconfirmed = !open.opening.is_confirmed();
-            let has_leader = report.symptom == Some(Symptom::RejectedLeader)
-                && !is_campaigning(now.state.standing)
-                || report.symptom == Some(Symptom::DeniedLeader);
-            if has_leader && is_unconfirmed && !open.is_total {
-                open.named = Some(Time(now.time.0 + 1));
-            }
-            let has_refused = |it: &Finding| {
-                it.symptom == Symptom::RejectedLeader && it.server == Some(now.server)
-            };
-            // A voter that times out itself no longer has the leader that it named.
-            if is_timeout && open.findings.iter().any(has_refused) {
-                open.named = None;
-            }
+            open.record_refusal(report, now, is_timeout);
+
             // Following the winner of the election is its result, unless a line says who deposed the leader.
-            let is_deposed = |it: &Finding| {
-                it.server == Some(now.server)
-                    && matches!(it.symptom, Symptom::HigherVote | Symptom::HigherTerm)
+            let is_deposed = |finding: &Finding| {
+                finding.server == Some(now.server)
+                    && matches!(finding.symptom, Symptom::HigherVote | Symptom::HigherTerm)
             };
             let is_result = opening == Some(Opening::SteppedDown)
-                && self.leader.and_then(|it| it.term).unwrap_or(old.term) < now.state.term
+                && self.leader.and_then(|leader| leader.term).unwrap_or(old.term) < now.state.term
                 && !open.is_partial
                 && !open.findings.iter().any(is_deposed);
+
+            let is_unconfirmed = !open.opening.is_confirmed();
             if ends_leadership && is_unconfirmed && is_leader && !is_result {
-                if open.is_partial {
-                    open.start = quote;
-                    open.since = quote;
-                    open.is_partial = false;
-                    open.elections = 0;
-                    open.findings.retain_mut(|it| it.narrow(now.time));
-                }
-                open.server = now.server;
-                open.shown_by = quote;
-                open.opening = opening.unwrap_or(open.opening);
+                open.confirm(opening.unwrap_or(open.opening), now.server, quote);
             } else if is_leader && is_unconfirmed && now.state.standing == RoleKind::Leader {
                 let misses =
                     report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);
                 open.is_partial |= misses || open.start.time.0 + OUTLIVES <= now.time.0;
             } else if let Some(leader) = self
                 .leader
-                .filter(|it| (it.term.is_none() || open.named.is_some()) && is_unconfirmed)
+                .filter(|leader| (leader.term.is_none() || open.named.is_some()) && is_unconfirmed)
             {
                 // A candidate that becomes a follower again has probably found its leader, if others still had it
                 // or if there are no terms to tell.
@@ -308,21 +334,22 @@ impl Outages {
                 open.end = gives_up.then_some((quote, leader.place));
             }
         } else if let Some(opening) = opening {
-            let last_end = all.last().and_then(|last| last.end).map(|(end, _)| end.time);
-            all.push(self.begin(opening, now, quote, last_end));
+            let last_end = outages.last().and_then(|last| last.end).map(|(end, _)| end.time);
+            outages.push(self.begin(opening, now, quote, last_end));
         }
-        self.note_elections(all, report, (old, now));
+
+        self.note_elections(outages, report, (old, now));
     }
 
     /// Notes when servers start elections and stop doing so.
     fn note_elections(
         &mut self,
-        all: &mut [Outage],
+        outages: &mut [Outage],
         report: &Report,
         (old, now): (&State, &Moment),
     ) {
         let is_election = self.elections.starts(report, (old, now));
-        if let Some(open) = open(all) {
+        if let Some(open) = open(outages) {
             let has_unlisted_leader = self.leader.is_none_or(|leader| leader.server.is_none());
             open.count_candidate(now, self.servers + usize::from(has_unlisted_leader));
 
@@ -353,8 +380,8 @@ impl Outages {
     ) -> Outage {
         let mut findings = core::mem::take(&mut self.recent);
         let disconnects = disconnects(&findings, now.time);
-        findings.retain(|it| !self.is_unrelated(it, quote, last_end));
-        findings.retain_mut(|it| it.narrow(now.time));
+        findings.retain(|finding| !self.is_unrelated(finding, quote, last_end));
+        findings.retain_mut(|finding| finding.narrow(now.time));
 
         Outage {
             start: quote,
@@ -410,9 +437,10 @@ impl Outages {
         let new = &now.state;
         let leader = self.leader;
         let term = leader.and_then(|leader| leader.term);
-        let is_leader = leader.is_some_and(|it| it.server == Some(now.server));
+        let is_leader = leader.is_some_and(|leader| leader.server == Some(now.server));
         // A positive result means that the line is from a term after the leader's.
         let age = report.own_term().zip(term).map(|(own, term)| own.cmp(&term));
+
         let resigns = matches!(report.symptom, Some(Symptom::LostQuorum | Symptom::LostLeadership));
         if resigns && (is_leader || leader.is_none()) {
             return Some(Opening::SteppedDown);
@@ -424,13 +452,15 @@ impl Outages {
                 || report.symptom == Some(Symptom::Stop);
             let has_left = old.standing == RoleKind::Leader || age.is_some_and(|age| age.is_gt());
             let steps_down = has_left && new.standing != RoleKind::Leader;
-            return stops
-                .then_some(Opening::Stopped)
-                .or(steps_down.then_some(Opening::SteppedDown));
+            if stops {
+                return Some(Opening::Stopped);
+            }
+            return steps_down.then_some(Opening::SteppedDown);
         }
+
         let times_out = match report.symptom {
             Some(Symptom::LostLeader) => {
-                peer.is_none() || leader.is_none_or(|it| it.server == peer)
+                peer.is_none() || leader.is_none_or(|leader| leader.server == peer)
             }
             Some(Symptom::ElectionTimeout | Symptom::FewAnswers | Symptom::NoQuorum) => true,
             Some(Symptom::NotMember) => leader.is_none(),
@@ -443,17 +473,20 @@ impl Outages {
             None if report.basis == Basis::Begins => term.is_some() && term < report.term.term(),
             Some(_) | None => report.basis == Basis::Asks && age.is_some_and(|age| age.is_gt()),
         };
+
         let is_asked = leader.is_none() && report.symptom == Some(Symptom::HigherVote);
         let is_later =
             is_asked || new.standing != RoleKind::Leader && age.is_some_and(|age| age.is_gt());
-        let asks = report.symptom.is_some_and(|it| {
-            matches!(it, Symptom::Asked | Symptom::ElectionLost) || it.is_denial()
+        let asks = report.symptom.is_some_and(|symptom| {
+            matches!(symptom, Symptom::Asked | Symptom::ElectionLost) || symptom.is_denial()
         }) && leader.is_none();
-        let openings = [
-            (campaigns || asks, Opening::Election),
-            (times_out, Opening::TimedOut),
-            (is_later, Opening::NewTerm),
-        ];
-        openings.into_iter().find_map(|(is_it, opening)| is_it.then_some(opening))
+
+        if campaigns || asks {
+            Some(Opening::Election)
+        } else if times_out {
+            Some(Opening::TimedOut)
+        } else {
+            is_later.then_some(Opening::NewTerm)
+        }
     }
 }

@@ -74,7 +74,9 @@ impl Support {
     }
 
     pub(crate) fn assumptions(self) -> impl Iterator<Item = Assumption> {
-        Assumption::ALL.into_iter().filter(move |it| self.needs & 1 << *it as u8 != 0)
+        Assumption::ALL
+            .into_iter()
+            .filter(move |assumption| self.needs & 1 << *assumption as u8 != 0)
     }
 }
 
@@ -118,7 +120,7 @@ pub(crate) struct Sources {
     greatest: Term,
     /// The term in which the server is a candidate.
     candidacy: Option<(Term, Support)>,
-    /// The term of the last line that tells of nothing else, while no role but candidate follows.
+    /// The term of the last line that states only a term. Any later role but candidate clears it.
     alone: Option<(Term, Support)>,
     /// True if a line has stated that the server starts.
     reports_starts: bool,
@@ -137,6 +139,7 @@ impl Sources {
         let here = Support::certain(record);
         // Only a product is known to print a line for every election.
         let before = here.assuming(report.origin != Origin::Product, Assumption::Unchanged);
+
         match (report.basis, report.standing) {
             (Basis::Mention, _) => return None,
             (Basis::Begins, _) => {
@@ -149,22 +152,24 @@ impl Sources {
             (Basis::Asks, _) => self.candidacy = term.map(|term| (term, before)),
             // `bump term to 3`, `enter candidate state`, `enter leader state`.
             (_, Some(RoleKind::Candidate)) => {
-                self.candidacy = term.map(|it| (it, before)).or(self.alone)
+                self.candidacy = term.map(|term| (term, before)).or(self.alone)
             }
             (_, Some(RoleKind::Leader)) => self.candidacy = self.candidacy.or(self.alone),
             (_, Some(_)) => self.candidacy = None,
             (_, None) => {}
         }
+
         let says_more =
             report.standing.is_some() || report.vote.is_some() || report.leader.is_some();
-        let goes_on = matches!(report.standing, None | Some(RoleKind::Candidate));
+        let continues = matches!(report.standing, None | Some(RoleKind::Candidate));
         let alone = term.map(|term| (term, here.assuming(true, Assumption::Unchanged)));
         let is_alone = !says_more && report.basis == Basis::Event;
         if is_alone {
             self.alone = alone.or(self.alone);
-        } else if !goes_on {
+        } else if !continues {
             self.alone = None;
         }
+
         self.greatest = self.greatest.max(term.unwrap_or_default());
         if report.standing != Some(RoleKind::Leader) {
             return None;
@@ -189,21 +194,24 @@ impl Sources {
         let leads = new.standing == RoleKind::Leader;
         let here = Source { support, index: event.index, time: event.time, term: new.term, leads };
         // If the file and the timestamps disagree, the order of two lines is unknown.
-        let is_before = |it: &Source| it.index < event.index && !event.is_set_back;
+        let is_before = |source: &Source| source.index < event.index && !event.is_set_back;
+
         if now.starts || new.standing == RoleKind::Down {
             self.indexes = [None; 2];
             self.reports_starts |= now.starts;
             self.logs_starts |= report.starts;
         }
+
         let term_proof = self.take_term(report, now, here, is_complete);
         let mut proof = Proof::default();
         if !event.is_set_back {
             proof.term = term_proof;
         }
-        let term = self.term.filter(|it| it.term == new.term).map(|it| it.support);
+
+        let term = self.term.filter(|source| source.term == new.term).map(|source| source.support);
         let states_term = report.own_term().is_some_and(|term| Term(0) < term);
         let carried = if is_record {
-            term.map(|it| it.assuming(!is_complete, Assumption::Unchanged))
+            term.map(|support| support.assuming(!is_complete, Assumption::Unchanged))
         } else {
             None
         };
@@ -215,31 +223,39 @@ impl Sources {
             let vote = if is_record && report.vote.is_some() { term } else { carried };
             proof.vote = if states_term || is_complete { Some(support) } else { vote };
         }
+
         // In a sentence, an index is often that of a message.
         let is_own = report.origin != Origin::General;
-        let stated = [report.commit, report.applied].map(|it| is_own && it.index().is_some());
-        for ((source, proof), _) in
-            self.indexes.iter_mut().zip(&mut proof.indexes).zip(stated).filter(|it| it.1)
+        let stated =
+            [report.commit, report.applied].map(|number| is_own && number.index().is_some());
+        for ((source, proof), _) in self
+            .indexes
+            .iter_mut()
+            .zip(&mut proof.indexes)
+            .zip(stated)
+            .filter(|(_, is_stated)| *is_stated)
         {
-            let is_up = |it: &Source| {
+            let is_up = |earlier: &Source| {
                 is_complete
                     || self.reports_starts
-                    || event.time - it.time < RESTART
-                    || it.leads && leads && it.term == new.term
+                    || event.time - earlier.time < RESTART
+                    || earlier.leads && leads && earlier.term == new.term
             };
             // A restarted server may print its state before it prints that it has started.
             let is_fresh = !is_complete && new.commit.0 == 0 && new.standing == RoleKind::Follower;
             let before = source.filter(is_before);
-            *proof = before
-                .map(|it| it.support.assuming(is_fresh || !is_up(&it), Assumption::NoRestart));
+            *proof = before.map(|earlier| {
+                earlier.support.assuming(is_fresh || !is_up(&earlier), Assumption::NoRestart)
+            });
             *source = if now.starts { None } else { Some(here) };
         }
+
         if report.log.is_some() {
-            let led = |it: &Source| is_complete || it.leads && it.term == new.term;
+            let led = |earlier: &Source| is_complete || earlier.leads && earlier.term == new.term;
             let before = self.log.replace(here).filter(is_before).filter(led);
             let is_stated = is_record || states_term;
             proof.leader_log =
-                before.map(|it| it.support.assuming(!is_stated, Assumption::Unchanged));
+                before.map(|earlier| earlier.support.assuming(!is_stated, Assumption::Unchanged));
             proof.log = Some(support);
         } else if let Some(log) = self.log {
             let is_current = is_complete || log.term == new.term;
@@ -265,6 +281,7 @@ impl Sources {
         if is_down {
             return None;
         }
+
         // A request for votes may be printed long after it was sent.
         if report.basis == Basis::Asks {
             return None;
@@ -281,6 +298,7 @@ impl Sources {
                 && before.index < here.index;
             return if is_wiped { Some((before.term, before.support)) } else { None };
         }
+
         let is_role = report.standing.is_some() && report.basis != Basis::Description;
         let is_own = is_role || report.basis == Basis::State || report.origin != Origin::General;
         let support = here.support.assuming(!is_own, Assumption::OwnTerm);

@@ -16,7 +16,7 @@ use raft::Term;
 use sim::{RoleKind, Sorted};
 
 /// The most events after a possible boundary that are examined.
-const AHEAD: usize = 2_000;
+const LOOKAHEAD: usize = 2_000;
 /// The most leaders of a run that are compared with later ones.
 const MAX_LEADERS: usize = 16;
 /// The shortest pause before a program is started again, in microseconds.
@@ -33,7 +33,7 @@ pub(crate) fn first_term(report: &Report) -> Term {
 #[derive(Default)]
 struct Run {
     last: Sorted<Slot, Term>,
-    top: Term,
+    highest_term: Term,
     /// The first leaders.
     leaders: Vec<(Term, Slot)>,
     /// True if a truncation or a deletion came after the last line with a term.
@@ -56,7 +56,7 @@ impl Restart {
         let is_stated = report.starts || report.symptom == Some(Symptom::Start);
         let is_possible =
             report.standing == Some(RoleKind::Follower) && report.own_term().is_none();
-        is_stated.then_some(Self::Stated).or(is_possible.then_some(Self::Possible))
+        if is_stated { Some(Self::Stated) } else { is_possible.then_some(Self::Possible) }
     }
 
     /// Notes the evidence in a line of this server.
@@ -87,36 +87,38 @@ struct Future {
 pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize> {
     let mut run = Run::default();
     let mut starts = Vec::new();
-    let mut budget = AHEAD + 8 * events.len();
+    let mut budget = LOOKAHEAD + 8 * events.len();
     for place in 0..events.len() {
         let report = &reports[events[place].place as usize];
         run.is_reset |= report.follows_reset || report.symptom == Some(Symptom::Deleted);
         let Some(server) = events[place].server else { continue };
-        if Term(0) < run.top {
+        if Term(0) < run.highest_term {
             Restart::note(&mut run.restarts, server, report);
         }
         let Some(term) = report.own_term() else { continue };
+
         let is_reset = core::mem::take(&mut run.is_reset);
         // A server that lags behind the others may raise its own term to one that they have passed.
-        let is_lower = term < run.top && run.last.get(&server).is_none_or(|last| term < *last);
+        let is_lower =
+            term < run.highest_term && run.last.get(&server).is_none_or(|last| term < *last);
         let follows_restart = run.restarts.values().next().is_some() && is_election(report);
         if term <= first_term(report)
-            && Term(0) < run.top
+            && Term(0) < run.highest_term
             && (is_lower || is_reset || follows_restart)
         {
-            let ahead = &events[place..events.len().min(place + AHEAD.min(budget))];
+            let ahead = &events[place..events.len().min(place + LOOKAHEAD.min(budget))];
             if let Some(future) = run.future(ahead, reports, &mut budget) {
-                let start =
-                    start_of(events, place, reports).max(starts.last().map_or(1, |it| it + 1));
+                let start = start_of(events, place, reports)
+                    .max(starts.last().map_or(1, |start| start + 1));
                 let pause = events[start].time - events[start - 1].time;
-                let all = run.last.values().count();
+                let servers = run.last.values().count();
                 let stated = run.restarted(&future, Restart::Stated);
-                let is_rerun = future.leads_again && stated == all;
+                let is_rerun = future.leads_again && stated == servers;
                 if is_rerun || (is_lower || is_reset) && run.ends(&future, term, pause, is_reset) {
                     starts.push(start);
                     run = Run::default();
-                } else if 2 <= stated && all < 2 * stated
-                    || PAUSE <= pause && run.restarted(&future, Restart::Possible) == all
+                } else if stated >= 2 && servers < 2 * stated
+                    || pause >= PAUSE && run.restarted(&future, Restart::Possible) == servers
                 {
                     events[place].is_boundary = true;
                 } else if is_lower || is_reset {
@@ -135,19 +137,26 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
 /// clock, and reports no restart. Two runs that have no line for their start look like this.
 pub(crate) fn mark_repeated_election(events: &mut [Event], reports: &[Report]) {
     let report = |event: &Event| &reports[event.place as usize];
-    let is_first = |it: &Report| it.own_term().is_some_and(|term| term <= first_term(it));
-    let (events, _) = events.split_at_mut(events.len().min(AHEAD));
+    let is_first =
+        |report: &Report| report.own_term().is_some_and(|term| term <= first_term(report));
+    let (events, _) = events.split_at_mut(events.len().min(LOOKAHEAD));
     let leads = |event: &Event| report(event).standing == Some(RoleKind::Leader);
-    let elections = || events.iter().filter(|it| is_election(report(it)) && is_first(report(it)));
+    let elections =
+        || events.iter().filter(|event| is_election(report(event)) && is_first(report(event)));
+
     let is_repeated = |win: &Event| {
-        let own = events.iter().filter(|it| it.server == win.server && win.index < it.index);
-        own.take_while(|it| Restart::of(report(it)) != Some(Restart::Stated)).any(|it| {
-            let is_after_break = it.is_set_back || !(0..PAUSE).contains(&(it.time - win.time));
-            let votes = is_election(report(it)) && !leads(it) && report(it).basis == Basis::Event;
-            is_after_break && votes && report(it).own_term() == report(win).own_term()
+        let own =
+            events.iter().filter(|event| event.server == win.server && win.index < event.index);
+        own.take_while(|event| Restart::of(report(event)) != Some(Restart::Stated)).any(|event| {
+            let is_after_break =
+                event.is_set_back || !(0..PAUSE).contains(&(event.time - win.time));
+            let votes =
+                is_election(report(event)) && !leads(event) && report(event).basis == Basis::Event;
+            is_after_break && votes && report(event).own_term() == report(win).own_term()
         })
     };
-    if elections().filter(|it| leads(it)).take(MAX_LEADERS).any(is_repeated) {
+
+    if elections().filter(|event| leads(event)).take(MAX_LEADERS).any(is_repeated) {
         for event in events {
             event.is_boundary |= is_election(report(event)) && is_first(report(event));
         }
@@ -166,8 +175,9 @@ pub(crate) fn is_election(report: &Report) -> bool {
 fn start_of(events: &[Event], place: usize, reports: &[Report]) -> usize {
     let has_no_term = |at: &usize| reports[events[*at].place as usize].own_term().is_none();
     let first =
-        (place.saturating_sub(AHEAD / 10).max(1)..place).rev().take_while(has_no_term).last();
+        (place.saturating_sub(LOOKAHEAD / 10).max(1)..place).rev().take_while(has_no_term).last();
     let range = first.unwrap_or(place)..=place;
+
     let mut seen = Sorted::default();
     let is_start =
         |at: &usize| Restart::of(&reports[events[*at].place as usize]) == Some(Restart::Stated);
@@ -182,10 +192,11 @@ impl Run {
         // Term 0 may be printed before the disk is read.
         let last = self.last.entry(server, || term);
         *last = if term == Term(0) { *last } else { term };
-        self.top = self.top.max(term);
+        self.highest_term = self.highest_term.max(term);
         if Term(0) < term && Restart::of(report).is_none() {
             self.restarts.remove(&server);
         }
+
         let is_new = self.leaders.len() < MAX_LEADERS && !self.leaders.contains(&(term, server));
         if report.standing == Some(RoleKind::Leader) && is_new {
             self.leaders.push((term, server));
@@ -196,6 +207,7 @@ impl Run {
     fn future(&self, events: &[Event], reports: &[Report], budget: &mut usize) -> Option<Future> {
         let mut future = Future { restarts: self.restarts.clone(), ..Future::default() };
         let (mut seen, mut blank): (Sorted<Slot, ()>, Sorted<Slot, ()>) = Default::default();
+
         for event in events {
             *budget -= 1;
             let report = &reports[event.place as usize];
@@ -203,21 +215,24 @@ impl Run {
             if seen.get(&server).is_none() && !future.leads_again {
                 Restart::note(&mut future.restarts, server, report);
             }
+
             let Some(term) = report.own_term() else { continue };
             if term == Term(0) {
                 future.blank += usize::from(blank.insert(server, ()).is_none());
                 continue;
             }
-            if report.standing == Some(RoleKind::Leader) && term <= self.top {
+            if report.standing == Some(RoleKind::Leader) && term <= self.highest_term {
                 future.leads_again = true;
-                future.has_rival |= self.leaders.iter().any(|it| it.0 == term && it.1 != server);
+                future.has_rival |=
+                    self.leaders.iter().any(|(led, leader)| *led == term && *leader != server);
             }
+
             if let Some(last) = self.last.get(&server)
                 && seen.insert(server, ()).is_none()
             {
                 // A server that was silent in the first terms of a new run may appear with a high one.
-                let is_new =
-                    self.top <= first_term(report) && future.restarts.get(&server).is_some();
+                let is_new = self.highest_term <= first_term(report)
+                    && future.restarts.get(&server).is_some();
                 if *last <= term && first_term(report) < term && future.fallen < 2 && !is_new {
                     return None;
                 }
@@ -230,7 +245,7 @@ impl Run {
     /// The number of this run's servers with at least this evidence of a restart.
     fn restarted(&self, future: &Future, least: Restart) -> usize {
         let all = self.last.iter().filter_map(|(server, _)| future.restarts.get(server));
-        all.filter(|it| least <= **it).count()
+        all.filter(|restart| least <= **restart).count()
     }
 
     /// True if the evidence suffices to start a new run with this term.
@@ -239,10 +254,10 @@ impl Run {
         let is_alone = self.last.values().count() == 1;
         match future.fallen {
             0 => {
-                let starts_anew = is_blank && (1 < future.blank || PAUSE <= pause);
-                future.has_rival && (is_reset || starts_anew || LONG_PAUSE <= pause)
+                let starts_anew = is_blank && (future.blank > 1 || pause >= PAUSE);
+                future.has_rival && (is_reset || starts_anew || pause >= LONG_PAUSE)
             }
-            1 => (is_reset || is_blank || PAUSE <= pause) && (future.leads_again || is_alone),
+            1 => (is_reset || is_blank || pause >= PAUSE) && (future.leads_again || is_alone),
             _ => true,
         }
     }

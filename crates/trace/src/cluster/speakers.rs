@@ -2,7 +2,7 @@
 //!
 //! A line has up to two names: that of its writer (a machine, a container, a file) and the one in its
 //! sentence. They are the same server under two names, or a machine with several servers, or a server
-//! that tells of another one. All lines of a cluster decide it together.
+//! that reports on another one. All lines of a cluster together decide which.
 
 use crate::cluster::doubt::Naming;
 use crate::cluster::event::Event;
@@ -49,11 +49,11 @@ const MAX_USAGES: usize = 8_192;
 fn words_are_names(usages: &[Usage], has_names: bool) -> bool {
     /// The most plain words that are compared. A cluster has fewer servers.
     const MAX_WORDS: usize = 64;
-    let words = || usages.iter().filter(|it| it.is_word).take(MAX_WORDS);
+    let words = || usages.iter().filter(|usage| usage.is_word).take(MAX_WORDS);
     let Some(first) = words().next() else { return true };
     let is_shared =
-        |one: &Usage| words().any(|it| it.server == one.server && it.writer != one.writer);
-    if words().any(|it| it.server != first.server) {
+        |one: &Usage| words().any(|usage| usage.server == one.server && usage.writer != one.writer);
+    if words().any(|usage| usage.server != first.server) {
         !words().any(is_shared)
     } else {
         !has_names && !is_shared(first)
@@ -63,7 +63,7 @@ fn words_are_names(usages: &[Usage], has_names: bool) -> bool {
 /// The servers that a writer's sentences are about.
 #[derive(Clone, Debug, Default)]
 struct Subjects {
-    /// The servers of which it tells what they do.
+    /// The servers whose actions it reports.
     acting: Vec<Slot>,
     /// The servers that it only describes.
     described: Vec<Slot>,
@@ -115,16 +115,19 @@ impl Speakers {
                 speakers.usages.insert(usage, ());
                 usages.push(usage);
             }
-            if MAX_USAGES < usages.len() {
+            if usages.len() > MAX_USAGES {
                 return Err(Limit::Servers);
             }
         }
-        speakers.has_names = usages.iter().any(|it| it.server.is_some() && !it.is_word);
+
+        speakers.has_names = usages.iter().any(|usage| usage.server.is_some() && !usage.is_word);
         speakers.words_are_names =
             words_are_names(&usages, speakers.has_names || reader.parts.has_several());
         // A symptom alone makes its writer a server only if there is no other.
-        let has_states = usages.iter().any(|it| !it.is_only_symptom || it.server.is_some());
-        usages.retain(|it| !it.is_only_symptom || it.server.is_some() || !has_states);
+        let has_states =
+            usages.iter().any(|usage| !usage.is_only_symptom || usage.server.is_some());
+        usages.retain(|usage| !usage.is_only_symptom || usage.server.is_some() || !has_states);
+
         let mut all: Sorted<Slot, Subjects> = Sorted::new();
         for usage in usages.into_iter().map(|usage| speakers.without_word(usage)) {
             let Some(writer) = usage.writer else { continue };
@@ -134,28 +137,32 @@ impl Speakers {
                 if usage.is_description { &mut subjects.described } else { &mut subjects.acting };
             list.extend(usage.server.filter(|server| !list.contains(server)));
         }
+
         speakers.relate(&all, reader);
         speakers.find_witnesses(reader);
         speakers.link_addresses(reader);
         Ok(speakers)
     }
 
+    /// Decides for each writer whether it is one server or holds the lines of several.
     fn relate(&mut self, all: &Sorted<Slot, Subjects>, reader: &Reader) {
-        let (Self { writers, aliases, misnamed, files, has_file_names, .. }, names) =
-            (self, &reader.names);
+        let Self { writers, aliases, misnamed, files, has_file_names, .. } = self;
+        let names = &reader.names;
         let is_alone = all.values().count() == 1;
         for (writer, subjects) in all.iter() {
             // One server may have an address, a number and a name, but only one of each.
             let kinds = || subjects.acting.iter().map(|slot| Kind::of(names.get(*slot)));
-            let is_one =
-                kinds().enumerate().all(|(place, kind)| !kinds().take(place).any(|it| it == kind));
+            let is_one = kinds()
+                .enumerate()
+                .all(|(place, kind)| !kinds().take(place).any(|other| other == kind));
             let own =
-                if is_one && 1 < subjects.acting.len() { subjects.acting.first() } else { None };
+                if is_one && subjects.acting.len() > 1 { subjects.acting.first() } else { None };
             if let Some(own) = own {
                 for other in &subjects.acting {
                     aliases.insert(*other, *own);
                 }
             }
+
             let relation = own.map_or_else(
                 || relation(*writer, subjects, is_alone, names),
                 |own| Writer::Is(*own),
@@ -167,6 +174,7 @@ impl Speakers {
             {
                 misnamed.push(*writer);
             }
+
             *files += usize::from(is_file && relation != Writer::HasMany);
             let is_named = subjects.acting.contains(writer) || subjects.described.contains(writer);
             *has_file_names |= is_file && relation == Writer::Is(*writer) && !is_named;
@@ -174,22 +182,25 @@ impl Speakers {
         }
     }
 
+    /// If only one writer states roles, lists the similar writers that report symptoms alone.
     fn find_witnesses(&mut self, reader: &Reader) {
         let mut writers = self.writers.iter();
         let (Some((only, (_, is_file))), None) = (writers.next(), writers.next()) else { return };
-        let is_peer = |it: &Slot| {
-            reader.parts.is_file(*it) == *is_file
-                && (*is_file || are_alike(reader.names.get(*it), reader.names.get(*only)))
+        let is_peer = |writer: &Slot| {
+            reader.parts.is_file(*writer) == *is_file
+                && (*is_file || are_alike(reader.names.get(*writer), reader.names.get(*only)))
         };
         let all = self.usages.iter().filter_map(|(usage, ())| usage.writer);
-        self.witnesses = all.filter(|it| it != only).filter(is_peer).collect();
+        self.witnesses = all.filter(|writer| writer != only).filter(is_peer).collect();
     }
 
     /// Makes each id that a line ties to an address another name of it, unless a server goes by that id.
     fn link_addresses(&mut self, reader: &Reader) {
         for (id, address) in reader.addresses.iter() {
             let mut usages = self.usages.iter();
-            if !usages.any(|(it, ())| it.server == Some(*id)) && self.writers.get(id).is_none() {
+            if !usages.any(|(usage, ())| usage.server == Some(*id))
+                && self.writers.get(id).is_none()
+            {
                 self.aliases.insert(*id, self.server(*address));
             }
         }
@@ -226,8 +237,10 @@ impl Speakers {
         if self.writers.is_empty() && !report.is_word {
             return (report.server, report.server, Naming::Stated);
         }
+
         let usage = self.without_word(Usage::of(report));
-        let subject = usage.server.map(|it| self.aliases.get(&it).copied().unwrap_or(it));
+        let subject =
+            usage.server.map(|server| self.aliases.get(&server).copied().unwrap_or(server));
         let named = if usage.is_word { Naming::Word } else { Naming::Stated };
         let mut writer = usage.writer.and_then(|writer| self.writers.get(&writer));
         // The transport layer of a single server may name itself differently.
@@ -235,10 +248,11 @@ impl Speakers {
             && usage.is_only_symptom
             && subject.is_none()
             && self.writers.values().count() == 1
-            && usage.writer.is_none_or(|it| !self.witnesses.contains(&it))
+            && usage.writer.is_none_or(|writer| !self.witnesses.contains(&writer))
         {
             writer = self.writers.values().next();
         }
+
         match writer {
             Some((Writer::Is(own), _)) if subject == Some(*own) => (subject, subject, named),
             Some((Writer::Is(own), true)) => (subject, Some(*own), Naming::File),
@@ -261,6 +275,7 @@ impl Speakers {
         report.leader = report.leader.map(|leader| self.server(leader));
         report.peer = report.peer.map(|peer| self.server(peer));
         report.vote = report.vote.map(|vote| vote.map(|vote| self.server(vote)));
+
         if subject.is_some() && subject != own {
             if report.standing == Some(RoleKind::Leader) {
                 report.leader = subject.or(report.leader);
@@ -273,8 +288,10 @@ impl Speakers {
             report.basis = Basis::Mention;
             // The writer has not stopped or refused a vote if it says that another server has.
             let is_general = report.origin == Origin::General && report.peer.is_some();
-            report.symptom = report.symptom.filter(|it| *it != Symptom::Stop && !is_general);
+            report.symptom =
+                report.symptom.filter(|symptom| *symptom != Symptom::Stop && !is_general);
         }
+
         // A server that refuses a vote because it is the leader itself states its role.
         if report.symptom == Some(Symptom::RejectedLeader) && own.is_some() && report.leader == own
         {
@@ -309,15 +326,18 @@ impl Speakers {
                 }
             }
         }
+
         let speaking: Vec<Slot> =
-            servers.iter().filter(|(_, it)| **it).map(|(it, _)| *it).collect();
+            servers.iter().filter(|(_, has_lines)| **has_lines).map(|(name, _)| *name).collect();
         if Limit::Servers.most() < speaking.len() {
             return Err(Limit::Servers);
         }
+
         let is_alike = |(name, is_file): &&(Slot, bool)| {
             let name = reader.names.get(self.server(*name));
-            let is_like = |it: &Slot| {
-                reader.parts.is_file(*it) == *is_file && are_alike(name, reader.names.get(*it))
+            let is_like = |other: &Slot| {
+                reader.parts.is_file(*other) == *is_file
+                    && are_alike(name, reader.names.get(*other))
             };
             speaking.iter().any(is_like) && (!is_file || has_digit(name))
         };
@@ -327,7 +347,9 @@ impl Speakers {
                 servers.insert(self.server(*name), true);
             }
         }
-        let servers: Vec<(Slot, bool)> = servers.iter().map(|(name, it)| (*name, *it)).collect();
+
+        let servers: Vec<(Slot, bool)> =
+            servers.iter().map(|(name, has_lines)| (*name, *has_lines)).collect();
         Ok(Roster::of(&reader.names, &servers))
     }
 }
@@ -342,9 +364,9 @@ enum Kind {
 
 impl Kind {
     fn of(name: &str) -> Self {
-        let is_address = name
-            .split_once(':')
-            .is_some_and(|(_, port)| port.starts_with(|it: char| it.is_ascii_digit()));
+        let is_address = name.split_once(':').is_some_and(|(_, port)| {
+            port.starts_with(|character: char| character.is_ascii_digit())
+        });
         match name {
             _ if is_address => Self::Address,
             _ if is_number(name) => Self::Number,
@@ -353,18 +375,20 @@ impl Kind {
     }
 }
 
+/// Chooses the server that a writer is. `is_alone` is true if the cluster has no other writer.
 fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) -> Writer {
     let same =
         |other: Slot| writer == other || is_same(names.get(writer), names.get(other)) == Some(true);
     let differs = |other: Slot| {
         writer != other && is_same(names.get(writer), names.get(other)) == Some(false)
     };
+
     match subjects.acting.as_slice() {
         [] => match subjects.described.as_slice() {
             [one] if !differs(*one) => Writer::Is(*one),
             all => match all.iter().find(|other| same(**other)) {
                 Some(own) => Writer::Is(*own),
-                None if is_alone && 1 < all.len() && !all.iter().any(|it| differs(*it)) => {
+                None if is_alone && all.len() > 1 && !all.iter().any(|other| differs(*other)) => {
                     Writer::HasMany
                 }
                 None => Writer::Is(writer),
@@ -384,17 +408,19 @@ fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) ->
 fn is_same(one: &str, other: &str) -> Option<bool> {
     const NOUNS: [&str; 11] =
         ["s", "n", "node", "server", "peer", "replica", "raft", "member", "broker", "id", "voter"];
-    let ((first, one), (second, other)) = (numbered(one), numbered(other));
+    let (first, one) = numbered(one);
+    let (second, other) = numbered(other);
     let (one, other) = one.zip(other)?;
     let word = |name: &str| name.trim_end_matches(['-', '_', ' ', '#']).to_ascii_lowercase();
     let first = word(first);
     let second = word(second);
+
     let is_noun = |word: &str| is_one_of(word, &NOUNS);
     let is_bare = first.is_empty() || second.is_empty();
     let comparable = first == second || is_bare || is_noun(&first) && is_noun(&second);
     let is_plain = !has_digit(&first) && !has_digit(&second);
     // A port says nothing about the number in a file's name.
-    let is_port = |number: u64| 1_000 <= number;
+    let is_port = |number: u64| number >= 1_000;
     (comparable && is_plain && is_port(one) == is_port(other)).then_some(one == other)
 }
 

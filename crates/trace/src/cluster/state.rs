@@ -26,7 +26,7 @@ pub struct State {
 }
 
 impl State {
-    /// A server of which nothing was said.
+    /// A server that no line has described yet.
     pub(crate) const UNKNOWN: Self = Self {
         standing: RoleKind::Follower,
         term: Term(0),
@@ -81,6 +81,7 @@ impl Stated {
             is_own && report.applied.index().is_some(),
             report.log.is_some(),
         ];
+
         for (first, is_stated) in self.0.iter_mut().zip(states) {
             if is_stated {
                 first.get_or_insert(now.record);

@@ -40,13 +40,14 @@ impl Trace {
     pub(crate) fn final_status(&self) -> Status {
         let by_roles = self.status_by_roles();
         let Some(refusal) = self.lasting_refusal() else { return by_roles };
+
         let agrees = |place: usize| {
             let leadership = &self.leaders[place];
             // The log may have several names for a leader, so only one without lines of its own can be outdated.
-            refusal.leader.as_ref().is_none_or(|it| *it == leadership.server)
+            refusal.leader.as_ref().is_none_or(|leader| *leader == leadership.server)
                 || self.names.iter().any(|(_, name)| *name == leadership.server)
         };
-        if matches!(by_roles, Status::Leader(it) if agrees(it)) {
+        if matches!(by_roles, Status::Leader(place) if agrees(place)) {
             by_roles
         } else {
             Status::Followed
@@ -57,24 +58,30 @@ impl Trace {
     ///
     /// Followers of a dead leader also refuse the first candidate, but time out themselves before its second round.
     pub(crate) fn lasting_refusal(&self) -> Option<&Finding> {
-        let refusals = || self.symptoms.iter().filter(|it| it.symptom.shows_leader());
-        let is_repeated = |it: &&Finding| {
-            it.window.front().is_some_and(|first| first.time.0 + SHORTEST_TIMEOUT <= it.last.time.0)
+        let refusals = || self.symptoms.iter().filter(|finding| finding.symptom.shows_leader());
+        let is_repeated = |finding: &&Finding| {
+            finding
+                .window
+                .front()
+                .is_some_and(|first| first.time.0 + SHORTEST_TIMEOUT <= finding.last.time.0)
         };
-        let lasting = refusals().filter(is_repeated).filter(|it| !self.has_returned(it));
-        let refusal = lasting.max_by_key(|it| it.last.time)?;
+        let lasting = refusals().filter(is_repeated).filter(|finding| !self.has_returned(finding));
+        let refusal = lasting.max_by_key(|finding| finding.last.time)?;
         let time = refusal.last.time;
-        let is_refused = |name: &str| refusals().any(|it| it.refused() == Some(name));
-        let contradicts = |it: &Finding| {
-            matches!(it.symptom, Symptom::LostLeader | Symptom::LostQuorum | Symptom::Stop)
-                && time < it.last.time
-                && !it.reporter.as_deref().is_some_and(is_refused)
+
+        let is_refused = |name: &str| refusals().any(|finding| finding.refused() == Some(name));
+        let contradicts = |finding: &Finding| {
+            matches!(finding.symptom, Symptom::LostLeader | Symptom::LostQuorum | Symptom::Stop)
+                && time < finding.last.time
+                && !finding.reporter.as_deref().is_some_and(is_refused)
         };
-        let campaigns = |it: &Moment| time < it.time && is_campaigning(it.state.standing);
+        let campaigns =
+            |moment: &Moment| time < moment.time && is_campaigning(moment.state.standing);
         let mut others = self.names.iter().filter(|(_, name)| !is_refused(name));
-        let elected = self.leaders.last().and_then(|it| self.moment(it.record));
+
+        let elected = self.leaders.last().and_then(|leader| self.moment(leader.record));
         let is_outdated = time.0 + LONGEST_TIMEOUT < self.end().0
-            || elected.is_some_and(|it| time < it.time)
+            || elected.is_some_and(|moment| time < moment.time)
             || self.symptoms.iter().any(contradicts)
             || others.any(|(id, _)| self.life(*id).last().is_some_and(campaigns));
         (!is_outdated).then_some(refusal)
@@ -103,28 +110,41 @@ impl Trace {
         if self.has_prose && self.leaders.is_empty() {
             return Status::Unknown;
         }
-        let Some(open) = self.outages.last().filter(|it| it.end.is_none() && !it.is_partial) else {
+        let Some(open) =
+            self.outages.last().filter(|outage| outage.end.is_none() && !outage.is_partial)
+        else {
             return self.leader.map_or(Status::Unknown, Status::Leader);
         };
-        let last = || self.names.iter().filter_map(|(server, _)| self.life(*server).last());
+
+        let last_lines = || self.names.iter().filter_map(|(server, _)| self.life(*server).last());
         // If the leader had failed, the other followers would have timed out too, unless they have failed as well.
         let has_failed = |server: NodeId| {
-            let is_failure = |it: &Finding| it.symptom.is_fault() || it.symptom == Symptom::Stop;
-            open.findings.iter().any(|it| it.server == Some(server) && is_failure(it))
+            let is_failure =
+                |finding: &Finding| finding.symptom.is_fault() || finding.symptom == Symptom::Stop;
+            open.findings
+                .iter()
+                .any(|finding| finding.server == Some(server) && is_failure(finding))
         };
         let is_alone = open.previous.is_some()
             && matches!(open.opening, Opening::Election | Opening::TimedOut)
-            && 1 < last().filter(|it| it.server != open.server && !has_failed(it.server)).count()
-            && last().all(|it| it.server == open.server || it.time < open.start.time)
+            && last_lines()
+                .filter(|moment| moment.server != open.server && !has_failed(moment.server))
+                .count()
+                > 1
+            && last_lines()
+                .all(|moment| moment.server == open.server || moment.time < open.start.time)
             && !lacks_majority(open, self.names.len());
+
         let since = open.named.unwrap_or(open.start.time);
         // The lines that follow a refusal still belong to the refused election.
-        let is_refused = open.last_election.is_some_and(|it| it < since)
-            && open.findings.iter().any(|it| it.symptom == Symptom::DeniedLeader);
-        let campaigns =
-            |it: &Moment| since <= it.time && is_campaigning(it.state.standing) && !is_refused;
+        let is_refused = open.last_election.is_some_and(|time| time < since)
+            && open.findings.iter().any(|finding| finding.symptom == Symptom::DeniedLeader);
+        let campaigns = |moment: &Moment| {
+            since <= moment.time && is_campaigning(moment.state.standing) && !is_refused
+        };
+
         // One timeout may have been followed by a heartbeat, which no product logs.
-        let is_stuck = |it: &Finding| {
+        let is_stuck = |finding: &Finding| {
             let repeats = [
                 Symptom::LostLeader,
                 Symptom::ElectionLost,
@@ -133,19 +153,23 @@ impl Trace {
             ];
             let lasts =
                 [Symptom::LostQuorum, Symptom::NotMember, Symptom::FewAnswers, Symptom::NoQuorum];
-            let is_repeated = 1 < it.count && it.last != open.since;
-            lasts.contains(&it.symptom) || repeats.contains(&it.symptom) && is_repeated
+            let is_repeated = finding.count > 1 && finding.last != open.since;
+            lasts.contains(&finding.symptom) || repeats.contains(&finding.symptom) && is_repeated
         };
-        let is_current = |time| open.followed.max(open.named).is_none_or(|it| it < time);
-        let has_no_leader = last().any(campaigns)
-            || 1 < open.elections && open.last_election.is_some_and(is_current)
-            || open.findings.iter().any(|it| is_current(it.last.time) && is_stuck(it));
+
+        let is_current = |time| open.followed.max(open.named).is_none_or(|seen| seen < time);
+        let has_no_leader = last_lines().any(campaigns)
+            || open.elections > 1 && open.last_election.is_some_and(is_current)
+            || open
+                .findings
+                .iter()
+                .any(|finding| is_current(finding.last.time) && is_stuck(finding));
         if has_no_leader && !is_alone { Status::NoLeader } else { Status::Unknown }
     }
 }
 
 /// True if the server that opened the period reaches no majority of this many servers.
 fn lacks_majority(outage: &Outage, servers: usize) -> bool {
-    let own = outage.findings.iter().filter(|it| it.server == Some(outage.server));
-    servers <= 2 * own.filter(|it| it.is_failure() && it.peer.is_some()).count()
+    let own = outage.findings.iter().filter(|finding| finding.server == Some(outage.server));
+    servers <= 2 * own.filter(|finding| finding.is_failure() && finding.peer.is_some()).count()
 }

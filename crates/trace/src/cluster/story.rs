@@ -109,7 +109,7 @@ impl Line<'_> {
     /// A shorter log alone proves nothing, because a line may print only a part of it.
     fn overwrites(&mut self, old: &State) {
         let log = self.now.state.log;
-        let Some(conflict) = self.trace.entries.parting(old.log, log) else { return };
+        let Some(conflict) = self.trace.entries.first_conflict(old.log, log) else { return };
 
         let last = self.trace.entries.last(old.log);
         for index in (conflict.0..=last.0).take(MAX_ENTRIES as usize).map(Index) {

@@ -50,7 +50,7 @@ struct Clock {
 }
 
 /// The least that a clock falls in a restart, in microseconds.
-const SHORT: i64 = 50_000;
+const MIN_RESTART_DROP: i64 = 50_000;
 const SECOND: i64 = 1_000_000;
 
 impl Times {
@@ -62,13 +62,14 @@ impl Times {
         unit: Option<Unit>,
     ) -> (Self, Vec<Event>) {
         let report = |place: &u32| &reader.reports[*place as usize];
-        let mut times = Self::guess(places.iter().filter_map(|it| report(it).stamp), unit);
+        let mut times = Self::guess(places.iter().filter_map(|place| report(place).stamp), unit);
         for file in places.chunk_by_mut(|one, next| report(one).source == report(next).source) {
             if times.mostly_fall(file.iter().map(report)) {
                 file.reverse();
                 times.is_newest_first = true;
             }
         }
+
         // Lines before the first timestamp of a stream get that timestamp.
         times.streams.resize(reader.names.len(), None);
         for report in places.iter().map(report) {
@@ -78,6 +79,7 @@ impl Times {
                 times.streams[stream] = first.map(|last| Stream { last, latest: last, shift: 0 });
             }
         }
+
         let run = |mut times: Self| {
             let event = |(place, index): (&u32, u32)| {
                 Event::new(*place, index, times.next(reader, report(place)))
@@ -86,39 +88,46 @@ impl Times {
             (times, events)
         };
         let (with_restarts, events) = run(Self { follows_restarts: true, ..times.clone() });
-        // Lines that stand in any order are no restarts.
+        // Frequent drops mean that the lines are unordered, not that servers restarted.
         let is_ordered =
             with_restarts.restarts * FEWEST_BETWEEN <= places.len().max(FEWEST_BETWEEN);
         if is_ordered { (with_restarts, events) } else { run(times) }
     }
 
+    /// Guesses the unit and the reference date from all timestamps.
     fn guess(stamps: impl Iterator<Item = Written>, unit: Option<Unit>) -> Self {
-        let mut all = 0;
-        let mut count = 0;
+        let mut total = 0;
+        let mut numbers = 0;
         let mut fractions = false;
         let mut anchor = None;
-        let (mut range, mut first_cyclic): (Option<(Stamp, Stamp)>, Option<Stamp>) = (None, None);
+        let mut range: Option<(Stamp, Stamp)> = None;
+        let mut first_cyclic: Option<Stamp> = None;
+
         for written in stamps {
-            all += 1;
+            total += 1;
             match written {
-                Written::Number(it) => {
-                    count += 1;
-                    fractions = fractions || it.has_fraction();
+                Written::Number(stamp) => {
+                    numbers += 1;
+                    fractions = fractions || stamp.has_fraction();
                     range =
-                        Some(range.map_or((it, it), |(least, max)| (least.min(it), max.max(it))));
+                        Some(range.map_or((stamp, stamp), |(least, max)| {
+                            (least.min(stamp), max.max(stamp))
+                        }));
                 }
-                Written::Seconds(it) if it.is_unix() => anchor = anchor.or(Some(it)),
-                Written::Again(it, _) => first_cyclic = first_cyclic.or(Some(it)),
+                Written::Seconds(stamp) if stamp.is_unix() => anchor = anchor.or(Some(stamp)),
+                Written::Again(stamp, _) => first_cyclic = first_cyclic.or(Some(stamp)),
                 Written::Seconds(_) => {}
             }
         }
+
         // One kind of time counts: numbers since a start cannot be compared with dates.
-        let range = if all <= 2 * count { range } else { None };
+        let range = if total <= 2 * numbers { range } else { None };
         Self {
-            unit: range.map(|(least, max)| unit.unwrap_or(Unit::of(least, max, count, fractions))),
+            unit: range
+                .map(|(least, max)| unit.unwrap_or(Unit::of(least, max, numbers, fractions))),
             is_unit_guessed: unit.is_none() && range.is_some_and(|(least, _)| !least.is_unix()),
-            is_timeless: all == 0,
-            first_cyclic: first_cyclic.map(|it| it.microseconds(Unit::Seconds)),
+            is_timeless: total == 0,
+            first_cyclic: first_cyclic.map(|stamp| stamp.microseconds(Unit::Seconds)),
             anchor: anchor.map(|anchor| anchor.microseconds(Unit::Seconds)),
             ..Self::default()
         }
@@ -129,11 +138,12 @@ impl Times {
         if self.is_timeless {
             return Some(i64::from(report.line) * 1_000);
         }
+
         let seconds = |stamp: Stamp| stamp.microseconds(Unit::Seconds);
         match (report.stamp?, self.unit) {
             (Written::Number(stamp), Some(unit)) => Some(stamp.microseconds(unit)),
-            (Written::Number(it), None) => {
-                it.is_unix().then(|| it.microseconds(Unit::of(it, it, 1, false)))
+            (Written::Number(stamp), None) => {
+                stamp.is_unix().then(|| stamp.microseconds(Unit::of(stamp, stamp, 1, false)))
             }
             (Written::Seconds(stamp), Some(_)) => {
                 (stamp.is_unix() && !self.is_unit_guessed).then(|| seconds(stamp))
@@ -150,9 +160,10 @@ impl Times {
         let Some(anchor) = self.anchor else {
             let length = cycle.microseconds();
             let first = self.first_cyclic.unwrap_or(time);
-            let is_near = |it: &i64| (it - first).abs() < length / 4;
+            let is_near = |candidate: &i64| (candidate - first).abs() < length / 4;
             return [time - length, time + length].into_iter().find(is_near).unwrap_or(time);
         };
+
         let day = DAY as i64 * SECOND;
         let earliest = (anchor - cycle.microseconds() / 4).max(0);
         let (year, ..) = civil((earliest / day) as u64);
@@ -172,7 +183,7 @@ impl Times {
         let mut balance = 0;
         for here in reports.filter_map(|report| self.written(report)) {
             let before = before.replace(here).unwrap_or(here);
-            let is_restart = here < before / 2 && SHORT < before - here;
+            let is_restart = here < before / 2 && before - here > MIN_RESTART_DROP;
             let is_long = is_restart || Cycle::Day.microseconds() / 2 < before - here;
             balance += i64::from(before < here) - i64::from(here < before && !is_long);
         }
@@ -186,6 +197,7 @@ impl Times {
         self.is_date_guessed |=
             self.anchor.is_some() && matches!(report.stamp, Some(Written::Again(..)));
         self.timeless += usize::from(written.is_none());
+
         self.streams.resize(reader.names.len(), None);
         self.clocks.resize(reader.names.len(), None);
         let name = reader.parts.stream(report.source);
@@ -195,6 +207,7 @@ impl Times {
         }
         let Some(stream) = &mut self.streams[name.place()] else { return 0 };
         let Some(written) = written else { return stream.last + stream.shift };
+
         let server = if report.is_word { None } else { report.server };
         let owner = server.or(report.writer).unwrap_or(name);
         let known = self.clocks[owner.place()].filter(|clock| clock.stream == name);
@@ -204,23 +217,27 @@ impl Times {
         let is_cyclic = matches!(report.stamp, Some(Written::Again(..)));
         let shift = if is_cyclic && is_earlier { 0 } else { stream.shift };
         let mut clock = known.unwrap_or(Clock { stream: name, last: written, shift });
+
         let fallen = clock.last - written;
         match report.stamp {
             Some(Written::Again(_, cycle)) if cycle.microseconds() / 2 < fallen => {
                 clock.shift = (clock.shift + cycle.microseconds()).min(1 << 59);
             }
-            // Less is a line that another one has overtaken.
+            // A smaller drop is a line that was written out of order.
             Some(Written::Number(_))
-                if self.follows_restarts && written < clock.last / 2 && SHORT < fallen =>
+                if self.follows_restarts
+                    && written < clock.last / 2
+                    && fallen > MIN_RESTART_DROP =>
             {
                 // Servers that restart together count once.
                 let is_together = clock.shift < stream.shift
-                    && (stream.last..=stream.last + SHORT).contains(&written);
+                    && (stream.last..=stream.last + MIN_RESTART_DROP).contains(&written);
                 clock.shift = (stream.latest - written).min(1 << 59);
                 self.restarts += usize::from(!is_together);
             }
             Some(_) | None => {}
         }
+
         let time = written + clock.shift;
         *stream = Stream { last: written, latest: stream.latest.max(time), shift: clock.shift };
         self.clocks[owner.place()] = Some(Clock { last: written, ..clock });

@@ -13,6 +13,7 @@ impl Trace {
         let date = text[Date::range(text)].trim_matches(['[', ']', ',', ':', '"']);
         // Old etcd prints `raft2026/01/02`.
         let date = date.strip_prefix("raft").unwrap_or(date);
+
         let field = || {
             let field = &text[self.place_of(line, Field::Time)?];
             let value = |at: usize| field[at..].trim_matches(['"', '\'', ' ', '{', '}']);
@@ -25,15 +26,17 @@ impl Trace {
         };
         let first = text.trim_start_matches(['[', ' ']).split([' ', ']']).next();
         let leading = if Written::at_start(text).is_some() { first } else { None };
+
         // In JSON, the word that has the time may begin with the last word of a message.
         if let Some(field) = text.contains("{\"").then(field).flatten() {
             return Some(field);
         }
-        let is_plain =
-            date.contains(|it: char| it.is_ascii_digit()) && !date.contains(['"', '{', '=']);
+
+        let is_plain = date.contains(|character: char| character.is_ascii_digit())
+            && !date.contains(['"', '{', '=']);
         // glog puts the number of a thread behind the time.
         let has_thread = date.starts_with(['I', 'W', 'E', 'D'])
-            && date[1..].starts_with(|it: char| it.is_ascii_digit());
+            && date[1..].starts_with(|character: char| character.is_ascii_digit());
         let thread = date.rsplit_once(' ').filter(|(_, last)| has_thread && !last.contains(':'));
         let date = thread.map_or(date, |(date, _)| date.trim_end());
         if is_plain { Some(date) } else { field().or(leading) }

@@ -1,4 +1,4 @@
-//! A cluster whose log was read: the states of its servers, its history and what broke.
+//! A parsed cluster: the states of its servers, its history and its violations.
 
 use crate::cluster::check::{Broken, Suspect};
 use crate::cluster::entries::{Entries, Place};
@@ -20,7 +20,7 @@ use core::ops::Range;
 use raft::{Index, NodeId, Term};
 use sim::{History, Property, RoleKind, Time};
 
-/// A cluster whose log was read, and the file that tells of it.
+/// One cluster of a parsed log.
 #[derive(Clone, Debug)]
 pub struct Trace {
     pub(crate) file: Arc<File>,
@@ -86,16 +86,16 @@ pub struct Counts {
     pub logs: usize,
     /// Commit indexes.
     pub commits: usize,
-    /// Messages whose way is known from end to end.
+    /// Messages whose sending and arrival are both known.
     pub messages: usize,
-    /// Lines without a time, which stand at the time of the line before.
+    /// Lines without a time, which get that of the previous line.
     pub timeless: usize,
 }
 
 /// An entry of a server's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry<'a> {
-    /// The place; equal entries with equal ones before them have the same.
+    /// The identity of the entry. It is the same in all logs that are equal up to it.
     pub place: Place,
     /// The term; 0 if the file does not say it.
     pub term: Term,
@@ -161,7 +161,7 @@ impl Trace {
     /// The longest text that a caller should give, in bytes: about five times as much memory is needed.
     pub const MAX_BYTES: usize = Limit::Bytes.most();
 
-    /// The number of records: of lines that were read, in the order of time.
+    /// The number of records. A record is a parsed line, and records are numbered in the order of time.
     #[must_use]
     pub fn records(&self) -> u64 {
         self.order.len() as u64
@@ -203,8 +203,8 @@ impl Trace {
     /// The state of a server after this record; none before its first line.
     #[must_use]
     pub fn state(&self, server: NodeId, record: u64) -> Option<&Moment> {
-        let status = self.life(server);
-        status.get(status.partition_point(|moment| moment.record <= record).checked_sub(1)?)
+        let moments = self.life(server);
+        moments.get(moments.partition_point(|moment| moment.record <= record).checked_sub(1)?)
     }
 
     /// The entry of a log at this index.
@@ -216,19 +216,19 @@ impl Trace {
         Some(Entry { place, term: entry.term, command })
     }
 
-    /// Roles, elections, faults and broken properties over time.
+    /// Roles, elections, faults and violations over time.
     #[must_use]
     pub const fn history(&self) -> &History {
         &self.history
     }
 
-    /// The properties that broke, each where it did first, in the order of time.
+    /// The first violation of each property, in the order of time.
     #[must_use]
     pub fn broken(&self) -> &[Broken] {
         &self.broken
     }
 
-    /// The properties that the file says enough about to judge them.
+    /// The properties for which the log has enough data.
     #[must_use]
     pub fn judged(&self) -> &[Property] {
         &self.judged
@@ -246,7 +246,7 @@ impl Trace {
         &self.file.left_out
     }
 
-    /// The patterns by which plain prints were read.
+    /// The patterns that were used to read free-form lines.
     #[must_use]
     pub fn patterns(&self) -> &[Pattern] {
         &self.file.patterns
@@ -258,7 +258,7 @@ impl Trace {
         self.file.unit
     }
 
-    /// The clocks that were wrong, and by how many microseconds they were ahead. The times are set right.
+    /// The skewed clocks, and by how many microseconds each was ahead. The trace's times are corrected.
     #[must_use]
     pub fn ahead(&self) -> &[(NodeId, i64)] {
         &self.ahead
@@ -271,6 +271,7 @@ impl Trace {
         if !self.leaders.is_empty() {
             return None;
         }
+
         let unread = self.file.unread.iter();
         let lines: Vec<(u32, &str)> = unread.map(|line| (*line, self.line(*line))).collect();
         let about_leader = lines.iter().find(|(_, line)| role(line) == Some(RoleKind::Leader));
@@ -307,6 +308,7 @@ impl Trace {
             let (_, value) = fields.into_iter().find(|(found, _)| *found == field)?;
             Some((value.0, value.0))
         });
+
         let (from, to) = found?;
         // A constant such as `{role=leader}` is not in the line.
         let offset = |text: &str| (text.as_ptr() as usize).checked_sub(line.as_ptr() as usize);

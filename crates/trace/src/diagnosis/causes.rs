@@ -68,7 +68,8 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
         Some(outage) => of_outage(trace, outage),
         None => of_symptoms(trace).into_iter().chain(of_last_change(trace)).collect(),
     };
-    sim::ascend(&mut causes, |it| it.rank);
+
+    sim::ascend(&mut causes, |cause| cause.rank);
     causes.dedup_by(|later, earlier| {
         let is_slow = |cause: &OutageCause<'_>| cause.finding.symptom == Symptom::Slow;
         let is_same_disk =
@@ -93,10 +94,11 @@ fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
     }
 
     // The lost leader and a rejected certificate are always named, whatever else explains the period.
-    let rejection = all.iter().copied().find(|it| it.symptom == Symptom::RejectedConnection);
+    let rejection =
+        all.iter().copied().find(|finding| finding.symptom == Symptom::RejectedConnection);
     for (rank, finding) in [(Rank::LostLeader, lost_leader(outage)), (Rank::Symptom, rejection)] {
         if let Some(finding) = finding {
-            causes.retain(|it| it.finding != finding);
+            causes.retain(|cause| cause.finding != finding);
             causes.push(stated(rank, finding, &[]));
         }
     }
@@ -107,14 +109,19 @@ fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
 fn ranked_findings<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<&'a Finding> {
     // A leader that the server had before the period does not explain it.
     let mut all: Vec<&Finding> = findings(outage).collect();
-    all.retain(|it| it.symptom != Symptom::RejectedLeader || it.server != Some(outage.server));
+    all.retain(|finding| {
+        finding.symptom != Symptom::RejectedLeader || finding.server != Some(outage.server)
+    });
 
-    for finding in trace.symptoms.iter().filter(|it| ends_its_log(trace, it)) {
-        if !all.iter().any(|it| (it.symptom, it.server) == (finding.symptom, finding.server)) {
+    for finding in trace.symptoms.iter().filter(|finding| ends_its_log(trace, finding)) {
+        if !all
+            .iter()
+            .any(|known| (known.symptom, known.server) == (finding.symptom, finding.server))
+        {
             all.push(finding);
         }
     }
-    sim::ascend(&mut all, |it| (it.symptom.rank(), it.quote != outage.shown_by));
+    sim::ascend(&mut all, |finding| (finding.symptom.rank(), finding.quote != outage.shown_by));
     all
 }
 
@@ -124,7 +131,7 @@ fn faults<'a>(outage: &Outage, all: &[&'a Finding]) -> Vec<OutageCause<'a>> {
     for finding in all {
         let is_down = !finding.is_over || finding.quote == outage.shown_by;
         let is_shutdown = finding.symptom == Symptom::Stop && is_down;
-        let is_known = causes.iter().any(|it| it.finding.reporter == finding.reporter);
+        let is_known = causes.iter().any(|cause| cause.finding.reporter == finding.reporter);
         if (finding.symptom.is_fault() || is_shutdown) && !is_known && causes.len() < MAX_FAULTS {
             causes.push(stated(Rank::Fault, finding, all));
         }
@@ -134,7 +141,7 @@ fn faults<'a>(outage: &Outage, all: &[&'a Finding]) -> Vec<OutageCause<'a>> {
 
 /// True if a fault of the same server explains this finding.
 fn follows_from_fault(finding: &Finding, causes: &[OutageCause<'_>]) -> bool {
-    let Some(own) = causes.iter().find(|it| it.finding.reporter == finding.reporter) else {
+    let Some(own) = causes.iter().find(|cause| cause.finding.reporter == finding.reporter) else {
         return false;
     };
 
@@ -145,7 +152,10 @@ fn follows_from_fault(finding: &Finding, causes: &[OutageCause<'_>]) -> bool {
 
 /// The finding that names the leader whose loss began a period.
 fn lost_leader(outage: &Outage) -> Option<&Finding> {
-    outage.findings.iter().find(|it| it.server == Some(outage.server) && it.lost_leader().is_some())
+    outage
+        .findings
+        .iter()
+        .find(|finding| finding.server == Some(outage.server) && finding.lost_leader().is_some())
 }
 
 /// The first server among these findings whose vote requests show that it reaches no majority.
@@ -155,17 +165,23 @@ fn lost_quorum<'a>(
     all: &[&'a Finding],
 ) -> Option<OutageCause<'a>> {
     trace.names.iter().find_map(|(id, name)| {
-        let own = || outage.findings.iter().filter(|it| it.server == Some(*id));
+        let own = || outage.findings.iter().filter(|finding| finding.server == Some(*id));
         // Answers alone show only some of the voters.
-        let finding = own().find(|it| it.symptom == Symptom::Asked)?;
+        let finding = own().find(|finding| finding.symptom == Symptom::Asked)?;
+
         let mut peers: Vec<&str> = Vec::new();
-        for it in own().filter(|it| it.symptom == Symptom::Asked || it.symptom.is_answer()) {
-            peers.extend(it.peer.as_deref().filter(|peer| !peers.contains(peer)));
+        for finding in
+            own().filter(|finding| finding.symptom == Symptom::Asked || finding.symptom.is_answer())
+        {
+            peers.extend(finding.peer.as_deref().filter(|peer| !peers.contains(peer)));
         }
         let voters = peers.len() + 1;
-        peers.retain(|peer| own().any(|it| it.peer.as_deref() == Some(peer) && it.is_unanswered()));
-        let lacks_majority = 1 < voters && voters - peers.len() <= voters / 2;
-        if !lacks_majority || !all.iter().any(|it| it.server == Some(*id)) {
+        peers.retain(|peer| {
+            own().any(|finding| finding.peer.as_deref() == Some(peer) && finding.is_unanswered())
+        });
+
+        let lacks_majority = voters > 1 && voters - peers.len() <= voters / 2;
+        if !lacks_majority || !all.iter().any(|finding| finding.server == Some(*id)) {
             return None;
         }
         let failures = failures(Some(name), all);
@@ -182,14 +198,20 @@ fn lost_quorum<'a>(
 /// The symptom that explains a period best. A condition explains more than the event that ended a leadership.
 fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<'a>> {
     const OLD: Span = Span::ms(30_000);
-    let is_weak = |it: &Finding| {
-        let is_old = it.quote.time + OLD < outage.start.time;
-        it.count == 1 && (is_old || it.symptom == Symptom::Asked)
+    let is_weak = |finding: &Finding| {
+        let is_old = finding.quote.time + OLD < outage.start.time;
+        finding.count == 1 && (is_old || finding.symptom == Symptom::Asked)
     };
-    let conditions = all.iter().filter(|it| it.symptom.is_condition());
-    let candidates = conditions.map(|it| stated(Rank::Symptom, it, all));
-    let best = candidates.min_by_key(|it| {
-        (it.rank, is_weak(it.finding), it.finding.symptom.rank(), Reverse(it.failures.len()))
+
+    let conditions = all.iter().filter(|finding| finding.symptom.is_condition());
+    let candidates = conditions.map(|finding| stated(Rank::Symptom, finding, all));
+    let best = candidates.min_by_key(|cause| {
+        (
+            cause.rank,
+            is_weak(cause.finding),
+            cause.finding.symptom.rank(),
+            Reverse(cause.failures.len()),
+        )
     });
     best.or_else(|| Some(stated(Rank::Symptom, all.first()?, all)))
 }
@@ -199,14 +221,15 @@ fn of_symptoms(trace: &Trace) -> Vec<OutageCause<'_>> {
     let all = current(trace);
     let leader = trace.leader.map(|place| &trace.leaders[place].server);
     let best = |is_of_leader: bool| {
-        let own = all
-            .iter()
-            .filter(|it| (leader.is_some() && it.reporter.as_ref() == leader) == is_of_leader);
+        let own = all.iter().filter(|finding| {
+            (leader.is_some() && finding.reporter.as_ref() == leader) == is_of_leader
+        });
         // One refused vote says little about the end of the log.
-        let telling = own.filter(|it| 1 < it.count || !it.symptom.is_about_vote());
-        let finding = telling.min_by_key(|it| it.symptom.rank())?;
+        let telling = own.filter(|finding| finding.count > 1 || !finding.symptom.is_about_vote());
+        let finding = telling.min_by_key(|finding| finding.symptom.rank())?;
         let rank = if finding.symptom.is_fault() { Rank::Fault } else { Rank::Symptom };
         let cause = stated(rank, finding, &all);
+
         // Only the leader needs a majority.
         let has_other_leader = leader.is_some() && !is_of_leader;
         let has_majority = is_of_leader && trace.names.len() > 2 * cause.peers.len();
@@ -232,30 +255,35 @@ fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
         Symptom::Slow,
         Symptom::LostLeadership,
     ];
-    let outage = trace.outages.last().filter(|it| !it.is_partial)?;
+    let outage = trace.outages.last().filter(|outage| !outage.is_partial)?;
     let (end, place) = outage.end?;
     let is_recent =
         trace.final_status() == Status::Leader(place) && trace.end() <= end.time + RECENT;
     if !is_recent {
         return None;
     }
-    let previous = outage.previous.and_then(|it| trace.leaders.get(it)).map(|it| &it.server);
-    let is_previous = |it: &Finding| {
+
+    let previous =
+        outage.previous.and_then(|place| trace.leaders.get(place)).map(|leader| &leader.server);
+    let is_previous = |finding: &Finding| {
         // A server that steps down was the leader, even if no earlier line says so.
         let stepped_down =
-            outage.opening == Opening::SteppedDown && it.server == Some(outage.server);
-        stepped_down || previous.is_some() && it.reporter.as_ref() == previous
+            outage.opening == Opening::SteppedDown && finding.server == Some(outage.server);
+        stepped_down || previous.is_some() && finding.reporter.as_ref() == previous
     };
-    let explains = |it: &&Finding| {
-        it.symptom == Symptom::Stalled || is_previous(it) && ENDINGS.contains(&it.symptom)
+    let explains = |finding: &&Finding| {
+        finding.symptom == Symptom::Stalled
+            || is_previous(finding) && ENDINGS.contains(&finding.symptom)
     };
-    let finding = findings(outage).filter(explains).min_by_key(|it| it.symptom.rank());
+
+    let finding = findings(outage).filter(explains).min_by_key(|finding| finding.symptom.rank());
     Some(stated(Rank::Past, finding.or_else(|| lost_leader(outage))?, &[]))
 }
 
 /// The cause for a finding. One about a failure or an answer has all peers among `all` to which it applies.
 fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCause<'a> {
-    let peers_of = |all: &[&'a Finding]| all.iter().filter_map(|it| it.peer.as_deref()).collect();
+    let peers_of =
+        |all: &[&'a Finding]| all.iter().filter_map(|finding| finding.peer.as_deref()).collect();
     let mut cause = OutageCause {
         rank,
         kind: CauseKind::Stated,
@@ -263,13 +291,17 @@ fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCa
         peers: peers_of(&[finding]),
         failures: Vec::new(),
     };
+
     let is_single = (finding.symptom, finding.count) == (Symptom::Asked, 1);
     let is_answer = matches!(finding.symptom, Symptom::Denied | Symptom::ErrorResponse);
     if finding.peer.is_some() && (is_single || is_answer) {
         let mut same = all.to_vec();
-        same.retain(|it| (it.symptom, &it.reporter) == (finding.symptom, &finding.reporter));
+        same.retain(|other| {
+            (other.symptom, &other.reporter) == (finding.symptom, &finding.reporter)
+        });
         cause.peers = peers_of(&same);
     }
+
     if !finding.is_failure() {
         return cause;
     }
@@ -290,8 +322,9 @@ fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCa
 
 /// The simultaneous failures of one reporter to reach a named peer.
 fn failures<'a>(reporter: Option<&str>, all: &[&'a Finding]) -> Vec<&'a Finding> {
-    let is_own = |it: &&Finding| it.reporter.as_deref() == reporter && it.peer.is_some();
-    let own = all.iter().copied().filter(|it| it.is_failure()).filter(is_own);
-    let latest = own.clone().map(|it| it.quote.time).max().unwrap_or(Time::ZERO);
-    own.filter(|it| it.may_last_until(latest)).collect()
+    let is_own =
+        |finding: &&Finding| finding.reporter.as_deref() == reporter && finding.peer.is_some();
+    let own = all.iter().copied().filter(|finding| finding.is_failure()).filter(is_own);
+    let latest = own.clone().map(|finding| finding.quote.time).max().unwrap_or(Time::ZERO);
+    own.filter(|finding| finding.may_last_until(latest)).collect()
 }

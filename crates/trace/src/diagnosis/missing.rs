@@ -29,19 +29,22 @@ pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
     let is_absent = |name: &&str| {
         trace.names.iter().all(|(_, known)| known != name && !aliases(trace, known).contains(name))
     };
-    let previous = open.and_then(|it| super::silent_leader(trace, it));
-    let failures = all.iter().filter(|it| {
-        let is_request = matches!(it.symptom, Symptom::Asked | Symptom::ErrorResponse);
-        it.is_failure() || is_request || it.lost_leader().is_some()
+
+    let previous = open.and_then(|outage| super::silent_leader(trace, outage));
+    let failures = all.iter().filter(|finding| {
+        let is_request = matches!(finding.symptom, Symptom::Asked | Symptom::ErrorResponse);
+        finding.is_failure() || is_request || finding.lost_leader().is_some()
     });
     let mut peers: Vec<&str> =
-        failures.filter_map(|it| it.peer.as_deref()).filter(is_absent).collect();
+        failures.filter_map(|finding| finding.peer.as_deref()).filter(is_absent).collect();
     // The leader may be one of these peers under another name.
     if peers.is_empty() {
         peers.extend(previous.filter(is_absent));
     }
-    let named = all.iter().rev().find_map(|it| it.leader.as_deref());
-    let has_left = open.is_some_and(|it| it.opening.is_confirmed()) && status == Status::Unknown;
+
+    let named = all.iter().rev().find_map(|finding| finding.leader.as_deref());
+    let has_left =
+        open.is_some_and(|outage| outage.opening.is_confirmed()) && status == Status::Unknown;
     let leader = if has_left { previous } else { named.or(previous) };
     match (status, leader) {
         (Status::Leader(_), _) => None,
@@ -56,7 +59,8 @@ pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
 /// True if the log has symptoms but no change of role, as at the level WARN.
 #[must_use]
 pub fn lacks_roles(trace: &Trace) -> bool {
-    let steps_down = |it: Symptom| matches!(it, Symptom::LostQuorum | Symptom::LostLeadership);
-    let has_step_down = trace.symptoms.iter().any(|it| steps_down(it.symptom));
+    let steps_down =
+        |symptom: Symptom| matches!(symptom, Symptom::LostQuorum | Symptom::LostLeadership);
+    let has_step_down = trace.symptoms.iter().any(|finding| steps_down(finding.symptom));
     trace.counts.roles == 0 && !trace.symptoms.is_empty() && !has_step_down
 }

@@ -21,7 +21,7 @@ use sim::Span;
 /// The leaderless period that continues at the end of the log.
 #[must_use]
 pub fn open(trace: &Trace) -> Option<&Outage> {
-    trace.outages.last().filter(|it| it.end.is_none())
+    trace.outages.last().filter(|outage| outage.end.is_none())
 }
 
 /// The leader before a period, if no line shows that it stepped down or stopped.
@@ -35,10 +35,10 @@ pub fn silent_leader<'a>(trace: &'a Trace, outage: &Outage) -> Option<&'a str> {
 
 /// The recent refusals that name the same leader as this one.
 pub fn refusals<'a>(trace: &'a Trace, one: &'a Finding) -> impl Iterator<Item = &'a Finding> {
-    trace.symptoms.iter().filter(|it| {
-        (it.symptom, &it.leader) == (one.symptom, &one.leader)
-            && one.last.time <= it.last.time + notable::RECENT
-            && !trace.has_returned(it)
+    trace.symptoms.iter().filter(|other| {
+        (other.symptom, &other.leader) == (one.symptom, &one.leader)
+            && one.last.time <= other.last.time + notable::RECENT
+            && !trace.has_returned(other)
     })
 }
 
@@ -55,11 +55,13 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
 
     // A leader that restarts at once has been seen again, but has not led since its previous line.
     let life = id.map_or(&[][..], |id| trace.life(id));
-    let last_line = life[..life.partition_point(|it| it.time < outage.start.time)].last();
+    let last_line = life[..life.partition_point(|moment| moment.time < outage.start.time)].last();
     let silent_since = if outage.opening == Opening::Stopped { last_line } else { None };
 
     let mut quotes = Vec::new();
-    for disconnect in outage.disconnects.iter().filter(|it| it.peer == leader.server) {
+    for disconnect in
+        outage.disconnects.iter().filter(|disconnect| disconnect.peer == leader.server)
+    {
         let time = disconnect.quote.time;
         let lasts = !disconnect.is_over || silent_since.is_some_and(|line| time >= line.time);
         if lasts && time >= elected_at && time < outage.start.time {
@@ -78,10 +80,10 @@ pub fn repeated_losses(trace: &Trace) -> Vec<&Outage> {
     const WINDOW: Span = Span::ms(300_000);
     const MIN_LOSSES: usize = 3;
     let all = &trace.outages;
-    let recent = &all[all.partition_point(|it| it.start.time + WINDOW < trace.end())..];
+    let recent = &all[all.partition_point(|outage| outage.start.time + WINDOW < trace.end())..];
 
     // Neither the period before the first leader is a loss, nor one in which the leader stayed.
     let losses: Vec<_> =
-        recent.iter().filter(|it| it.previous.is_some() && !it.is_partial).collect();
+        recent.iter().filter(|outage| outage.previous.is_some() && !outage.is_partial).collect();
     if losses.len() < MIN_LOSSES { Vec::new() } else { losses }
 }

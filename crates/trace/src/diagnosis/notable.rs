@@ -15,24 +15,25 @@ const AFTERMATH: Span = Span::ms(2_000);
 
 /// The findings of a period that are worth a sentence.
 pub fn findings(outage: &Outage) -> impl Iterator<Item = &Finding> + Clone {
-    outage.findings.iter().filter(|it| {
-        let is_deposed = it.server == Some(outage.server) && outage.opening == Opening::SteppedDown;
-        if it.symptom == Symptom::Unreachable {
-            !it.is_over || outage.end.is_some()
-        } else if matches!(it.symptom, Symptom::HigherVote | Symptom::HigherTerm) {
-            is_deposed || 1 < it.count || outage.end.is_none()
-        } else if it.symptom == Symptom::LostLeadership {
+    outage.findings.iter().filter(|finding| {
+        let is_deposed =
+            finding.server == Some(outage.server) && outage.opening == Opening::SteppedDown;
+        if finding.symptom == Symptom::Unreachable {
+            !finding.is_over || outage.end.is_some()
+        } else if matches!(finding.symptom, Symptom::HigherVote | Symptom::HigherTerm) {
+            is_deposed || finding.count > 1 || outage.end.is_none()
+        } else if finding.symptom == Symptom::LostLeadership {
             // The period of a known leader reports its end already.
-            outage.previous.is_none() && is_notable(it, &outage.findings)
-        } else if it.symptom == Symptom::Asked {
+            outage.previous.is_none() && is_notable(finding, &outage.findings)
+        } else if finding.symptom == Symptom::Asked {
             let is_answer = |other: &Finding| {
                 other.symptom.is_rejection()
-                    && (&other.reporter, &other.peer) == (&it.peer, &it.reporter)
+                    && (&other.reporter, &other.peer) == (&finding.peer, &finding.reporter)
             };
             // The last request of a won election may not have been needed.
-            1 < it.count || outage.end.is_none() && !outage.findings.iter().any(is_answer)
+            finding.count > 1 || outage.end.is_none() && !outage.findings.iter().any(is_answer)
         } else {
-            is_notable(it, &outage.findings)
+            is_notable(finding, &outage.findings)
         }
     })
 }
@@ -41,19 +42,22 @@ pub fn findings(outage: &Outage) -> impl Iterator<Item = &Finding> + Clone {
 pub fn symptoms(trace: &Trace) -> impl Iterator<Item = &Finding> {
     // Each election has these, so they are notable only within one period.
     let routine = [Symptom::Asked, Symptom::HigherVote, Symptom::HigherTerm];
-    let is_routine = move |it: &Finding| {
-        let is_listed = |known: &Leadership| Some(&known.server) == it.reporter.as_ref();
-        routine.contains(&it.symptom) && !trace.outages.is_empty()
-            || it.symptom == Symptom::LostLeader && is_in_period(trace, it.quote.time)
-            || it.symptom == Symptom::LostLeadership && trace.leaders().iter().any(is_listed)
+    let is_routine = move |finding: &Finding| {
+        let is_listed = |known: &Leadership| Some(&known.server) == finding.reporter.as_ref();
+        routine.contains(&finding.symptom) && !trace.outages.is_empty()
+            || finding.symptom == Symptom::LostLeader && is_in_period(trace, finding.quote.time)
+            || finding.symptom == Symptom::LostLeadership && trace.leaders().iter().any(is_listed)
     };
-    trace.symptoms.iter().filter(move |it| is_notable(it, &trace.symptoms) && !is_routine(it))
+    trace
+        .symptoms
+        .iter()
+        .filter(move |finding| is_notable(finding, &trace.symptoms) && !is_routine(finding))
 }
 
 fn is_in_period(trace: &Trace, time: Time) -> bool {
     let all = &trace.outages;
-    let started = &all[..all.partition_point(|it| it.start.time <= time)];
-    started.last().is_some_and(|it| it.end.is_none_or(|(end, _)| time <= end.time))
+    let started = &all[..all.partition_point(|outage| outage.start.time <= time)];
+    started.last().is_some_and(|outage| outage.end.is_none_or(|(end, _)| time <= end.time))
 }
 
 /// True if a finding among `all` is more than a part of an ordinary election.
@@ -69,6 +73,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         let causes = [Symptom::LostQuorum, Symptom::Transfer, Symptom::Stop];
         causes.contains(&other.symptom) && other.server == finding.server
     };
+
     match finding.symptom {
         Symptom::Answered
         | Symptom::Reachable
@@ -78,7 +83,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::NewLeader
         | Symptom::Resigned => false,
         // The first timeout opens a period, which reports it, but not its leader.
-        Symptom::LostLeader => 1 < finding.count || finding.lost_leader().is_some(),
+        Symptom::LostLeader => finding.count > 1 || finding.lost_leader().is_some(),
         // Kafka reports each rejection twice, once with its reason.
         Symptom::Rejected => !all.iter().any(has_reason),
         // Some lines sum up the refusals that others have already named.
@@ -123,12 +128,13 @@ pub(super) fn current(trace: &Trace) -> Vec<&Finding> {
     if let Some(outage) = super::open(trace) {
         return findings(outage).collect();
     }
-    let elected = trace.leaders.last().and_then(|it| trace.moment(it.record));
+
+    let elected = trace.leaders.last().and_then(|leader| trace.moment(leader.record));
     let aftermath = if trace.outages.is_empty() { Span::ms(0) } else { AFTERMATH };
-    let since = elected.map_or(Time::ZERO, |it| it.time + aftermath);
-    let is_current = |it: &&Finding| {
-        let is_recent = elected.is_none() || trace.end() <= it.last.time + RECENT;
-        !it.is_over && !trace.has_returned(it) && since <= it.last.time && is_recent
+    let since = elected.map_or(Time::ZERO, |moment| moment.time + aftermath);
+    let is_current = |finding: &&Finding| {
+        let is_recent = elected.is_none() || trace.end() <= finding.last.time + RECENT;
+        !finding.is_over && !trace.has_returned(finding) && since <= finding.last.time && is_recent
     };
     symptoms(trace).filter(is_current).collect()
 }

@@ -35,12 +35,14 @@ pub struct ServerRow<'a> {
 #[must_use]
 pub fn servers(trace: &Trace) -> Vec<ServerRow<'_>> {
     let mut failures = current(trace);
-    failures.retain(|it| {
-        it.is_unanswered() && it.may_last_until(trace.end()) && !has_arrived(trace, it)
+    failures.retain(|finding| {
+        finding.is_unanswered()
+            && finding.may_last_until(trace.end())
+            && !has_arrived(trace, finding)
     });
 
-    let leader = trace.leaders.last().map(|it| it.server.as_str());
-    let peers = failures.iter().filter_map(|it| it.peer.as_deref());
+    let leader = trace.leaders.last().map(|leader| leader.server.as_str());
+    let peers = failures.iter().filter_map(|finding| finding.peer.as_deref());
     let mut names: Vec<&str> = trace.names.iter().map(|(_, name)| name.as_str()).collect();
     for name in leader.into_iter().chain(peers) {
         if !names.iter().any(|known| *known == name || aliases(trace, known).contains(&name)) {
@@ -63,19 +65,23 @@ fn has_arrived(trace: &Trace, requests: &Finding) -> bool {
 }
 
 fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerRow<'a> {
-    let id = trace.names.iter().find(|(_, it)| it == name).map(|(id, _)| *id);
+    let id = trace.names.iter().find(|(_, known)| known == name).map(|(id, _)| *id);
     let last = id.and_then(|id| trace.life(id).last());
     let stating = |field| {
-        last.filter(|it| trace.stated[usize::from(it.server.number())].has(field, it.record))
+        last.filter(|moment| {
+            trace.stated[usize::from(moment.server.number())].has(field, moment.record)
+        })
     };
+
     // The last lines of a crash often have no timestamp.
     let mut recent = id.map_or(&[][..], |id| trace.life(id)).iter().rev().take(MAX_UNDATED);
-    let dated = recent.find(|it| trace.written_time(it.line).is_some());
+    let dated = recent.find(|moment| trace.written_time(moment.line).is_some());
+
     let aliases = aliases(trace, name);
     let mut unreachable_from = Vec::new();
     for failure in failures {
         let is_about =
-            failure.peer.as_deref().is_some_and(|it| it == name || aliases.contains(&it));
+            failure.peer.as_deref().is_some_and(|peer| peer == name || aliases.contains(&peer));
         if let Some(reporter) = failure.reporter.as_deref()
             && is_about
             && !unreachable_from.contains(&reporter)
@@ -83,13 +89,14 @@ fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerR
             unreachable_from.push(reporter);
         }
     }
+
     ServerRow {
         name,
         aliases,
-        role: stating(Field::Role).map(|it| it.state.standing),
-        term: stating(Field::Term).map(|it| it.state.term),
-        last: dated.or(last).map(|it| Quote { line: it.line, time: it.time }),
-        is_gone: trace.gone.iter().any(|(it, _)| Some(*it) == id),
+        role: stating(Field::Role).map(|moment| moment.state.standing),
+        term: stating(Field::Term).map(|moment| moment.state.term),
+        last: dated.or(last).map(|moment| Quote { line: moment.line, time: moment.time }),
+        is_gone: trace.gone.iter().any(|(gone, _)| Some(*gone) == id),
         unreachable_from,
     }
 }

@@ -11,7 +11,7 @@ pub(crate) mod symptom;
 use crate::format::pattern::{Captured, MAX_MATCHED, Pattern};
 use crate::text::words::start;
 use alloc::vec::Vec;
-use shape::{MAX_AROUND, Way};
+use shape::{MAX_AROUND, Reading};
 
 /// The files, in the order in which their patterns are tried.
 const FILES: [&str; 28] = [
@@ -77,7 +77,7 @@ pub fn lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
-/// Patterns, by what they are about.
+/// The patterns for messages, and those for the context around any message.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Formats {
     sentences: Patterns,
@@ -97,43 +97,55 @@ impl Formats {
         Self { sentences: Patterns::of(sentences), around: Patterns::of(around) }
     }
 
-    /// The meaning of the words of a line's print, by the first pattern that it fits.
-    pub(crate) fn sentence<'a>(&self, line: &'a str, print: &'a str) -> Option<Captured<'a>> {
-        self.sentences.fitting(line, print).next().map(|(_, captured)| captured)
+    /// The captures of the first pattern that matches `message_text`, the message text of this line.
+    pub(crate) fn sentence<'a>(
+        &self,
+        line: &'a str,
+        message_text: &'a str,
+    ) -> Option<Captured<'a>> {
+        self.sentences.fitting(line, message_text).next().map(|(_, captured)| captured)
     }
 
-    /// The meaning of what stands around the sentence of a line.
+    /// The captures of all context patterns that match a line.
     pub(crate) fn around<'a>(&self, line: &'a str) -> Captured<'a> {
         self.around.fitting(line, line).flat_map(|(_, captured)| captured).collect()
     }
 
-    /// The patterns that a line and its print fit. `is_event` reads a print that fits none.
-    pub(crate) fn way(&self, line: &str, print: &str, is_event: impl FnOnce() -> bool) -> Way {
-        let sentence = self.sentences.fitting(line, print).next().map(|(place, _)| place);
+    /// Finds the patterns that match a line. `is_event` tries the general reader if none does.
+    pub(crate) fn reading(
+        &self,
+        line: &str,
+        message_text: &str,
+        is_event: impl FnOnce() -> bool,
+    ) -> Reading {
+        let sentence = self.sentences.fitting(line, message_text).next().map(|(place, _)| place);
         let is_event = sentence.is_none() && is_event();
         if sentence.is_none() && !is_event {
-            return Way::default();
+            return Reading::default();
         }
+
         let mut around = [None; MAX_AROUND];
-        for (room, (place, _)) in around.iter_mut().zip(self.around.fitting(line, line)) {
-            *room = Some(place);
+        for (slot, (place, _)) in around.iter_mut().zip(self.around.fitting(line, line)) {
+            *slot = Some(place);
         }
-        Way { sentence, is_event, around, says_nothing: false }
+        Reading { sentence, is_event, around, says_nothing: false }
     }
 
     /// The same as [`Formats::sentence`], for a line whose pattern is known.
     pub(crate) fn sentence_by<'a>(
         &self,
-        way: Way,
+        reading: Reading,
         line: &'a str,
-        print: &'a str,
+        message_text: &'a str,
     ) -> Option<Captured<'a>> {
-        self.sentences.captures(way.sentence?, line, print).or_else(|| self.sentence(line, print))
+        self.sentences
+            .captures(reading.sentence?, line, message_text)
+            .or_else(|| self.sentence(line, message_text))
     }
 
     /// The same as [`Formats::around`], for a line whose patterns are known.
-    pub(crate) fn around_by<'a>(&self, way: Way, line: &'a str) -> Captured<'a> {
-        let places = way.around.into_iter().flatten();
+    pub(crate) fn around_by<'a>(&self, reading: Reading, line: &'a str) -> Captured<'a> {
+        let places = reading.around.into_iter().flatten();
         places
             .filter_map(|place| self.around.all[usize::from(place)].captures(line))
             .flatten()
@@ -141,10 +153,10 @@ impl Formats {
     }
 
     /// True if the pattern of this line is specific enough to identify a product.
-    pub(crate) fn is_distinctive(&self, way: Way) -> bool {
+    pub(crate) fn is_distinctive(&self, reading: Reading) -> bool {
         // The length of fixed text that a hand-written log is unlikely to share.
         let least = |pattern: &Pattern| if pattern.names_server() { 20 } else { 26 };
-        let pattern = way.sentence.map(|place| &self.sentences.all[usize::from(place)]);
+        let pattern = reading.sentence.map(|place| &self.sentences.all[usize::from(place)]);
         pattern.is_some_and(|pattern| least(pattern) <= pattern.weight())
     }
 
@@ -153,7 +165,7 @@ impl Formats {
     }
 }
 
-/// Patterns, found by a word of theirs.
+/// Patterns, indexed by their longest word.
 #[derive(Clone, Debug, Default)]
 struct Patterns {
     all: Vec<Pattern>,
@@ -174,35 +186,45 @@ impl Patterns {
     }
 
     /// Matches one pattern against the print of a line. A symptom may also stand in a field, such as `error`.
-    fn captures<'a>(&self, place: u16, line: &'a str, print: &'a str) -> Option<Captured<'a>> {
+    fn captures<'a>(
+        &self,
+        place: u16,
+        line: &'a str,
+        message_text: &'a str,
+    ) -> Option<Captured<'a>> {
         let pattern = &self.all[usize::from(place)];
-        let has_fields = print.len() < line.len() && pattern.reads_fields();
-        pattern.captures(print).or_else(|| has_fields.then(|| pattern.captures(line))?)
+        let has_fields = message_text.len() < line.len() && pattern.reads_fields();
+        pattern.captures(message_text).or_else(|| has_fields.then(|| pattern.captures(line))?)
     }
 
-    /// The patterns that this line fits, each with the meaning of its words.
+    /// The patterns that match this line, each with its captures.
     fn fitting<'a>(
         &self,
         line: &'a str,
-        print: &'a str,
+        message_text: &'a str,
     ) -> impl Iterator<Item = (u16, Captured<'a>)> {
         let mut places = Vec::<(u16, u64)>::new();
         let mut present = 0;
         let words = start(line, MAX_MATCHED)
-            .split(|it: char| !it.is_ascii_alphanumeric())
-            .filter(|word| 1 < word.len());
+            .split(|character: char| !character.is_ascii_alphanumeric())
+            .filter(|word| word.len() > 1);
+
         // A few patterns have no word that stands alone.
         for word in core::iter::once("").chain(words).map(hash) {
             present |= bit(word);
             let begins = self.anchors.partition_point(|(anchor, ..)| *anchor < word);
-            for (_, place, bits) in self.anchors[begins..].iter().take_while(|it| it.0 == word) {
+            for (_, place, bits) in
+                self.anchors[begins..].iter().take_while(|(anchor, ..)| *anchor == word)
+            {
                 if let Err(at) = places.binary_search(&(*place, *bits)) {
                     places.insert(at, (*place, *bits));
                 }
             }
         }
+
         places.retain(|(_, bits)| bits & !present == 0);
-        let fits = move |(place, _): (u16, u64)| Some((place, self.captures(place, line, print)?));
+        let fits =
+            move |(place, _): (u16, u64)| Some((place, self.captures(place, line, message_text)?));
         places.into_iter().filter_map(fits)
     }
 }
@@ -215,7 +237,7 @@ fn hash(word: &str) -> u32 {
     word.bytes().fold(0x811c_9dc5, mix)
 }
 
-/// The bit of a word's hash in a set of words, which may have false members.
+/// The bit of a word's hash in a Bloom filter of 64 bits.
 const fn bit(hash: u32) -> u64 {
     1 << (hash >> 26)
 }

@@ -1,4 +1,4 @@
-//! Patterns for plain prints: `{server} became {role} in term {term}`.
+//! Patterns for free-form lines: `{server} became {role} in term {term}`.
 
 use crate::format::symptom::Symptom;
 use crate::text::field::{self, Field};
@@ -10,16 +10,15 @@ use alloc::vec::Vec;
 use core::fmt;
 use sim::RoleKind;
 
-/// A pattern for lines that a program prints for people. Its words stand anywhere in the line; a field
-/// in braces stands for one word.
+/// A pattern for free-form lines. It may match anywhere in a line, and a field in braces matches one word.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pattern {
     parts: Vec<Part>,
-    /// True if it is about what stands around any sentence, such as the name of its group.
+    /// True if it matches the context around any message, such as the name of a group.
     is_around: bool,
 }
 
-/// The beginning of a pattern for what stands around a sentence.
+/// The prefix of a context pattern.
 const AROUND: &str = "around: ";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,11 +28,11 @@ enum Part {
     Word(Capture),
     /// Any words, up to the text that follows.
     Words,
-    /// The role that the line tells without naming it. It stands for no word.
+    /// The role that the line implies. It matches no text.
     Role(RoleKind),
-    /// The symptom that the line reports. It stands for no word.
+    /// The symptom that the line reports. It matches no text.
     Symptom(Symptom),
-    /// The group that the line implies. It stands for no word.
+    /// The group that the line implies. It matches no text.
     Group(&'static str),
 }
 
@@ -81,7 +80,7 @@ pub(crate) enum Capture {
     /// The same for the peer's log.
     PeerLast,
     Symptom(Symptom),
-    /// Nothing that is understood.
+    /// An ignored word.
     Nothing,
 }
 
@@ -107,23 +106,23 @@ impl Capture {
         if let Self::Field(field) = self {
             return field.id();
         }
-        Self::OTHERS.iter().find(|(_, it)| *it == self).map_or("_", |(name, _)| name)
+        Self::OTHERS.iter().find(|(_, capture)| *capture == self).map_or("_", |(name, _)| name)
     }
 }
 
 /// The words of a line that fits a pattern, with their meaning.
 pub(crate) type Captured<'a> = Vec<(Capture, Value<'a>)>;
 
-/// The reason why a text is no pattern.
+/// The reason why a pattern is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoPattern {
-    /// The name in braces is no field.
+    /// The name in braces is not a field.
     Unknown(String),
-    /// A brace has no other.
+    /// A brace is unmatched.
     OpenBrace,
-    /// No field says anything.
+    /// The pattern captures nothing useful.
     NoServer,
-    /// Two fields stand side by side, so nobody could tell where the second begins.
+    /// Two fields are adjacent, so their boundary is ambiguous.
     NothingBetween,
 }
 
@@ -145,13 +144,14 @@ impl Pattern {
         "...",
     ];
 
-    /// Reads a pattern. `{_}` is a word that says nothing, `{...}` any number of them, `{role=leader}` a
-    /// role that the words do not name, and `{{` a brace.
+    /// Parses a pattern. `{_}` ignores a word and `{...}` any number of them, `{role=leader}` sets a role that
+    /// the words do not name, and `{{` is a brace.
     ///
     /// # Errors
-    /// The reason why the text is no pattern.
+    /// The reason why the pattern is invalid.
     pub fn read(text: &str) -> Result<Self, NoPattern> {
         let pattern = Self::of_format(text)?;
+
         let is_informative = |part: &Part| match part {
             Part::Word(Capture::Group) => pattern.is_around,
             Part::Word(capture) => {
@@ -160,6 +160,7 @@ impl Pattern {
             Part::Role(_) | Part::Symptom(_) => true,
             Part::Text(_) | Part::Words | Part::Group(_) => false,
         };
+
         if pattern.parts.iter().any(is_informative) {
             Ok(pattern)
         } else {
@@ -167,13 +168,14 @@ impl Pattern {
         }
     }
 
-    /// Reads a pattern that may also say nothing, so that its lines are not misread.
+    /// Parses a pattern that may capture nothing. Such a pattern keeps the general reader from misreading a line.
     pub(crate) fn of_format(text: &str) -> Result<Self, NoPattern> {
         let mut parts: Vec<Part> = Vec::new();
         let mut plain = String::new();
         let text = text.trim();
         let around = text.strip_prefix(AROUND);
         let mut rest = around.unwrap_or(text);
+
         while let Some(at) = rest.find(['{', '}']) {
             plain += &rest[..at];
             let brace = &rest[at..=at];
@@ -183,12 +185,14 @@ impl Pattern {
                 rest = after;
                 continue;
             }
+
             let (name, after) = rest.split_once('}').ok_or(NoPattern::OpenBrace)?;
             let name = name.trim();
             let part = Part::named(name).ok_or_else(|| NoPattern::Unknown(name.to_owned()))?;
             if !plain.is_empty() {
                 parts.push(Part::Text(core::mem::take(&mut plain)));
             }
+
             let last = parts.iter().rfind(|part| !part.is_constant());
             if matches!(last, Some(Part::Word(_) | Part::Words)) && !part.is_constant() {
                 return Err(NoPattern::NothingBetween);
@@ -196,6 +200,7 @@ impl Pattern {
             parts.push(part);
             rest = after;
         }
+
         plain += rest;
         if !plain.is_empty() {
             parts.push(Part::Text(plain));
@@ -221,7 +226,7 @@ impl Pattern {
         self.parts.iter().filter_map(Part::text).flat_map(str::split_whitespace).map(str::len).sum()
     }
 
-    /// True if it is about what stands around a sentence.
+    /// True for a context pattern.
     pub(crate) fn is_around(&self) -> bool {
         self.is_around
     }
@@ -234,7 +239,7 @@ impl Pattern {
         Some(self.captures(line)?.into_iter().filter_map(field).collect())
     }
 
-    /// The meaning of the words in this line; none if it does not fit.
+    /// The captures of the first match that starts at a word boundary.
     pub(crate) fn captures<'a>(&self, line: &'a str) -> Option<Captured<'a>> {
         let line = start(line, MAX_MATCHED);
         let begins = line.char_indices().scan(' ', |before, (at, letter)| {
@@ -266,11 +271,11 @@ impl Pattern {
                     let (word, rest) = line.split_at(self.end_of_word(line, place));
                     // An IPv6 address keeps its brackets: `[2001:db8::1]:8300`.
                     let is_ipv6 = word.contains("]:") && word.contains("::");
-                    let word = word.trim_matches(|it: char| {
-                        !(it.is_alphanumeric()
-                            || matches!(it, '-' | '_')
-                            || is_ipv6 && it == '['
-                            || it == '$' && *capture == Capture::Group)
+                    let word = word.trim_matches(|character: char| {
+                        !(character.is_alphanumeric()
+                            || matches!(character, '-' | '_')
+                            || is_ipv6 && character == '['
+                            || character == '$' && *capture == Capture::Group)
                     });
                     if word.is_empty() || !fits(*capture, word) {
                         return None;
@@ -291,13 +296,17 @@ impl Pattern {
     fn end_of_word(&self, line: &str, place: usize) -> usize {
         let next = self.text_after(place);
         let first = next.and_then(|text| text.chars().next());
-        let ends = |it: char| it.is_whitespace() || first == Some(it);
+        let ends = |character: char| character.is_whitespace() || first == Some(character);
         let end = line.find(ends).unwrap_or(line.len());
-        // `127.0.0.1:9002:0: ready`: a sign within the word ends it only where the text goes on.
-        let is_end = |(at, it): (usize, char)| {
-            it.is_whitespace() || next.is_some_and(|text| after(&line[at..], text).is_some())
+
+        // `127.0.0.1:9002:0: ready`: punctuation ends the word only where the pattern's next text follows.
+        let is_end = |(at, character): (usize, char)| {
+            character.is_whitespace() || next.is_some_and(|text| after(&line[at..], text).is_some())
         };
-        let later = line.char_indices().skip_while(|(at, _)| *at < end).find(|it| is_end(*it));
+        let later = line
+            .char_indices()
+            .skip_while(|(at, _)| *at < end)
+            .find(|candidate| is_end(*candidate));
         later.map_or(end, |(at, _)| at)
     }
 
@@ -312,9 +321,9 @@ impl Pattern {
             // A word at the edge may go on in the line.
             let whole = move |word: &&str| {
                 let at = place(word);
-                1 < word.len() && (first || 0 < at) && (last || at + word.len() < end)
+                word.len() > 1 && (first || at > 0) && (last || at + word.len() < end)
             };
-            text.split(|it: char| !it.is_ascii_alphanumeric()).filter(whole)
+            text.split(|character: char| !character.is_ascii_alphanumeric()).filter(whole)
         })
     }
 }
@@ -338,13 +347,13 @@ fn fits(capture: Capture, word: &str) -> bool {
     }
 }
 
-/// The line after this text, whatever its capitals and the width of its spaces.
+/// Strips this text from the start of a line, ignoring case and the amount of white space.
 fn after<'a>(line: &'a str, text: &str) -> Option<&'a str> {
     let mut line = line;
     let mut letters = text.chars().peekable();
     while let Some(letter) = letters.next() {
         if letter.is_whitespace() {
-            while letters.next_if(|it| it.is_whitespace()).is_some() {}
+            while letters.next_if(|character| character.is_whitespace()).is_some() {}
             let rest = line.trim_start();
             if rest.len() == line.len() {
                 return None;

@@ -3,7 +3,7 @@
 
 use alloc::vec::Vec;
 
-/// The words and signs of a line without its numbers, as one number.
+/// A hash of a line that ignores its numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Shape(u64);
 
@@ -16,16 +16,16 @@ impl Shape {
                 continue;
             }
             is_in_number = byte.is_ascii_digit();
-            let sign = if is_in_number { b'0' } else { byte };
-            shape = (shape ^ u64::from(sign)).wrapping_mul(0x0100_0000_01b3);
+            let character = if is_in_number { b'0' } else { byte };
+            shape = (shape ^ u64::from(character)).wrapping_mul(0x0100_0000_01b3);
         }
         Self(shape)
     }
 }
 
-/// The way in which a line of some shape is read.
+/// How to read the lines of one shape.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Way {
+pub(crate) struct Reading {
     /// The place of the pattern that its sentence fits.
     pub(crate) sentence: Option<u16>,
     /// True if the general reader understands its sentence.
@@ -39,26 +39,26 @@ pub(crate) struct Way {
 /// The most patterns that fit what stands around a sentence.
 pub(crate) const MAX_AROUND: usize = 3;
 
-/// The ways of the shapes that were met last.
+/// A direct-mapped cache of the readings of recent shapes.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Ways {
-    all: Vec<Option<(Shape, Way)>>,
+pub(crate) struct ReadingCache {
+    all: Vec<Option<(Shape, Reading)>>,
 }
 
 /// The number of shapes that are remembered.
-const ROOM: usize = 4_096;
+const CAPACITY: usize = 4_096;
 
-impl Ways {
-    pub(crate) fn get(&self, shape: Shape) -> Option<Way> {
-        let (known, way) = (*self.all.get(shape.0 as usize % ROOM)?)?;
-        (known == shape).then_some(way)
+impl ReadingCache {
+    pub(crate) fn get(&self, shape: Shape) -> Option<Reading> {
+        let (known, reading) = (*self.all.get(shape.0 as usize % CAPACITY)?)?;
+        (known == shape).then_some(reading)
     }
 
-    pub(crate) fn set(&mut self, shape: Shape, way: Way) {
+    pub(crate) fn set(&mut self, shape: Shape, reading: Reading) {
         if self.all.is_empty() {
-            self.all = alloc::vec![None; ROOM];
+            self.all = alloc::vec![None; CAPACITY];
         }
-        self.all[shape.0 as usize % ROOM] = Some((shape, way));
+        self.all[shape.0 as usize % CAPACITY] = Some((shape, reading));
     }
 }
 
@@ -73,10 +73,10 @@ mod tests {
         assert!(same("8e9e became leader", "91bc3 became leader"));
         assert!(!same("S1 became leader", "S1 became follower"));
         assert!(!same("[S1] leads", "[T1] leads"));
-        let mut ways = Ways::default();
-        let way = Way { sentence: Some(7), ..Way::default() };
+        let mut ways = ReadingCache::default();
+        let reading = Reading { sentence: Some(7), ..Reading::default() };
         assert_eq!(ways.get(Shape::of("a")), None);
-        ways.set(Shape::of("a"), way);
-        assert_eq!((ways.get(Shape::of("a")), ways.get(Shape::of("b"))), (Some(way), None));
+        ways.set(Shape::of("a"), reading);
+        assert_eq!((ways.get(Shape::of("a")), ways.get(Shape::of("b"))), (Some(reading), None));
     }
 }

@@ -40,7 +40,7 @@ pub(crate) fn role(line: &str) -> Option<RoleKind> {
     let is_label = place == 0 && words.get(1).is_some_and(|word| has_digit(word.text));
     let is_other = words.iter().any(|word| is_one_of(word.text, &OTHER));
     field::role_word(words[place].text)
-        .filter(|it| *it != RoleKind::Down && (is_label || !is_other))
+        .filter(|role| *role != RoleKind::Down && (is_label || !is_other))
 }
 
 /// Replaces the server, role and term in a line with placeholders.
@@ -49,9 +49,10 @@ fn draft(line: &str) -> Option<String> {
     let words = words(line.get(Date::range(line).end..)?);
     let is_term = |place: usize| {
         let gap = words[place].gap.trim();
-        let is_named = 0 < place && is_one_of(words[place - 1].text, &TERMS);
+        let is_named = place > 0 && is_one_of(words[place - 1].text, &TERMS);
         is_number(words[place].text) && (is_named || gap == "@" || gap == "#")
     };
+
     let role = words.iter().position(|word| field::role_word(word.text).is_some())?;
     let term = (0..words.len()).find(|place| is_term(*place));
     let is_server = |place: &usize| {
@@ -59,12 +60,14 @@ fn draft(line: &str) -> Option<String> {
         has_digit(word) && !is_term(*place) && !word.contains(".go:") && !word.contains(".rs:")
     };
     let server = (0..role).rfind(is_server).or((role..words.len()).find(is_server))?;
+
     // Without a term, only a line that ends by naming a leader is worth a pattern.
     let is_leader = field::role_word(words[role].text) == Some(RoleKind::Leader);
-    let names_other = server < role && (role..words.len()).any(|it| is_server(&it));
+    let names_other = server < role && (role..words.len()).any(|place| is_server(&place));
     if term.is_none() && (!is_leader || role + 2 < words.len() || names_other) {
         return None;
     }
+
     let places = [Some(server), Some(role), term].into_iter().flatten();
     let first = places.clone().min()?;
     let last = places.max()?;
@@ -89,21 +92,25 @@ fn is_plausible(pattern: &Pattern, lines: &[(u32, &str)]) -> bool {
     let mut servers: Vec<(&str, u64)> = Vec::new();
     let mut matches = 0;
     let mut falls = 0;
+
     for fields in lines.iter().filter_map(|(_, line)| pattern.fields(line)) {
-        let value = |field| fields.iter().find(|(it, _)| *it == field).map(|(_, value)| *value);
+        let value =
+            |field| fields.iter().find(|(found, _)| *found == field).map(|(_, value)| *value);
         let Some(server) = value(Field::Server).map(|server| server.0) else { return false };
         let term = value(Field::Term).and_then(|term| term.number()).unwrap_or(0);
         // Timestamps, indexes and durations are not names or terms.
-        if 1_000_000 < term || server.ends_with("ms") || is_number(server) && 5 < server.len() {
+        if term > 1_000_000 || server.ends_with("ms") || is_number(server) && server.len() > 5 {
             return false;
         }
+
         matches += 1;
         match servers.iter_mut().find(|(known, _)| *known == server) {
             Some((_, last)) => falls += usize::from(term < core::mem::replace(last, term)),
             None => servers.push((server, term)),
         }
     }
+
     let is_few =
         servers.len() <= 9 || servers.len() * 3 <= matches && servers.len() <= NodeId::MAX.into();
-    0 < matches && is_few && falls * 3 <= matches
+    matches > 0 && is_few && falls * 3 <= matches
 }

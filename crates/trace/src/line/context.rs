@@ -10,15 +10,19 @@ use crate::text::words::has_digit;
 pub(crate) fn record(line: &str) -> Option<(&str, &str)> {
     let (before, object) = line.split_at(if line.starts_with('{') { 0 } else { line.find('{')? });
     let inner = object[1..].trim_start();
-    // `{'a','b'}` is no object.
+    // `{'a','b'}` is not an object.
     let has_colon =
         || end_of(inner).is_none_or(|end| inner[end..].trim_start().starts_with([':', '=']));
     let is_quoted = inner.starts_with(['"', '\'']) && (before.is_empty() || has_colon());
+
     let is_plain = before.trim().is_empty() || before.trim_end().ends_with(':');
     let has_key = || {
-        let key = inner.trim_start_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
+        let key = inner.trim_start_matches(|character: char| {
+            character.is_ascii_alphanumeric() || character == '_'
+        });
         key.len() < inner.len() && key.trim_start().starts_with(':')
     };
+
     // In `role=leader log=[{"term":1}]` the object is an element of a field.
     let is_element = before.strip_suffix('[').is_some_and(|key| key.ends_with('='));
     (!is_element && (is_quoted || is_plain && has_key())).then_some((before, object))
@@ -29,8 +33,10 @@ pub(crate) fn record(line: &str) -> Option<(&str, &str)> {
 pub(crate) fn spans<'a>(line: &'a str, values: &mut Values<'a>) -> (bool, &'a str) {
     let mut rest = line;
     let mut found = false;
+
     while let Some((before, inner)) = rest.split_once('{') {
-        let is_name = before.ends_with(|it: char| it.is_ascii_alphanumeric() || it == '_');
+        let is_name = before
+            .ends_with(|character: char| character.is_ascii_alphanumeric() || character == '_');
         if !is_name {
             break;
         }
@@ -50,6 +56,7 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
     if line.starts_with('{') || line.is_empty() {
         return None;
     }
+
     let time = Date::range(line);
     let is_word = |name: &&str| !name.is_empty() && !name.contains(char::is_whitespace);
     // `[pod/raft-0/raft] …`, as `kubectl logs --prefix` writes it.
@@ -63,12 +70,14 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
     {
         return Some(name.trim());
     }
+
     // `nomad-001 2026-01-02T12:00:00Z …`; of two words the first is the pod, as `stern` writes it.
     let before = line.get(..time.start)?.split_whitespace().next().unwrap_or_default();
-    let has_letter = before.bytes().any(|it| it.is_ascii_alphabetic());
+    let has_letter = before.bytes().any(|byte| byte.is_ascii_alphabetic());
     if has_letter && has_digit(before) && !before.contains(['[', '{', '"', '<', '(']) {
         return Some(before);
     }
+
     // `Aug 19 02:15:31 cp-2 etcd[877]: …`
     let mut words = line.get(time.end..)?.split_whitespace();
     let host = words.next()?;
@@ -85,6 +94,6 @@ const PROGRAMS: [&str; 7] = ["etcd:", "k3s:", "rke2:", "dockerd:", "consul:", "n
 /// True for `Aug 19 02:15:31 cp-2 etcd: …`.
 fn is_syslog_without_pid(time: &str, host: &str, program: &str) -> bool {
     PROGRAMS.contains(&program)
-        && time.trim_start().starts_with(|it: char| it.is_ascii_uppercase())
+        && time.trim_start().starts_with(|character: char| character.is_ascii_uppercase())
         && !prose::is_common_word(host)
 }

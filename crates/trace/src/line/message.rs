@@ -1,4 +1,4 @@
-//! Messages between servers, as lines tell of them.
+//! Messages between servers, as lines report them.
 
 use crate::line::names::{Names, Roster, Slot};
 use crate::text::scan::Value;
@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use raft::{NodeId, Term};
 use sim::{Flight, MessageId, MessageKind, Sorted, Span, Time};
 
-/// A message that a line tells of.
+/// A message that a line reports.
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
     /// The place of the report with its time.
@@ -18,13 +18,13 @@ pub(crate) struct Message {
     kind: MessageKind,
     /// The sender's term, if the message or its line says it.
     term: Option<Term>,
-    way: Way,
+    delivery: Delivery,
 }
 
-/// The part of the message's way that the line tells.
+/// What the line says about the message's delivery.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Way {
-    /// Sent; another line may tell of the arrival.
+enum Delivery {
+    /// Sent; another line may report the arrival.
     Sent,
     /// Sent, and arrived or lost at this time.
     Ends(Written, bool),
@@ -79,6 +79,7 @@ impl Message {
         let mut name = None;
         let mut term = None;
         let mut ends = None;
+
         for (key, value) in value.members()? {
             let is = |known: &str| key.eq_ignore_ascii_case(known);
             if is(if is_sent { "to" } else { "from" }) {
@@ -103,14 +104,22 @@ impl Message {
                 ends = end.map(|end| end.counted_in(Some(Unit::Milliseconds)));
             }
         }
+
         let other = names.slot(other.filter(|name| !Names::is_nobody(name))?);
         let (from, to) = if is_sent { (server, other) } else { (other, server) };
-        let way = match ends {
-            _ if !is_sent => Way::Received,
-            Some(end) => Way::Ends(end, arrives),
-            None => Way::Sent,
+        let delivery = match ends {
+            _ if !is_sent => Delivery::Received,
+            Some(end) => Delivery::Ends(end, arrives),
+            None => Delivery::Sent,
         };
-        Some(Self { report, from, to, kind: kind(name?, refuses)?, term: term.or(current), way })
+        Some(Self {
+            report,
+            from,
+            to,
+            kind: kind(name?, refuses)?,
+            term: term.or(current),
+            delivery,
+        })
     }
 }
 
@@ -121,21 +130,22 @@ impl Message {
     }
 }
 
-/// The messages whose way is known from end to end, in the order of sending. `messages` are in the order
-/// of time, and `of` converts a written time.
+/// The messages whose sending and end are both known, in the order of sending. `messages` are in the order
+/// of time.
 pub(crate) fn flights(
     messages: &[(Time, &Message)],
     roster: &Roster,
-    of: impl Fn(Written) -> Option<Time>,
+    convert: impl Fn(Written) -> Option<Time>,
 ) -> Vec<Flight> {
     let mut flights: Vec<Flight> = Vec::new();
     let mut counts: Sorted<(NodeId, NodeId), u32> = Sorted::new();
-    // The places of those that are on their way, by link and kind.
+    // The positions of the messages in flight, by link and kind.
     let mut waiting: Sorted<(NodeId, NodeId, MessageKind), VecDeque<usize>> = Sorted::new();
+
     for &(now, message) in messages {
         let ends = roster.id(message.from).zip(roster.id(message.to));
         let Some((from, to)) = ends else { continue };
-        if message.way == Way::Received {
+        if message.delivery == Delivery::Received {
             let first = waiting.get_mut(&(from, to, message.kind));
             if let Some(place) = first.and_then(VecDeque::pop_front) {
                 flights[place].ended_at = now;
@@ -144,15 +154,17 @@ pub(crate) fn flights(
             }
             continue;
         }
+
         let number = counts.entry((from, to), || 0);
         *number += 1;
-        let (ended_at, arrived) = match message.way {
-            Way::Ends(end, arrives) => (of(end).unwrap_or(now).max(now), arrives),
-            Way::Sent | Way::Received => {
+        let (ended_at, arrived) = match message.delivery {
+            Delivery::Ends(end, arrives) => (convert(end).unwrap_or(now).max(now), arrives),
+            Delivery::Sent | Delivery::Received => {
                 waiting.entry((from, to, message.kind), VecDeque::new).push_back(flights.len());
                 (Time::NEVER, false)
             }
         };
+
         // A lost message is lost halfway.
         let length = ended_at.since(now);
         flights.push(Flight {
@@ -171,7 +183,8 @@ pub(crate) fn flights(
             bytes: 0,
         });
     }
-    // Nobody knows where a message ended that no line tells of again.
+
+    // A message that no later line mentions has no known end.
     flights.retain(|flight| flight.ended_at != Time::NEVER);
     flights
 }

@@ -15,7 +15,7 @@ pub(crate) mod values;
 
 use crate::format::Formats;
 use crate::format::pattern::Pattern;
-use crate::format::shape::{Shape, Way, Ways};
+use crate::format::shape::{Reading, ReadingCache, Shape};
 use crate::format::symptom::ConnectionError;
 use crate::line::context::{record, spans, writer};
 use crate::line::message::Message;
@@ -35,7 +35,7 @@ use sim::{RoleKind, Sorted};
 /// The reason why a line was left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Unread {
-    /// A print that fits no pattern, or a line of another program.
+    /// Free-form text that matches no pattern, or a line of another program.
     Print,
     /// No server is named.
     NoServer,
@@ -52,12 +52,12 @@ pub(crate) struct Reader {
     pub(crate) parts: Parts,
     /// The patterns of the user, which come before all others.
     own: Formats,
-    /// The patterns of the prints that were read without one.
+    /// The patterns that show how the general reader understood free-form lines.
     pub(crate) guessed: Vec<Pattern>,
-    /// The formats of known programs, once a print was met.
+    /// The formats of known programs, loaded at the first free-form line.
     pub(crate) formats: Option<Formats>,
-    /// The ways to read the lines of the shapes that were met.
-    ways: Ways,
+    /// How to read the recent shapes of lines.
+    readings: ReadingCache,
     /// The unit that a line of the file names.
     pub(crate) unit: Option<Unit>,
     pub(crate) reports: Vec<Report>,
@@ -128,15 +128,17 @@ impl Reader {
         let mut line = Line { number, text, begins, above };
         let mut result = Err(Unread::Nothing);
         self.take_exception(line);
+
         // Several objects may stand on one line.
         loop {
-            let (said, behind) = self.read_one(line);
-            result = if result.is_ok() { result } else { said };
-            let Some(rest) = behind.filter(|rest| {
-                1 < rest.len() && rest.trim_start_matches([' ', ',']).starts_with('{')
+            let (outcome, after) = self.read_one(line);
+            result = if result.is_ok() { result } else { outcome };
+            let Some(rest) = after.filter(|rest| {
+                rest.len() > 1 && rest.trim_start_matches([' ', ',']).starts_with('{')
             }) else {
                 return result;
             };
+
             line.begins += line.text.len() - rest.len();
             line.text = rest;
         }
@@ -165,33 +167,38 @@ impl Reader {
             return false;
         }
         let Some(Term(term)) = last.term.term() else { return false };
+
         // The first terms start a new run.
         if term < if has_break { 3 } else { 1 } || names::numbered(line).1 != Some(term) {
             return false;
         }
-        let is_same = |it: &&Report| {
-            it.cluster == last.cluster
-                && (!has_break || (it.server, it.writer) == (last.server, last.writer))
+
+        let is_same = |other: &&Report| {
+            other.cluster == last.cluster
+                && (!has_break || (other.server, other.writer) == (last.server, last.writer))
         };
-        let is_longer = |Term(it)| {
-            let is_start = [10, 100, 1_000].into_iter().any(|scale| it / scale == term);
-            is_start || !has_break && term.saturating_mul(10) <= it.saturating_add(1)
+        let is_longer = |Term(earlier)| {
+            let is_start = [10, 100, 1_000].into_iter().any(|scale| earlier / scale == term);
+            is_start || !has_break && term.saturating_mul(10) <= earlier.saturating_add(1)
         };
         let recent = others.iter().rev().take(if has_break { 10 } else { 100 });
         let is_cut = recent.filter(is_same).filter_map(Report::own_term).any(is_longer);
+
         if is_cut {
             self.reports.pop();
-            let kept =
-                self.messages.partition_point(|it| (it.report as usize) < self.reports.len());
+            let kept = self
+                .messages
+                .partition_point(|message| (message.report as usize) < self.reports.len());
             self.messages.truncate(kept);
         }
         is_cut
     }
 
-    /// The messages that a report tells of.
+    /// The messages that belong to a report.
     pub(crate) fn messages_of(&self, report: u32) -> &[Message] {
-        let rest = &self.messages[self.messages.partition_point(|it| it.report < report)..];
-        &rest[..rest.partition_point(|it| it.report == report)]
+        let rest =
+            &self.messages[self.messages.partition_point(|message| message.report < report)..];
+        &rest[..rest.partition_point(|message| message.report == report)]
     }
 
     /// Reads the first object of a line, or the whole of it, and returns the text behind the object.
@@ -204,15 +211,20 @@ impl Reader {
             };
             values.take_all(&mut members);
             // Some loggers print the text first, and its fields as an object behind it.
-            values.print = values.print.or_else(|| self.is_print(before).then_some(before));
-            values.is_structured |= values.print.is_some();
-            let print = values.print;
-            return (self.take_line(line, &values, print, false), members.behind());
+            values.message_text =
+                values.message_text.or_else(|| self.may_be_message(before).then_some(before));
+            values.is_structured |= values.message_text.is_some();
+            let message_text = values.message_text;
+            return (self.read_fields(line, &values, message_text, false), members.behind());
         }
+
         let shape = Shape::of(text);
-        if MAX_NOTICED <= self.noticed && self.ways.get(shape).is_some_and(|way| way.says_nothing) {
+        if self.noticed >= MAX_NOTICED
+            && self.readings.get(shape).is_some_and(|reading| reading.says_nothing)
+        {
             return (Err(Unread::Print), None);
         }
+
         let (spans, rest) = spans(text, &mut values);
         values.is_structured |= spans;
         let mut has_words = true;
@@ -229,26 +241,28 @@ impl Reader {
                 values.set(Field::Time, None);
             }
         }
-        let print = values.print.unwrap_or(rest);
-        let result = self.take_line(line, &values, Some(print), has_words);
+
+        let message_text = values.message_text.unwrap_or(rest);
+        let result = self.read_fields(line, &values, Some(message_text), has_words);
         if result == Err(Unread::Print) && self.own.is_empty() {
-            self.ways.set(shape, Way { says_nothing: true, ..Way::default() });
+            self.readings.set(shape, Reading { says_nothing: true, ..Reading::default() });
         }
         (result, None)
     }
 
-    /// True if the text before an object may tell an event.
-    fn is_print(&mut self, text: &str) -> bool {
-        !text.is_empty() && (prose::may_have_event(text) || self.way(text, text).sentence.is_some())
+    /// True if the text before an object may report an event.
+    fn may_be_message(&mut self, text: &str) -> bool {
+        !text.is_empty()
+            && (prose::may_have_event(text) || self.reading(text, text).sentence.is_some())
     }
 
-    /// Takes a line with its fields. `print` is its message text, if it has one; `is_prose` says that
+    /// Takes a line with its fields. `message_text` is its message text, if it has one; `is_prose` says that
     /// the fields were found among other words.
-    fn take_line<'a>(
+    fn read_fields<'a>(
         &mut self,
         line: Line<'a>,
         values: &Values<'a>,
-        print: Option<&'a str>,
+        message_text: Option<&'a str>,
         is_prose: bool,
     ) -> Result<(), Unread> {
         self.unit = values.unit.or(self.unit);
@@ -256,51 +270,64 @@ impl Reader {
         self.is_simulated |= values.is_simulated;
 
         // The sentences in our own trace only repeat its fields.
-        let print = if self.is_simulated && !is_prose { None } else { print };
+        let message_text = if self.is_simulated && !is_prose { None } else { message_text };
         if let Some(servers) = values.servers.and_then(Value::elements) {
             return self.read_all(line, values, servers);
         }
-        let is_record = !is_prose && values.print.is_none() && values.says(&[Field::Role]);
+
+        let is_record =
+            !is_prose && values.message_text.is_none() && values.has_any(&[Field::Role]);
         if !is_record
-            && let Some(print) = print
-            && let Some(result) = self.take_print(line, values, print)
+            && let Some(message_text) = message_text
+            && let Some(result) = self.read_message_text(line, values, message_text)
         {
             return result;
         }
-        let says_state = values.says(&STATE_FIELDS) || values.has_messages();
+
+        let says_state = values.has_any(&STATE_FIELDS) || values.has_messages();
         if !says_state {
-            let names_server = values.says(&[Field::Server]) && values.print.is_none();
-            self.notice(line, values, print);
+            let names_server = values.has_any(&[Field::Server]) && values.message_text.is_none();
+            self.record_silent_server(line, values, message_text);
             return Err(if names_server { Unread::Nothing } else { Unread::Print });
         }
-        if print.is_none() || !is_prose && values.print.is_none() {
+        if message_text.is_none() || !is_prose && values.message_text.is_none() {
             return self.take(line, values, Basis::State);
         }
+
         // Beside a text, a term may be that of a message; a role is the server's own.
         let is_state =
-            values.says(&[Field::Role, Field::Vote, Field::Commit, Field::Applied, Field::Log])
+            values.has_any(&[Field::Role, Field::Vote, Field::Commit, Field::Applied, Field::Log])
                 || values.has_current_term();
-        if is_prose && !values.says(&[Field::Role]) {
-            self.notice(line, values, print);
+        if is_prose && !values.has_any(&[Field::Role]) {
+            self.record_silent_server(line, values, message_text);
             return Err(Unread::Print);
         }
+
         let mut values = values.clone();
         values.origin = Origin::General;
         self.take(line, &values, if is_state { Basis::State } else { Basis::Mention })
     }
 
     /// Remembers the server that writes a line about Raft which says nothing of its own state.
-    fn notice(&mut self, line: Line<'_>, values: &Values<'_>, print: Option<&str>) {
-        if MAX_NOTICED <= self.noticed {
+    fn record_silent_server(
+        &mut self,
+        line: Line<'_>,
+        values: &Values<'_>,
+        message_text: Option<&str>,
+    ) {
+        if self.noticed >= MAX_NOTICED {
             return;
         }
-        let Some(print) = print else { return };
+        let Some(message_text) = message_text else { return };
         self.noticed += 1;
+
         let named =
             if values.is_structured { values.get(Field::Server).map(Value::text) } else { None };
-        let name = named.or_else(|| Some(prose::speaker(print, Date::range(print))?.0));
+        let name =
+            named.or_else(|| Some(prose::speaker(message_text, Date::range(message_text))?.0));
         let name = name.or(writer_of(line)).map(|name| self.names.slot(name));
         let group = values.group.map(|(_, group)| self.names.slot(group.text()));
+
         let Some(server) = name.or(self.parts.writer()) else { return };
         let silent = self.silent.entry(self.parts.cluster(group), Vec::new);
         if silent.len() < MAX_SILENT && !silent.contains(&(server, name.is_none())) {
@@ -317,45 +344,47 @@ impl Reader {
     ) -> Result<(), Unread> {
         let mut result = Err(Unread::Nothing);
         for server in servers {
-            let mut one = Values::default();
+            let mut own = Values::default();
             match server.members() {
-                Some(mut members) => one.take_all(&mut members),
+                Some(mut members) => own.take_all(&mut members),
                 // The beginning of a file names its servers: all are followers of term 0 (§5.2).
                 None => {
-                    one.put(Field::Server, 0, server);
-                    one.put(Field::Role, 0, Value("follower"));
-                    one.put(Field::Time, 0, Value("0"));
+                    own.put(Field::Server, 0, server);
+                    own.put(Field::Role, 0, Value("follower"));
+                    own.put(Field::Time, 0, Value("0"));
                 }
             }
-            one.set(Field::Time, values.get(Field::Time).or(one.get(Field::Time)));
-            result = self.take(line, &one, Basis::State).or(result);
+
+            own.set(Field::Time, values.get(Field::Time).or(own.get(Field::Time)));
+            result = self.take(line, &own, Basis::State).or(result);
         }
         result
     }
 
+    /// Builds a report from fields. If they name no server, the start of the line may.
     fn take<'a>(
         &mut self,
         line: Line<'a>,
         values: &Values<'a>,
         basis: Basis,
     ) -> Result<(), Unread> {
-        if values.says(&[Field::Server]) || line.text.contains('{') {
-            return self.take_of(line, values, basis, None);
+        if values.has_any(&[Field::Server]) || line.text.contains('{') {
+            return self.build_report(line, values, basis, None);
         }
+
         // `[S1] role=leader term=2`.
         let mut values = values.clone();
         let text = line.text;
         match prose::speaker(text, Date::range(text)) {
             Some((name, false)) => values.set(Field::Server, Some(Value(name))),
-            Some((name, true)) => values.perhaps = Some(Value(name)),
+            Some((name, true)) => values.possible_server = Some(Value(name)),
             None => {}
         }
-        self.take_of(line, &values, basis, writer(text))
+        self.build_report(line, &values, basis, writer(text))
     }
 
-    /// Takes what the values of a line say about one server. `writer` is the name of who wrote it, if
-    /// that is known otherwise.
-    fn take_of(
+    /// Builds and adds the report about one server. `writer` is the host or container that wrote the line.
+    fn build_report(
         &mut self,
         line: Line<'_>,
         values: &Values<'_>,
@@ -364,18 +393,23 @@ impl Reader {
     ) -> Result<(), Unread> {
         let is_name = |name: &&str| !Names::is_nobody(name);
         let server = values.get(Field::Server).map(Value::text).filter(is_name);
-        let writer = writer.filter(|it| is_name(it) && !values.is_group(it));
-        let is_word = server.is_none() && values.perhaps.is_some();
-        let server = server.or(values.perhaps.map(Value::text));
-        let is_record = basis == Basis::State && values.print.is_none() && values.symptom.is_none();
+        let writer = writer.filter(|name| is_name(name) && !values.is_group(name));
+        let is_word = server.is_none() && values.possible_server.is_some();
+        let server = server.or(values.possible_server.map(Value::text));
+        let is_record =
+            basis == Basis::State && values.message_text.is_none() && values.symptom.is_none();
         if server.is_none() && writer.is_none() && is_record {
             return Err(Unread::NoServer);
         }
+
         let numbered = |field| Number::of(values.get(field).and_then(Value::number));
         let stamp = match values.get(Field::Time) {
-            Some(value) => Written::read(value.text()).map(|time| time.counted_in(values.of_time)),
+            Some(value) => {
+                Written::read(value.text()).map(|time| time.counted_in(values.time_unit))
+            }
             None => Date::of_line(line.text),
         };
+
         let mut slot = |name: Option<&str>| name.map(|name| self.names.slot(name));
         let server = slot(server);
         let writer = slot(writer);
@@ -388,6 +422,7 @@ impl Reader {
         {
             self.parts.add_prefix(writer);
         }
+
         let above = self.above(line.text, stamp);
         let stamp = stamp.or(above.stamp).or_else(|| Date::of_line(first_of_two(line)));
         let group = group.or(above.group);
@@ -397,6 +432,7 @@ impl Reader {
             None
         };
         let (term, term_of) = above.term_of(numbered(Field::Term), server);
+
         let report = Report {
             line: line.number,
             source: self.parts.source(),
@@ -427,6 +463,7 @@ impl Reader {
             peer,
             follows_reset: false,
         };
+
         self.parts.current().above = Some(Above { stamp, group, term, server: term_of });
         let named = report.server.or(report.writer);
         let has_information =
@@ -447,16 +484,18 @@ impl Reader {
             self.changes +=
                 usize::from(core::mem::replace(&mut self.last[name.place()], now) != now);
         }
+
         // An excerpt may start in the middle of its first date, as in `6/01/02`.
         if let Some((first, before)) = self.reports.split_last_mut()
             && let (Some(Written::Again(time, Cycle::Year)), Some(Written::Seconds(next))) =
                 (first.stamp, report.stamp)
             && next.is_unix()
             && first.source == report.source
-            && before.last().is_none_or(|it| it.source != first.source)
+            && before.last().is_none_or(|earlier| earlier.source != first.source)
         {
             first.stamp = Some(Written::Seconds(time.on_day_of(next)));
         }
+
         let follows_reset = core::mem::take(&mut self.parts.current().is_reset);
         self.reports.push(Report { follows_reset, ..report });
     }
@@ -471,7 +510,7 @@ impl Reader {
         above.unwrap_or_default()
     }
 
-    /// True if the line tells of messages.
+    /// Adds the messages that a line reports. True if there are any.
     fn take_messages(
         &mut self,
         values: &Values<'_>,
@@ -482,16 +521,18 @@ impl Reader {
             return false;
         }
         let Some(server) = server else { return false };
+
         let before = self.messages.len();
         let report = self.reports.len() as u32;
-        let named = |way| if values.is_sending == Some(way) { values.message } else { None };
-        for (value, way) in
+        let named =
+            |is_sent| if values.is_sending == Some(is_sent) { values.message } else { None };
+        for (value, is_sent) in
             [(values.sent.or(named(true)), true), (values.received.or(named(false)), false)]
         {
             let Some(value) = value else { continue };
             let one = value.members().is_some().then_some(value);
             for message in one.into_iter().chain(value.elements().into_iter().flatten()) {
-                let read = Message::read(message, (server, report, term), way, &mut self.names);
+                let read = Message::read(message, (server, report, term), is_sent, &mut self.names);
                 self.messages.extend(read);
             }
         }

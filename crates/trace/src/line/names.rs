@@ -46,6 +46,7 @@ impl Names {
         if let Some(known) = self.slots.get(name) {
             return *known;
         }
+
         let new = slot(self.all.len());
         self.all.push(if name.contains("\\u") { unescaped(name) } else { name.to_owned() });
         self.slots.insert(name.to_owned(), new);
@@ -85,13 +86,14 @@ pub(crate) fn are_alike(one: &str, other: &str) -> bool {
     let form = |name: &str| {
         let (before, number) = numbered(name);
         let is_address =
-            name.contains(':') || name.bytes().all(|it| it.is_ascii_digit() || it == b'.');
+            name.contains(':') || name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
         // A hash has the length of all others.
         let is_hash = !is_address && (has_digit(before) || has_digit(name) && number.is_none());
         let word = if is_address || is_hash { "" } else { before };
         let length = if is_hash { name.len() } else { 0 };
         (is_address && number != name.parse().ok(), length, word.to_ascii_lowercase())
     };
+
     let is_plain = |name: &str| !has_digit(name);
     is_plain(one) && is_plain(other) || form(one) == form(other)
 }
@@ -101,7 +103,7 @@ pub(crate) fn are_alike(one: &str, other: &str) -> bool {
 pub(crate) struct Roster {
     /// The server of each name that the cluster mentions; none if the name has no number here.
     ids: Sorted<Slot, Option<NodeId>>,
-    /// The servers that speak, with their names.
+    /// The servers that have lines of their own, with their names.
     pub(crate) named: Vec<(NodeId, String)>,
 }
 
@@ -112,17 +114,19 @@ impl Roster {
     /// their names.
     pub(crate) fn of(names: &Names, servers: &[(Slot, bool)]) -> Self {
         let all: Vec<(&str, bool)> =
-            servers.iter().map(|(slot, speaks)| (names.get(*slot), *speaks)).collect();
+            servers.iter().map(|(slot, has_lines)| (names.get(*slot), *has_lines)).collect();
         let numbers = by_number(&all).unwrap_or_else(|| in_order(&all));
+
         let mut ids = Sorted::new();
         let mut named: Vec<(NodeId, String)> = Vec::new();
-        for ((id, (slot, _)), (name, speaks)) in numbers.iter().zip(servers).zip(&all) {
+        for ((id, (slot, _)), (name, has_lines)) in numbers.iter().zip(servers).zip(&all) {
             ids.insert(*slot, *id);
             let Some(id) = id else { continue };
-            if *speaks && !named.iter().any(|(known, _)| known == id) {
+            if *has_lines && !named.iter().any(|(known, _)| known == id) {
                 named.push((*id, (*name).to_owned()));
             }
         }
+
         ascend(&mut named, |(id, _)| *id);
         Self { ids, named }
     }
@@ -143,35 +147,39 @@ impl Roster {
     }
 }
 
+/// Numbers the servers by the ends of their names, if all names allow it.
 fn by_number(all: &[(&str, bool)]) -> Option<Vec<Option<NodeId>>> {
     let mut word = "";
     let mut numbers = Vec::new();
-    for (name, speaks) in all {
+    for (name, has_lines) in all {
         let (before, number) = numbered(name);
         // Two servers may have the same number after different words. Addresses and hashes have none.
         if !before.is_empty() && !word.is_empty() && before != word || has_digit(before) {
             return None;
         }
         word = if before.is_empty() { word } else { before };
-        let number = u8::try_from(number?).ok().filter(|it| *it <= NodeId::MAX)?;
-        numbers.push((number, *speaks));
+        let number = u8::try_from(number?).ok().filter(|number| *number <= NodeId::MAX)?;
+        numbers.push((number, *has_lines));
     }
+
     // A vote for 0 is a vote for nobody where no server has that number. Where one has, it is the
     // last here, so that all others keep their numbers.
     let last = numbers.iter().map(|(number, _)| *number).max().unwrap_or(0);
     let zero = if numbers.contains(&(0, true)) { last + 1 } else { 0 };
-    if NodeId::MAX < zero {
+    if zero > NodeId::MAX {
         return None;
     }
+
     let id = |number: u8| NodeId::new(if number == 0 { zero } else { number });
     Some(numbers.iter().map(|(number, _)| id(*number)).collect())
 }
 
+/// Numbers the servers in alphabetical order.
 fn in_order(all: &[(&str, bool)]) -> Vec<Option<NodeId>> {
-    let speaks = || all.iter().filter(|(_, speaks)| *speaks);
-    let place = |name: &str| 1 + speaks().filter(|(other, _)| *other < name).count();
-    let id = |(name, speaks): &(&str, bool)| {
-        let number = speaks.then(|| u8::try_from(place(name)).ok())??;
+    let with_lines = || all.iter().filter(|(_, has_lines)| *has_lines);
+    let place = |name: &str| 1 + with_lines().filter(|(other, _)| *other < name).count();
+    let id = |(name, has_lines): &(&str, bool)| {
+        let number = has_lines.then(|| u8::try_from(place(name)).ok())??;
         NodeId::new(number)
     };
     all.iter().map(id).collect()

@@ -1,4 +1,4 @@
-//! The parts of a log: its files, tests that ran one after the other, and groups that one process serves.
+//! Divides a log into files, consecutive tests, and the Raft groups of one process.
 
 use crate::line::names::{Names, Slot};
 use crate::line::report::{Number, Report};
@@ -7,21 +7,22 @@ use crate::text::stamp::Written;
 use alloc::vec::Vec;
 use sim::Sorted;
 
-/// The parts of a log, while it is read.
+/// The files, tests and groups seen so far.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Parts {
     /// The state of each file. Files are parsed independently, so their lines can arrive in any order.
     cursors: Vec<Cursor>,
+    /// The file that is being read.
     source: usize,
-    /// The kinds of each name, by its place.
+    /// How each name is used, indexed by its slot.
     kinds: Vec<Kinds>,
     /// The name of each test. Test 0 is for lines before any heading.
     tests: Vec<Option<Slot>>,
     /// The clusters, by their numbers.
     clusters: Vec<Cluster>,
     numbers: Sorted<(u32, Option<Slot>), u32>,
-    /// The first report of each test but the first.
-    borders: Vec<usize>,
+    /// The index of the report at which each test after the first begins.
+    boundaries: Vec<usize>,
 }
 
 /// The parser's state in one file.
@@ -62,6 +63,7 @@ impl Above {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
+/// The uses of a name.
 struct Kinds {
     is_file: bool,
     is_prefix: bool,
@@ -69,7 +71,7 @@ struct Kinds {
     test: u32,
 }
 
-/// A cluster of a file.
+/// Identifies a cluster: one Raft group in one test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Cluster {
     pub(crate) test: u32,
@@ -78,8 +80,8 @@ pub(crate) struct Cluster {
 
 /// The name of a server that no line names, in a file without a name.
 const NAMELESS: &str = "this server";
-/// The most reports by which a heading may come too late or too early.
-const LATE: usize = 64;
+/// The maximum distance, in reports, between a heading and the real start of its test.
+const MAX_HEADING_OFFSET: usize = 64;
 
 impl Parts {
     /// Adds a file whose server has this name.
@@ -109,7 +111,7 @@ impl Parts {
 
     /// True if the log has several files or headings.
     pub(crate) fn has_several(&self) -> bool {
-        1 < self.cursors.len()
+        self.cursors.len() > 1
     }
 
     /// The server that writes lines without a name.
@@ -139,8 +141,13 @@ impl Parts {
         self.kinds_mut(name).is_prefix = true;
     }
 
-    /// Takes a heading that stands behind so many reports.
-    pub(crate) fn take(&mut self, heading: Heading<'_>, names: &mut Names, reports: usize) {
+    /// Applies a heading. `reports` is the number of reports before it.
+    pub(crate) fn apply_heading(
+        &mut self,
+        heading: Heading<'_>,
+        names: &mut Names,
+        reports: usize,
+    ) {
         match heading {
             Heading::File(name) => {
                 let name = names.slot(name);
@@ -159,26 +166,28 @@ impl Parts {
             }
             Heading::Again(name) => {
                 let known = self.kinds_mut(names.slot(name)).test;
-                if 0 < known {
+                if known > 0 {
                     self.current().test = known;
                 }
             }
         }
     }
 
-    /// Begins a test behind so many reports. Of two headings without a line between, the last one counts.
+    /// Begins a test at this report. Of two adjacent headings, the last one counts.
     fn begin_test(&mut self, name: Option<Slot>, reports: usize) {
         if self.tests.is_empty() {
             self.tests.push(None);
         }
+
         // Parallel Go tests print all their headings first, so a named test keeps its number.
-        let is_same = self.borders.last() == Some(&reports);
-        if !is_same || name.is_some() && self.tests.last().is_some_and(Option::is_some) {
+        let follows_heading = self.boundaries.last() == Some(&reports);
+        if !follows_heading || name.is_some() && self.tests.last().is_some_and(Option::is_some) {
             self.tests.push(None);
         }
-        if !is_same {
-            self.borders.push(reports);
+        if !follows_heading {
+            self.boundaries.push(reports);
         }
+
         let test = self.tests.len() - 1;
         self.current().test = test as u32;
         self.tests[test] = name.or(self.tests[test]);
@@ -212,49 +221,51 @@ impl Parts {
     /// Returns the cluster of each report. A clock that counts from the start of a test corrects a heading
     /// that came too late, too early or not at all; that may add clusters.
     pub(crate) fn assign(&mut self, reports: &[Report]) -> Vec<u32> {
-        let mut of: Vec<u32> = reports.iter().map(|report| report.cluster).collect();
-        let borders = core::mem::take(&mut self.borders);
-        if borders.is_empty() {
-            return of;
+        let mut assigned: Vec<u32> = reports.iter().map(|report| report.cluster).collect();
+        let boundaries = core::mem::take(&mut self.boundaries);
+        // Without tests, a clock that resets belongs to a restarted server.
+        if boundaries.is_empty() {
+            return assigned;
         }
-        let number = |report: &Report| match report.stamp {
-            Some(Written::Number(stamp)) => Some(stamp),
-            Some(Written::Seconds(_) | Written::Again(..)) | None => None,
-        };
-        // The places at which the clock begins anew. Without tests they are restarts of servers.
-        let restarts = |place: &usize| {
-            let before = &reports[place - 1];
-            let here = &reports[*place];
-            let stamps = number(before).zip(number(here));
-            before.source == here.source
-                && stamps.is_some_and(|(before, it)| it.is_far_below(before))
-        };
-        let restarts: Vec<usize> = (1..reports.len()).filter(restarts).collect();
-        let near = |all: &[usize], place: usize| {
-            let at = all.partition_point(|it| *it < place);
-            let both = all[at.saturating_sub(1)..all.len().min(at + 1)].iter().copied();
-            both.filter(|it| it.abs_diff(place) < LATE).min_by_key(|it| it.abs_diff(place))
-        };
-        for border in borders.iter().copied() {
-            let place = near(&restarts, border).filter(|it| near(&borders, *it) == Some(border));
-            let Some(place) = place else { continue };
-            let model = if place < border { border } else { border.saturating_sub(1) };
-            if let Some(test) = of.get(model).map(|it| self.clusters[*it as usize].test) {
-                self.set_test(&mut of[place.min(border)..place.max(border)], test);
+
+        let resets = clock_resets(reports);
+        self.move_boundaries(&mut assigned, &boundaries, &resets);
+        self.add_missing_tests(&mut assigned, &boundaries, &resets);
+        assigned
+    }
+
+    /// Moves the start of each test to a clock reset, if the two are each other's nearest.
+    fn move_boundaries(&mut self, assigned: &mut [u32], boundaries: &[usize], resets: &[usize]) {
+        for &boundary in boundaries {
+            let Some(reset) = nearest(resets, boundary) else { continue };
+            if nearest(boundaries, reset) != Some(boundary) {
+                continue;
             }
+
+            // The reports between the two belong to the test on the other side of the heading.
+            let neighbour = if reset < boundary { boundary } else { boundary.saturating_sub(1) };
+            let Some(&cluster) = assigned.get(neighbour) else { continue };
+            let test = self.clusters[cluster as usize].test;
+            self.set_test(&mut assigned[reset.min(boundary)..reset.max(boundary)], test);
         }
-        // A heading that is missing.
-        for (number, place) in restarts.iter().copied().enumerate() {
-            if near(&borders, place).is_none() {
-                let next = borders.get(borders.partition_point(|border| *border <= place));
-                let end = next.into_iter().chain(restarts.get(number + 1)).copied().min();
-                self.tests.push(None);
-                let test = self.tests.len() as u32 - 1;
-                let end = end.unwrap_or(reports.len());
-                self.set_test(&mut of[place..end], test);
+    }
+
+    /// Starts a test without a name at each clock reset that has no heading nearby.
+    fn add_missing_tests(&mut self, assigned: &mut [u32], boundaries: &[usize], resets: &[usize]) {
+        for (index, &reset) in resets.iter().enumerate() {
+            if nearest(boundaries, reset).is_some() {
+                continue;
             }
+
+            let next_heading =
+                boundaries.get(boundaries.partition_point(|boundary| *boundary <= reset));
+            let next = next_heading.into_iter().chain(resets.get(index + 1)).copied().min();
+            let end = next.unwrap_or(assigned.len());
+
+            let test = self.tests.len() as u32;
+            self.tests.push(None);
+            self.set_test(&mut assigned[reset..end], test);
         }
-        of
     }
 
     /// Moves reports to another test.
@@ -264,4 +275,28 @@ impl Parts {
             *cluster = self.number(Cluster { test, group });
         }
     }
+}
+
+/// The indexes of the reports at which a numeric timestamp starts again within its file.
+fn clock_resets(reports: &[Report]) -> Vec<usize> {
+    let mut resets = Vec::new();
+    for (index, pair) in (1..).zip(reports.windows(2)) {
+        if pair[0].source == pair[1].source
+            && let Some(Written::Number(before)) = pair[0].stamp
+            && let Some(Written::Number(after)) = pair[1].stamp
+            && after.is_far_below(before)
+        {
+            resets.push(index);
+        }
+    }
+    resets
+}
+
+/// The closest of these ascending indexes to `target`, if it is within `MAX_HEADING_OFFSET`.
+fn nearest(indexes: &[usize], target: usize) -> Option<usize> {
+    let after = indexes.partition_point(|index| *index < target);
+    let neighbours = &indexes[after.saturating_sub(1)..indexes.len().min(after + 1)];
+
+    let closest = neighbours.iter().copied().min_by_key(|index| index.abs_diff(target))?;
+    (closest.abs_diff(target) < MAX_HEADING_OFFSET).then_some(closest)
 }

@@ -1,4 +1,4 @@
-//! A report: the facts that one line tells of one server.
+//! A report: the facts that one line states about one server.
 
 use crate::format::symptom::{ConnectionError, Symptom};
 use crate::line::names::Slot;
@@ -97,12 +97,12 @@ impl Report {
     }
 }
 
-/// A term or an index, if the line says it: half as long as an option, because there may be millions.
+/// An optional term or index. It is half the size of an `Option`, because there may be millions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Number(u64);
 
 impl Number {
-    /// The number that no line says.
+    /// The marker for an absent value.
     const NOTHING: u64 = u64::MAX;
 
     pub(crate) fn of(number: Option<u64>) -> Self {

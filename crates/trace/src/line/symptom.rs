@@ -43,11 +43,12 @@ fn peer_fields(symptom: Symptom) -> &'static [&'static str] {
 
 /// The voters in Kafka's `rejected by [1, 2]` and in raft-rs's `to: [2, 3]`.
 pub(super) fn listed_voters(line: &str) -> impl Iterator<Item = &str> {
-    let rest =
-        ["rejected by [", "to: [", "to=\"[", "to=["].iter().find_map(|it| line.split_once(it));
+    let rest = ["rejected by [", "to: [", "to=\"[", "to=["]
+        .iter()
+        .find_map(|marker| line.split_once(marker));
     let list = rest.and_then(|(_, rest)| rest.split_once(']'));
     let voters = list.into_iter().flat_map(|(list, _)| list.split(',').map(str::trim));
-    voters.filter(|it| is_number(it)).take(usize::from(NodeId::MAX))
+    voters.filter(|voter| is_number(voter)).take(usize::from(NodeId::MAX))
 }
 
 /// Returns the symptom that a pattern found. A rejected vote gets its reason if the line compares both logs.
@@ -55,6 +56,7 @@ pub(super) fn of(captured: &Captured<'_>) -> Option<Symptom> {
     let symptom = captured.iter().find_map(|(capture, _)| {
         if let Capture::Symptom(symptom) = capture { Some(*symptom) } else { None }
     })?;
+
     let numbers = |wanted: Capture| -> Vec<u64> {
         let values = captured.iter().filter(|(capture, _)| *capture == wanted);
         values.filter_map(|(_, value)| value.number()).collect()
@@ -82,13 +84,15 @@ pub(super) struct Servers<'a> {
 impl<'a> Servers<'a> {
     pub(super) fn of(line: &'a str, symptom: Symptom) -> Self {
         let mut fields: Vec<(&str, Value<'_>)> =
-            match record(line).and_then(|(_, it)| Value(it).members()) {
+            match record(line).and_then(|(_, object)| Value(object).members()) {
                 Some(members) => members.collect(),
                 None => Pairs::of(line).collect(),
             };
         // MongoDB nests the fields of a message.
-        let nested = fields.iter().find(|(key, _)| *key == "attr").and_then(|(_, it)| it.members());
+        let nested =
+            fields.iter().find(|(key, _)| *key == "attr").and_then(|(_, value)| value.members());
         fields.extend(nested.into_iter().flatten());
+
         let find = |names: &[&str]| {
             names.iter().find_map(|name| Some(fields.iter().find(|(key, _)| key == name)?.1))
         };

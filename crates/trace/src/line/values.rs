@@ -14,10 +14,10 @@ const OTHER_OBJECTS: [&str; 19] = [
 ];
 
 /// The names of a message text.
-const PRINTS: [&str; 5] = ["msg", "message", "@message", "event", "fields.message"];
+const MESSAGE_FIELDS: [&str; 5] = ["msg", "message", "@message", "event", "fields.message"];
 
 /// The names of fields that name a server if they differ within a file.
-const PERHAPS: [&str; 9] =
+const POSSIBLE_SERVERS: [&str; 9] =
     ["port", "name", "addr", "address", "logger", "service", "process", "host", "hostname"];
 
 /// The names of the new role in `"from":"candidate","to":"leader"`.
@@ -33,24 +33,24 @@ pub(crate) struct Values<'a> {
     pub(crate) group: Option<(usize, Value<'a>)>,
     pub(crate) leader: Option<Value<'a>>,
     /// A field that names a server in some programs, and something else in others.
-    pub(crate) perhaps: Option<Value<'a>>,
+    pub(crate) possible_server: Option<Value<'a>>,
     /// True if the sentence has unknown words that may change its meaning.
     pub(crate) is_loose: bool,
     /// True if the fields are told apart from the message text.
     pub(crate) is_structured: bool,
     /// A message text.
-    pub(crate) print: Option<&'a str>,
+    pub(crate) message_text: Option<&'a str>,
     /// The descriptions of several servers.
     pub(crate) servers: Option<Value<'a>>,
     /// The messages that the server sends, and one that it receives.
     pub(crate) sent: Option<Value<'a>>,
     pub(crate) received: Option<Value<'a>>,
-    /// One whose direction the name of the event tells.
+    /// A message whose direction follows from the name of the event.
     pub(crate) message: Option<Value<'a>>,
     pub(crate) is_sending: Option<bool>,
     pub(crate) unit: Option<Unit>,
     /// The unit of this line's time.
-    pub(crate) of_time: Option<Unit>,
+    pub(crate) time_unit: Option<Unit>,
     pub(crate) is_paxos: bool,
     /// True if the line is the header of a trace from `raft-lab`.
     pub(crate) is_simulated: bool,
@@ -112,8 +112,8 @@ impl<'a> Values<'a> {
     }
 
     fn take(&mut self, name: &'a str, value: Value<'a>) {
-        if PRINTS.contains(&name) && value.0.starts_with(['"', '\'']) {
-            self.print = self.print.or(Some(value.text()));
+        if MESSAGE_FIELDS.contains(&name) && value.0.starts_with(['"', '\'']) {
+            self.message_text = self.message_text.or(Some(value.text()));
             self.is_structured = true;
         } else if name == "servers" && value.0.starts_with('[') {
             self.servers = Some(value);
@@ -147,8 +147,8 @@ impl<'a> Values<'a> {
                 Key::Group => {}
                 Key::Leader => self.leader = Some(value),
             }
-        } else if PERHAPS.iter().any(|known| name.eq_ignore_ascii_case(known)) {
-            self.perhaps = self.perhaps.or(Some(value));
+        } else if POSSIBLE_SERVERS.iter().any(|known| name.eq_ignore_ascii_case(known)) {
+            self.possible_server = self.possible_server.or(Some(value));
         } else if NEW_ROLES.iter().any(|known| name.eq_ignore_ascii_case(known))
             && crate::text::field::role_word(value.text()).is_some()
         {
@@ -163,11 +163,11 @@ impl<'a> Values<'a> {
         let slot = &mut self.of[Field::Time as usize];
         if slot.is_none_or(|(old_rank, old)| order(rank, value) < order(old_rank, old)) {
             *slot = Some((rank, value));
-            self.of_time = Unit::of_name(name);
+            self.time_unit = Unit::of_name(name);
         }
     }
 
-    /// Sets a field, unless one of a better name is there.
+    /// Sets a field, unless it has a value with the same or a better rank.
     pub(crate) fn put(&mut self, field: Field, rank: usize, value: Value<'a>) {
         let slot = &mut self.of[field as usize];
         if slot.is_none_or(|(other, _)| rank < other) {
@@ -189,7 +189,7 @@ impl<'a> Values<'a> {
         self.of[field as usize].map(|(_, value)| value)
     }
 
-    pub(crate) fn says(&self, fields: &[Field]) -> bool {
+    pub(crate) fn has_any(&self, fields: &[Field]) -> bool {
         fields.iter().any(|field| self.get(*field).is_some())
     }
 
@@ -200,7 +200,7 @@ impl<'a> Values<'a> {
 
     /// True if this very word of the line is its group: Neo4j puts it where other programs put the server.
     pub(crate) fn is_group(&self, word: &str) -> bool {
-        self.group.is_some_and(|(_, it)| it.0.as_ptr() == word.as_ptr())
+        self.group.is_some_and(|(_, group)| group.0.as_ptr() == word.as_ptr())
     }
 
     /// True if the group is from a field such as `cluster-id`.

@@ -9,10 +9,10 @@ use core::ops::Range;
 /// The months as dates name them.
 const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
-/// The year where no line says it: one with all days.
+/// The year for dates without one: a leap year, so that every day exists.
 const SOME_YEAR: u64 = 1972;
 
-/// A time of day, with the words that say it and its day.
+/// A timestamp, with the range of its words.
 pub(crate) struct Date {
     words: Range<usize>,
     time: Written,
@@ -20,14 +20,14 @@ pub(crate) struct Date {
     is_of_glog: bool,
 }
 
-/// A month, a day, and the year if it is said.
+/// A month, a day, and an optional year.
 type Day = (u64, u64, Option<u64>);
 
 impl Date {
     /// The most words up to the time of day.
     const MAX_WORDS: usize = 7;
 
-    /// The time of a line, if one of its first words says it: many loggers put it there.
+    /// The timestamp among the first words of a line.
     pub(crate) fn of_line(line: &str) -> Option<Written> {
         Written::at_start(line).or_else(|| {
             let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS).collect();
@@ -40,33 +40,40 @@ impl Date {
         text.contains(':') && Self::of_line(text).is_some()
     }
 
-    /// The part of a line that says its time.
+    /// The byte range of a line's timestamp.
     pub(crate) fn range(line: &str) -> Range<usize> {
         let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS + 3).collect();
         let is_clock = |word: &str| {
-            let points = word.bytes().filter(|it| *it == b'.').count();
-            word.bytes().all(|it| it.is_ascii_digit() || it == b'.') && points < 2
+            let points = word.bytes().filter(|byte| *byte == b'.').count();
+            word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') && points < 2
         };
-        if let Some(first) = words.first().filter(|first| is_clock(first) && 6 <= first.len()) {
+        if let Some(first) = words.first().filter(|first| is_clock(first) && first.len() >= 6) {
             let begins = first.as_ptr() as usize - line.as_ptr() as usize;
             return begins..begins + first.len();
         }
+
         let place = |word: &str| word.as_ptr() as usize - line.as_ptr() as usize;
         // Another cell of a table may follow in the same word.
         let end = |word: &str| {
-            let ends = |(at, it): &(usize, char)| {
+            let ends = |(at, character): &(usize, char)| {
                 let digit = word.as_bytes().get(at + 1).is_some_and(u8::is_ascii_digit);
                 let is_next_field =
-                    *it == '[' && word[..*at].ends_with(']') && has_digit(&word[..*at]);
-                0 < *at && (matches!(it, '"' | ';' | '|') || *it == ',' && !digit || is_next_field)
+                    *character == '[' && word[..*at].ends_with(']') && has_digit(&word[..*at]);
+                *at > 0
+                    && (matches!(character, '"' | ';' | '|')
+                        || *character == ',' && !digit
+                        || is_next_field)
             };
             place(word) + word.char_indices().find(ends).map_or(word.len(), |(at, _)| at)
         };
+
         // `[WARN][2026-01-02`.
         let start = |word: &str| {
-            let prefix = word.split(|it: char| it.is_ascii_digit()).next().unwrap_or_default();
+            let prefix =
+                word.split(|character: char| character.is_ascii_digit()).next().unwrap_or_default();
             place(word) + prefix.rfind("][").map_or(0, |at| at + 1)
         };
+
         match words.get(Self::place(&words)) {
             Some([first, .., last]) => start(first)..end(last),
             Some([one]) => start(one)..end(one).max(start(one)),
@@ -86,6 +93,7 @@ impl Date {
                 let words = place..place + end;
                 return Some(Self { words, time, has_year: true, is_of_glog: false });
             }
+
             let half = words.get(place + 1).copied().unwrap_or_default();
             let time = |text| Some(time_of_day(text)?.0.in_half(half));
             time(text).map(|time| Self::with_day(words, place, "", time)).or_else(|| {
@@ -95,18 +103,26 @@ impl Date {
         })
     }
 
-    /// The time of day at this place, whose day stands in the same word, or before it.
+    /// Completes the time of day at this position with a day from the same word (`own`), or from those before it.
     fn with_day(words: &[&str], place: usize, own: &str, time: Stamp) -> Self {
         let before = |back: usize| place.checked_sub(back).map_or("", |place| words[place]);
         let one = before(1);
         let two = before(2);
         let in_two = || month(two).zip(number(one)).or_else(|| month(one).zip(number(two)));
-        let (back, day, is_of_glog) = None
-            .or_else(|| Some((0, in_word(own)?, false)))
-            .or_else(|| Some((1, in_word(one)?, false)))
-            .or_else(|| Some((1, of_glog(one)?, true)))
-            .or_else(|| in_two().map(|(month, day)| (2, (month, day, None), false)))
-            .map_or((0, None, false), |(back, day, is_of_glog)| (back, Some(day), is_of_glog));
+
+        // `back` is the number of earlier words that belong to the date.
+        let (back, day, is_of_glog) = if let Some(day) = in_word(own) {
+            (0, Some(day), false)
+        } else if let Some(day) = in_word(one) {
+            (1, Some(day), false)
+        } else if let Some(day) = of_glog(one) {
+            (1, Some(day), true)
+        } else if let Some((month, day)) = in_two() {
+            (2, Some((month, day, None)), false)
+        } else {
+            (0, None, false)
+        };
+
         let date = |(month, day, year): Day| {
             let stamp = time.on(days(year.unwrap_or(SOME_YEAR), month, day)?);
             Some(year.map_or(Written::Again(stamp, Cycle::Year), |_| Written::Seconds(stamp)))
@@ -119,16 +135,18 @@ impl Date {
         }
     }
 
-    /// The words of a line that say its time.
+    /// The range of the words of a line's timestamp, including a zone or a thread after it.
     pub(crate) fn place(line: &[&str]) -> Range<usize> {
         let Some(date) = Self::find(line.get(..Self::MAX_WORDS).unwrap_or(line)) else {
             return 0..0;
         };
+
         let at = |place: usize| line.get(place).copied().unwrap_or_default();
         let is_number = |word: &str| word.bytes().all(|digit| digit.is_ascii_digit());
         let is_year = |place: &usize| at(*place).len() == 4 && is_number(at(*place));
         let end = date.words.end;
         let zone = at(end).strip_prefix(['+', '-']).map(|zone| zone.trim_end_matches(']'));
+
         let more = if date.is_of_glog {
             // The number of a thread.
             usize::from(is_number(at(end)))
@@ -154,12 +172,13 @@ fn in_word(word: &str) -> Option<Day> {
     if let Some(month) = month(two) {
         return Some((month, number(one)?, year));
     }
-    // With points the day stands first, with strokes the month, unless there is no such month.
+
+    // With dots the day comes first, and with slashes the month, unless there is no such month.
     let one = number(one)?;
     let two = number(two)?;
-    let day_first = word.contains('.') || 12 < one;
+    let day_first = word.contains('.') || one > 12;
     let (month, day) = if day_first { (two, one) } else { (one, two) };
-    Some((month, day, year.filter(|year| 1970 <= *year)))
+    Some((month, day, year.filter(|year| *year >= 1970)))
 }
 
 /// The day of `I0102`, `I260102` or `I20260102`: the level, the year, the month and the day.

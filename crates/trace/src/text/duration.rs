@@ -15,9 +15,10 @@ pub(crate) fn stated_milliseconds(line: &str) -> Option<u32> {
 
 fn milliseconds(mut text: &str) -> Option<u32> {
     let mut sum = None;
-    while text.starts_with(|it: char| it.is_ascii_digit()) {
-        let (number, rest) =
-            text.split_at(text.find(|it: char| !it.is_ascii_digit() && it != '.')?);
+    while text.starts_with(|character: char| character.is_ascii_digit()) {
+        let (number, rest) = text.split_at(
+            text.find(|character: char| !character.is_ascii_digit() && character != '.')?,
+        );
         let (name, unit) = UNITS.into_iter().find(|(name, _)| rest.starts_with(name))?;
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
 

@@ -29,7 +29,7 @@ pub enum Field {
     Stop,
 }
 
-/// The meaning of a name in a line. Programs that match a [`Field`] in full know no others.
+/// The meaning of a field's name. It wraps [`Field`], which is released and cannot grow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Key {
     /// Something about the server.
@@ -168,12 +168,14 @@ impl Key {
         if let Some(place) = NAMES[..DOCUMENTED].iter().position(|(known, _)| *known == name) {
             return Some((Self::Field(NAMES[place].1), place));
         }
+
         let mut plain = [0_u8; LONGEST];
         let mut length = 0;
         for byte in name.bytes().filter(|byte| !matches!(byte, b'_' | b'-' | b'.')) {
             *plain.get_mut(length)? = byte.to_ascii_lowercase();
             length += 1;
         }
+
         let is = |known: &str| known.as_bytes() == &plain[..length];
         if let Some(place) = NAMES.iter().position(|(known, _)| is(known)) {
             return Some((Self::Field(NAMES[place].1), place));
@@ -206,33 +208,36 @@ pub(crate) fn role(word: &str) -> Option<RoleKind> {
     if let Some((_, role_kind)) = ROLES.iter().find(|(name, _)| *name == word) {
         return Some(*role_kind);
     }
+
     let letters = || word.bytes().rev().filter(u8::is_ascii_alphabetic);
     let ends = |with: &str| {
         let mut letters = letters();
         with.bytes()
             .rev()
-            .all(|byte| letters.next().is_some_and(|it| it.eq_ignore_ascii_case(&byte)))
+            .all(|byte| letters.next().is_some_and(|letter| letter.eq_ignore_ascii_case(&byte)))
     };
     ROLES.iter().find(|(name, _)| ends(name)).map(|(_, role_kind)| *role_kind)
 }
 
-/// The role that a word of a print names: `Leader`, `StateLeader`, `ROLE_LEADER`, `CandidateState`, but
+/// The role that a word of a sentence names: `Leader`, `StateLeader`, `ROLE_LEADER`, `CandidateState`, but
 /// not `cheerleader` or `leadership`.
 pub(crate) fn role_word(word: &str) -> Option<RoleKind> {
     let word = TAILS.iter().find_map(|tail| before(word, tail)).unwrap_or(word);
     let names = |(name, _): &&(&str, RoleKind)| {
         let same = |text: &str| {
-            let letters = text.bytes().filter(|it| !matches!(it, b'-' | b'_'));
-            letters.map(|it| it.to_ascii_lowercase()).eq(name.bytes())
+            let letters = text.bytes().filter(|letter| !matches!(letter, b'-' | b'_'));
+            letters.map(|letter| letter.to_ascii_lowercase()).eq(name.bytes())
         };
         same(word)
             || before(word, name).is_some_and(|start| {
                 let last = start.bytes().last();
                 let first = word.as_bytes()[start.len()];
-                last.is_some_and(|it| !it.is_ascii_alphabetic() || it.is_ascii_lowercase())
-                    && (first.is_ascii_uppercase() || last == Some(b'_'))
+                last.is_some_and(|letter| {
+                    !letter.is_ascii_alphabetic() || letter.is_ascii_lowercase()
+                }) && (first.is_ascii_uppercase() || last == Some(b'_'))
             })
     };
+
     ROLES.iter().find(names).map(|(_, role)| *role)
 }
 
@@ -256,7 +261,7 @@ pub(crate) const fn name_of(role: RoleKind) -> &'static str {
 /// The words that may follow a role in the same word.
 const TAILS: [&str; 3] = ["_state", "state", "role"];
 
-/// The part of a word before this end, if it has it and more.
+/// Strips this suffix, ignoring case, unless nothing would remain.
 fn before<'a>(word: &'a str, end: &str) -> Option<&'a str> {
     let (start, rest) = word.split_at_checked(word.len().checked_sub(end.len())?)?;
     (rest.eq_ignore_ascii_case(end) && !start.is_empty()).then_some(start)

@@ -3,22 +3,23 @@
 /// A heading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Heading<'a> {
-    /// The lines behind it are of this file, or of the server that is named there.
+    /// The following lines belong to this file or server.
     File(&'a str),
     /// A test begins, and with it a new cluster.
     Test(&'a str),
-    /// The lines behind it are of a test that began before.
+    /// The following lines belong to an earlier test.
     Again(&'a str),
-    /// The test of the lines before it is over. This is its name, if it says one.
+    /// The end of a test, with its name if the line has one.
     End(&'a str),
 }
 
-/// The heading that this line is.
+/// Parses a line as a heading.
 pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
     // Nearly all lines end here.
     if line.starts_with('{') {
         return None;
     }
+
     let first = line.bytes().next().unwrap_or_default();
     let begins = matches!(
         first,
@@ -28,12 +29,14 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
     if !begins && !line.contains(".py::") {
         return junit(line).map(Heading::Test);
     }
+
     let line = line.trim();
     let named = |name: &str| !name.is_empty() && name.len() < LONGEST;
     let between = |begin: &str, end: &str| {
         let name = line.strip_prefix(begin)?.strip_suffix(end)?.trim();
         named(name).then_some(name)
     };
+
     if let Some(name) = path(line) {
         return Some(Heading::File(name));
     }
@@ -45,6 +48,7 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
             _ => between("=== ", " ===").map(part),
         };
     }
+
     let is_result =
         ["--- PASS", "--- FAIL", "--- SKIP"].iter().any(|begin| line.starts_with(begin));
     if is_result && let Some((_, name)) = line.split_once(": ") {
@@ -57,6 +61,7 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
     {
         return Some(Heading::End(""));
     }
+
     // Mocha, Jest and TAP name a test behind its lines.
     let ended = line.strip_prefix(['✔', '✓', '✖', '✗', '×', '√']);
     if let Some(name) = ended.or(line.strip_prefix("ok ")).or(line.strip_prefix("not ok ")) {
@@ -66,17 +71,19 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
     if let Some(test) = test(line) {
         return Some(test);
     }
+
     let hashes = line.trim_start_matches('#');
     let is_title = hashes.len() < line.len() && hashes.starts_with(' ') && named(hashes.trim());
     let marked = || {
         let name = line.trim_matches(['=', '-', '*', '~', '#']);
         let is_marked =
-            6 <= line.len() - name.len() && name.starts_with(' ') && name.ends_with(' ');
+            line.len() - name.len() >= 6 && name.starts_with(' ') && name.ends_with(' ');
         (is_marked && named(name.trim())).then(|| part(name.trim()))
     };
     // A comment in a script or a configuration file is a sentence, and names nothing.
-    let is_name =
-        |it: &Heading<'_>| matches!(it, Heading::Test(_)) || hashes.split(' ').count() <= 5;
+    let is_name = |heading: &Heading<'_>| {
+        matches!(heading, Heading::Test(_)) || hashes.split(' ').count() <= 5
+    };
     is_title.then(|| part(hashes.trim())).filter(is_name).or_else(marked)
 }
 
@@ -85,14 +92,16 @@ fn test(line: &str) -> Option<Heading<'_>> {
     // Courses print `Test (3A): initial election ...` and `TEST 3.2: ...`.
     let numbered = line.strip_prefix("Test (").and_then(|rest| rest.split_once("):"));
     let numbered = numbered.or_else(|| {
-        let rest =
-            line.strip_prefix("TEST ").filter(|it| it.starts_with(|it: char| it.is_ascii_digit()));
+        let rest = line
+            .strip_prefix("TEST ")
+            .filter(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
         rest.and_then(|rest| rest.split_once(':'))
     });
     let plain = line.strip_prefix("Test: ").filter(|name| name.ends_with("..."));
     if let Some(name) = numbered.map(|(_, name)| name).or(plain) {
         return Some(Heading::Test(name.trim().trim_end_matches('.').trim()));
     }
+
     // Rust's tests, Python's and GoogleTest's.
     if let Some((name, rest)) = line.strip_prefix("test ").and_then(|rest| rest.split_once(" ..."))
     {
@@ -107,20 +116,24 @@ fn test(line: &str) -> Option<Heading<'_>> {
     {
         return Some(Heading::Test(name));
     }
+
     // `test_elects (tests.Raft.test_elects) ... `, as Python's unittest writes it.
     if let Some((name, _)) = line.split_once(") ...").and_then(|(name, _)| name.split_once(" (")) {
         return if name.contains(' ') { None } else { Some(Heading::Test(name)) };
     }
+
     // `* test elects a leader [L#10]`, as Elixir writes it with `--trace`.
     if let Some(name) = line.strip_prefix("* ").filter(|name| name.starts_with("test ")) {
         let name = name.split(" [L#").next().unwrap_or(name);
         return Some(Heading::Test(name.rsplit_once(" (").map_or(name, |(name, _)| name)));
     }
+
     // `2/5 raft.test.elects...`, as Zig writes it.
     if let Some((_, name)) = line.split_once(' ').filter(|(count, _)| is_count(count)) {
         let name = name.split("...").next().unwrap_or(name);
         return if name.contains("test") { Some(Heading::Test(name)) } else { None };
     }
+
     let first = line.split(' ').next().unwrap_or_default();
     if first.contains(".py::") {
         return first.rsplit("::").next().map(Heading::Test);
@@ -136,7 +149,8 @@ fn part(name: &str) -> Heading<'_> {
             word.split_at_checked(known.len()).is_some_and(|(start, rest)| {
                 let rest = rest.strip_prefix("ing").or(rest.strip_prefix("ning")).unwrap_or(rest);
                 start.eq_ignore_ascii_case(known)
-                    && (rest == "s" || !rest.starts_with(|it: char| it.is_ascii_lowercase()))
+                    && (rest == "s"
+                        || !rest.starts_with(|letter: char| letter.is_ascii_lowercase()))
             })
         })
     };
@@ -145,7 +159,7 @@ fn part(name: &str) -> Heading<'_> {
 
 /// True if the word counts tests: `2/5`.
 fn is_count(word: &str) -> bool {
-    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
+    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     word.split_once('/').is_some_and(|(one, of)| is_number(one) && is_number(of))
 }
 

@@ -27,9 +27,11 @@ impl<'a> Parts<'a> {
             let is_known = EXTENSIONS.iter().any(|known| rest[..end].eq_ignore_ascii_case(known));
             (name < at && is_known).then_some((at, &rest[end..]))
         };
+
         let Some((end, suffix)) = path.match_indices('.').find_map(extension) else {
             return Self { stream: path, rotation: "", has_extension: false };
         };
+
         // The date or counter may also precede the extension: `vault-2026-01-02T12-00-00.log`.
         let date = (name + 1..end).find(|at| starts_with_date(&path.as_bytes()[*at..end]));
         match date {
@@ -50,8 +52,8 @@ impl<'a> Parts<'a> {
 
 /// True if the text starts with a separator and a date, such as `-2026-01-02` or `.20260102`.
 fn starts_with_date(text: &[u8]) -> bool {
-    let digits = text.iter().skip(1).take(10).filter(|it| it.is_ascii_digit()).count();
-    matches!(text, [b'-' | b'.' | b'_', b'2', b'0', ..]) && 8 <= digits
+    let digits = text.iter().skip(1).take(10).filter(|byte| byte.is_ascii_digit()).count();
+    matches!(text, [b'-' | b'.' | b'_', b'2', b'0', ..]) && digits >= 8
 }
 
 /// True if a file in a folder or an archive is a log, judged by its name.
@@ -59,8 +61,11 @@ fn starts_with_date(text: &[u8]) -> bool {
 pub fn is_log(path: &str) -> bool {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path).to_ascii_lowercase();
     let parts = Parts::of(&name);
-    let plain = parts.stream.trim_end_matches(|it: char| it.is_ascii_digit() || it == '.');
+    let plain = parts
+        .stream
+        .trim_end_matches(|character: char| character.is_ascii_digit() || character == '.');
     let is_source = matches!(plain, "makefile" | "license" | "readme" | "dockerfile");
+
     // glog links `program.INFO` to its current file, which has `.log.` in its name.
     !name.starts_with('.')
         && !is_source
@@ -88,6 +93,7 @@ pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
     for (place, parts) in parts.iter().enumerate() {
         keys.push((*first.entry(parts.stream, || place), parts.age(), place));
     }
+
     ascend(&mut keys, |key| *key);
     keys.into_iter().map(|(.., place)| place).collect()
 }
@@ -98,6 +104,7 @@ pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
 pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
     let streams: Vec<Vec<&str>> =
         paths.iter().map(|path| Parts::of(path).stream.split(['/', '\\']).collect()).collect();
+
     let mut by_name = Sorted::new();
     let mut is_unique = true;
     for (stream, place) in streams.iter().zip(0..) {
@@ -107,13 +114,16 @@ pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
     if is_unique {
         return streams.iter().map(|stream| (*stream.last().unwrap_or(&"")).into()).collect();
     }
+
     let Some(first) = streams.first() else { return Vec::new() };
     let shortest = streams.iter().map(Vec::len).min().unwrap_or(0);
     let shared = |part: &dyn Fn(&[&str], usize) -> usize, max: usize| {
-        let is_shared =
-            |at: &usize| streams.iter().all(|it| it[part(it, *at)] == first[part(first, *at)]);
+        let is_shared = |at: &usize| {
+            streams.iter().all(|stream| stream[part(stream, *at)] == first[part(first, *at)])
+        };
         (0..max).take_while(is_shared).count()
     };
+
     let start = shared(&|_, at| at, shortest - 1);
     let end = shared(&|stream, at| stream.len() - 1 - at, shortest - 1 - start);
     streams.iter().map(|stream| stream[start..stream.len() - end].join("/")).collect()

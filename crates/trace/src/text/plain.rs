@@ -45,9 +45,11 @@ impl Decoder {
         if !text.contains('\n') && text.contains('\r') {
             text = text.replace('\r', "\n").into();
         }
+
         if text.trim().is_empty() {
             return text;
         }
+
         let pieces = &mut self.pieces;
         match self.wrapper.get_or_insert_with(|| Wrapper::of(&text)) {
             Wrapper::None => text,
@@ -66,7 +68,7 @@ impl Decoder {
 
 impl Wrapper {
     fn of(text: &str) -> Self {
-        let first = || text.lines().filter(|line| !line.trim().is_empty()).take(FEW);
+        let first = || text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES);
         if is_broken_up(text) {
             Self::Indented
         } else if let Some(table) = Table::of(text) {
@@ -98,7 +100,7 @@ fn joined_cri(line: &str, pieces: &mut String) -> String {
 /// The size at which Docker splits a line, less a margin.
 const PIECE: usize = 16_000;
 /// The first lines that decide which kind of file it is.
-const FEW: usize = 20;
+const SAMPLE_LINES: usize = 20;
 /// The names of what wrote a line.
 const SOURCES: [&str; 6] = ["pod", "container", "container_name", "instance", "host", "hostname"];
 /// The most lines that one object may have.
@@ -121,8 +123,8 @@ pub(crate) fn without_colours(text: &str) -> String {
     for part in parts {
         let rest = match part.strip_prefix('[') {
             Some(rest) => {
-                let rest = rest.trim_start_matches(|it| matches!(it, ' '..='?'));
-                rest.strip_prefix(|it| matches!(it, '@'..='~')).unwrap_or(rest)
+                let rest = rest.trim_start_matches(|character| matches!(character, ' '..='?'));
+                rest.strip_prefix(|character| matches!(character, '@'..='~')).unwrap_or(rest)
             }
             None => part,
         };
@@ -131,7 +133,7 @@ pub(crate) fn without_colours(text: &str) -> String {
     plain
 }
 
-/// True if the file begins with an object that goes on in the next line.
+/// True if the file begins with an object that spans several lines.
 fn is_broken_up(text: &str) -> bool {
     let begins = text.trim_start();
     let first = begins.lines().next().unwrap_or_default();
@@ -157,6 +159,7 @@ fn joined(text: &str) -> String {
             object += more.trim();
             count += 1;
         }
+
         whole += &object;
         for _ in 0..count {
             whole.push('\n');
@@ -168,10 +171,11 @@ fn joined(text: &str) -> String {
     whole
 }
 
-/// The line in an object that another program made of it; none if it is no such object.
+/// Extracts the program's line from a collector's JSON object. Returns `None` for any other line.
 fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
     let object = line.trim_start_matches([' ', '[', ',']);
     let members = Value(object).members()?;
+
     let mut text = None;
     let mut time = None;
     let mut source = None;
@@ -197,23 +201,28 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
             _ => {}
         }
     }
+
     let is_known = is_known || source.is_some();
     if !is_known {
         return None;
     }
     let text = text?;
+
     // journald writes a message with control characters as an array of bytes.
     let piece = match text.elements() {
         Some(bytes) => {
-            let bytes: Vec<u8> = bytes.filter_map(|it| u8::try_from(it.number()?).ok()).collect();
+            let bytes: Vec<u8> =
+                bytes.filter_map(|byte| u8::try_from(byte.number()?).ok()).collect();
             String::from_utf8_lossy(&bytes).into_owned()
         }
         None => unescaped(text.text()),
     };
+
     *pieces += &piece;
-    if PIECE <= piece.len() && !piece.ends_with('\n') && object.starts_with("{\"log\"") {
+    if piece.len() >= PIECE && !piece.ends_with('\n') && object.starts_with("{\"log\"") {
         return Some(String::new());
     }
+
     let text = without_colours(&core::mem::take(pieces));
     let date = time.and_then(Value::number).and_then(unix_date);
     let time = date.as_deref().or(time.map(Value::text));
@@ -225,6 +234,7 @@ fn prefixed(source: Option<&str>, time: Option<&str>, text: &str) -> String {
     // The program's own time counts more, and a heading begins its line.
     let has_time = crate::text::date::Date::of_line(text).is_some() || text.starts_with('{');
     let is_heading = crate::text::heading::heading(text).is_some();
+
     let mut line = String::new();
     if let Some(source) = source.filter(|source| !source.is_empty() && !is_heading) {
         line += source;
@@ -243,36 +253,44 @@ fn prefixed(source: Option<&str>, time: Option<&str>, text: &str) -> String {
 /// A table with a name for each column, as viewers of logs and spreadsheets export it.
 #[derive(Clone, Debug)]
 struct Table {
-    sign: char,
+    separator: char,
     names: Vec<String>,
     /// The number of lines above the names that are still to be skipped.
     header: usize,
 }
 
 impl Table {
-    /// The table that a text is: one of its first lines names columns that are known.
+    /// Recognizes a table by the known column names in one of its first lines.
     fn of(text: &str) -> Option<Self> {
-        let lines =
-            || (0..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()).take(FEW);
+        let lines = || {
+            (0..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()).take(SAMPLE_LINES)
+        };
         lines().enumerate().find_map(|(place, (number, line))| {
-            let table = |sign: char| {
-                let names =
-                    cells(line, sign).into_iter().map(|(name, _)| name.trim().into()).collect();
-                Self { sign, names, header: number }
+            let table = |separator: char| {
+                let names = cells(line, separator)
+                    .into_iter()
+                    .map(|(name, _)| name.trim().into())
+                    .collect();
+                Self { separator, names, header: number }
             };
+
             let is_table = |table: &Self| {
                 let known = |name: &&String| is_message(name) || Key::named(name).is_some();
                 let is_name = |name: &String| name.len() < 40 && !name.contains(['=', '{', '[']);
                 // Titles may stand above the names, but a row follows them.
-                let count = |(_, next): (usize, &str)| cells(next, table.sign).len();
-                let has_rows =
-                    lines().skip(place + 1).take(3).map(count).any(|it| it == table.names.len());
-                1 < table.names.len()
+                let count = |(_, next): (usize, &str)| cells(next, table.separator).len();
+                let has_rows = lines()
+                    .skip(place + 1)
+                    .take(3)
+                    .map(count)
+                    .any(|count| count == table.names.len());
+                table.names.len() > 1
                     && table.names.iter().all(is_name)
-                    && 2 <= table.names.iter().filter(known).count()
+                    && table.names.iter().filter(known).count() >= 2
                     && has_rows
             };
-            let has_digit = line.bytes().any(|it| it.is_ascii_digit());
+
+            let has_digit = line.bytes().any(|byte| byte.is_ascii_digit());
             if has_digit { None } else { [',', ';', '\t'].into_iter().map(table).find(is_table) }
         })
     }
@@ -286,12 +304,15 @@ impl Table {
             if number <= header || line.is_empty() {
                 return String::new();
             }
-            let cells = cells(line, self.sign);
+
+            let cells = cells(line, self.separator);
             if cells.iter().zip(&self.names).all(|((cell, _), name)| cell.trim() == name) {
                 return String::new();
             }
-            let cell = |is_it: &dyn Fn(&str) -> bool| {
-                let (_, (cell, _)) = self.names.iter().zip(&cells).find(|(name, _)| is_it(name))?;
+
+            let cell = |is_wanted: &dyn Fn(&str) -> bool| {
+                let (_, (cell, _)) =
+                    self.names.iter().zip(&cells).find(|(name, _)| is_wanted(name))?;
                 Some(cell.trim().replace("\"\"", "\""))
             };
             let Some(message) = cell(&is_message) else {
@@ -302,6 +323,7 @@ impl Table {
                 });
                 return alloc::format!("{{{}}}", members.collect::<Vec<_>>().join(","));
             };
+
             let is_source = |name: &str| {
                 SOURCES.iter().any(|known| name.eq_ignore_ascii_case(known))
                     || Field::named(name) == Some(Field::Server)
@@ -321,7 +343,7 @@ fn is_message(name: &str) -> bool {
 }
 
 /// The cells of a row, each with true if it was in quotes.
-fn cells(line: &str, sign: char) -> Vec<(&str, bool)> {
+fn cells(line: &str, separator: char) -> Vec<(&str, bool)> {
     let mut cells = Vec::new();
     let mut rest = line;
     loop {
@@ -337,16 +359,20 @@ fn cells(line: &str, sign: char) -> Vec<(&str, bool)> {
                     }
                 }
                 let after = inner.get(end + 1..).unwrap_or_default();
-                ((&inner[..end.min(inner.len())], true), after.find(sign).map(|at| &after[at..]))
+                (
+                    (&inner[..end.min(inner.len())], true),
+                    after.find(separator).map(|at| &after[at..]),
+                )
             }
-            None => match rest.find(sign) {
+            None => match rest.find(separator) {
                 Some(at) => ((&rest[..at], false), Some(&rest[at..])),
                 None => ((rest, false), None),
             },
         };
+
         cells.push(cell);
         match after {
-            Some(more) => rest = &more[sign.len_utf8()..],
+            Some(more) => rest = &more[separator.len_utf8()..],
             None => return cells,
         }
     }

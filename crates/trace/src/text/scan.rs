@@ -6,7 +6,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A value as it stands in its line.
+/// The source text of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Value<'a>(pub(crate) &'a str);
 
@@ -24,7 +24,7 @@ impl<'a> Value<'a> {
         let text = self.text();
         let mut sum = 0_u64;
         for (at, byte) in text.bytes().enumerate() {
-            if byte == b'.' && 0 < at {
+            if byte == b'.' && at > 0 {
                 return text.bytes().skip(at + 1).all(|digit| digit == b'0').then_some(sum);
             }
             let digit = byte.is_ascii_digit().then(|| u64::from(byte - b'0'))?;
@@ -57,12 +57,14 @@ pub fn unescaped(text: &str) -> String {
     while let Some((before, after)) = rest.split_once('\\') {
         plain += before;
         rest = &rest[before.len()..];
+
         let mut units = Vec::new();
         let unit = |text: &str| u16::from_str_radix(text.strip_prefix("\\u")?.get(..4)?, 16).ok();
         while let Some(unit) = unit(rest) {
             units.push(unit);
             rest = &rest[6..];
         }
+
         if units.is_empty() {
             let mut letters = after.chars();
             plain.extend(match letters.next() {
@@ -78,12 +80,12 @@ pub fn unescaped(text: &str) -> String {
     plain + rest
 }
 
-/// The elements of an array from here on, up to its end or to something that is none.
+/// The remaining elements of an array, up to its end or to invalid text.
 pub(crate) fn elements(rest: &str) -> impl Iterator<Item = Value<'_>> {
     let mut rest = rest;
     core::iter::from_fn(move || {
         rest = rest.trim_start_matches([' ', ',', '\t']);
-        let end = end_of(rest).filter(|end| 0 < *end)?;
+        let end = end_of(rest).filter(|end| *end > 0)?;
         let value;
         (value, rest) = rest.split_at(end);
         Some(Value(value))
@@ -99,7 +101,7 @@ pub(crate) struct Members<'a> {
 impl<'a> Members<'a> {
     /// The text behind the object, once all of its members were read; none if it is cut off.
     pub(crate) fn behind(&self) -> Option<&'a str> {
-        let skipped = self.rest.bytes().take_while(|it| matches!(it, b' ' | b',' | b'\t'));
+        let skipped = self.rest.bytes().take_while(|byte| matches!(byte, b' ' | b',' | b'\t'));
         self.rest[skipped.count()..].strip_prefix('}')
     }
 }
@@ -108,24 +110,29 @@ impl<'a> Iterator for Members<'a> {
     type Item = (&'a str, Value<'a>);
 
     fn next(&mut self) -> Option<Self::Item> {
-        let skipped = self.rest.bytes().take_while(|it| matches!(it, b'{' | b' ' | b',' | b'\t'));
+        let skipped =
+            self.rest.bytes().take_while(|byte| matches!(byte, b'{' | b' ' | b',' | b'\t'));
         let rest = &self.rest[skipped.count()..];
         if rest.is_empty() || rest.starts_with('}') {
             return None;
         }
+
         let end = if let quote @ (b'"' | b'\'') = rest.as_bytes()[0] {
             end_of_string(rest.as_bytes(), 0, quote)?
         } else {
-            let ends =
-                |(at, it): &(usize, char)| 0 < *at && matches!(it, ':' | '=' | ' ' | ',' | '}');
+            let ends = |(at, character): &(usize, char)| {
+                *at > 0 && matches!(character, ':' | '=' | ' ' | ',' | '}')
+            };
             rest.char_indices().find(ends).map_or(rest.len(), |(at, _)| at)
         };
+
         let (key, after) = rest.split_at(end);
         let Some(after) = after.trim_ascii_start().strip_prefix([':', '=']) else {
-            // A word that is no key: this is no JSON.
+            // A word without a value: this is not JSON.
             self.rest = after;
             return None;
         };
+
         let after = after.trim_ascii_start();
         let value;
         (value, self.rest) = after.split_at(end_of(after)?);
@@ -162,28 +169,33 @@ impl<'a> Iterator for Pairs<'a> {
                 self.has_words |= self.has_pairs && self.rest.contains(char::is_alphanumeric);
                 return None;
             };
+
             let before = &self.rest[..at];
             let after = &self.rest[at + 1..];
             let length = before.bytes().rev().take_while(is_of_key).count();
             let (skipped, key) = before.split_at(before.len() - length);
+
             let end = if after.starts_with(['"', '\'', '{', '[']) {
                 let end = (!self.is_unclosed).then(|| end_of(after)).flatten();
                 self.is_unclosed = end.is_none();
                 end.map(|end| end + port_length(after, end))
-            } else if !key.starts_with(|it: char| it.is_ascii_alphabetic()) {
+            } else if !key.starts_with(|character: char| character.is_ascii_alphabetic()) {
                 None
             } else {
-                let ends =
-                    |it: char| it.is_whitespace() || matches!(it, ',' | ';' | ')' | ']' | '}');
+                let ends = |character: char| {
+                    character.is_whitespace() || matches!(character, ',' | ';' | ')' | ']' | '}')
+                };
                 Some(after.find(ends).unwrap_or(after.len()))
             };
-            let is_key = key.starts_with(|it: char| it.is_ascii_alphabetic());
-            let Some(end) = end.filter(|end| 0 < *end && is_key) else {
+
+            let is_key = key.starts_with(|character: char| character.is_ascii_alphabetic());
+            let Some(end) = end.filter(|end| *end > 0 && is_key) else {
                 self.has_words |= self.has_pairs && before.contains(char::is_alphanumeric);
                 self.rest = after;
                 continue;
             };
-            let is_sentence = !self.has_pairs && MAX_WORDS < count_words(skipped);
+
+            let is_sentence = !self.has_pairs && count_words(skipped) > MAX_WORDS;
             self.has_words |=
                 is_sentence || self.has_pairs && skipped.contains(char::is_alphanumeric);
             self.has_pairs = true;
@@ -197,8 +209,8 @@ impl<'a> Iterator for Pairs<'a> {
 /// The length of the port behind an IPv6 address that ends at `end`, with its colon: `[::1]:8300`.
 fn port_length(text: &str, end: usize) -> usize {
     let port = if text.starts_with('[') { text[end..].strip_prefix(':') } else { None };
-    let digits = port.map_or(0, |it| it.bytes().take_while(u8::is_ascii_digit).count());
-    digits + usize::from(0 < digits)
+    let digits = port.map_or(0, |port| port.bytes().take_while(u8::is_ascii_digit).count());
+    digits + usize::from(digits > 0)
 }
 
 /// The most words before the first pair of a line that is no sentence: a module, say.
@@ -207,9 +219,9 @@ const MAX_WORDS: usize = 1;
 /// The number of words that are no levels, such as `INFO`.
 fn count_words(text: &str) -> usize {
     let is_word = |word: &&str| {
-        1 < word.len()
-            && word.bytes().all(|it| it.is_ascii_alphabetic())
-            && word.bytes().any(|it| it.is_ascii_lowercase())
+        word.len() > 1
+            && word.bytes().all(|byte| byte.is_ascii_alphabetic())
+            && word.bytes().any(|byte| byte.is_ascii_lowercase())
     };
     text.split_whitespace().filter(is_word).count()
 }

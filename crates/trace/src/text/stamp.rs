@@ -17,18 +17,18 @@ pub(crate) enum Written {
     Number(Stamp),
     /// Seconds: a date, or a number with its unit.
     Seconds(Stamp),
-    /// Seconds of a time without its day or its year, which comes again.
+    /// The seconds of a timestamp without a day or a year, which repeats in this cycle.
     Again(Stamp, Cycle),
 }
 
 /// The seconds of a day.
 pub(crate) const DAY: u64 = 86_400;
 
-/// The time after which an incomplete date comes again.
+/// The period with which an incomplete date repeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Cycle {
     Day,
-    /// A year in which all days exist.
+    /// A leap year.
     Year,
 }
 
@@ -60,7 +60,7 @@ impl Unit {
     pub const ALL: [Self; 4] =
         [Self::Seconds, Self::Milliseconds, Self::Microseconds, Self::Nanoseconds];
 
-    /// The sign: `ms`.
+    /// The symbol: `ms`.
     #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
@@ -89,9 +89,9 @@ impl Unit {
         }
     }
 
-    /// The unit of numbers between `least` and `most`, of which there are `count`.
+    /// Guesses the unit of `count` timestamps between `least` and `max`.
     ///
-    /// Numbers since 1970 tell it by their size. Others count milliseconds, unless a cluster would then
+    /// A Unix timestamp shows it by its size. Others count milliseconds, unless a cluster would then
     /// change only every twenty seconds, or in fractions of a fifth of a millisecond.
     pub(crate) fn of(least: Stamp, max: Stamp, count: u64, has_fractions: bool) -> Self {
         const SINCE_1970: [(u64, Unit); 3] = [
@@ -102,10 +102,12 @@ impl Unit {
         if let Some((_, unit)) = SINCE_1970.into_iter().find(|(from, _)| *from <= least.whole) {
             return unit;
         }
+
         let length = max.whole - least.whole;
-        if 1_000_000_000 <= least.whole && length < least.whole / 100 {
+        if least.whole >= 1_000_000_000 && length < least.whole / 100 {
             return Self::Seconds;
         }
+
         let between = length / count.max(1);
         let finer = [20_000, 20_000_000].into_iter().filter(|max| *max <= between).count();
         let is_seconds = has_fractions && length * 5 < count;
@@ -167,7 +169,7 @@ impl Stamp {
 
     /// True if this number is large enough to be a Unix timestamp.
     pub(crate) const fn is_unix(self) -> bool {
-        1_000_000_000 <= self.whole
+        self.whole >= 1_000_000_000
     }
 
     pub(crate) const fn has_fraction(self) -> bool {
@@ -182,6 +184,7 @@ impl Stamp {
         let Some(after) = rest.strip_prefix(['.', ',']) else {
             return Some((Self::whole(whole), rest));
         };
+
         let (fraction, rest) = after.split_at(digits(after));
         let shown = fraction.bytes().chain(core::iter::repeat(b'0')).take(9);
         let billionths = shown.fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
@@ -208,25 +211,27 @@ impl Written {
         if let Some(unit) = Unit::named(if rest == "µs" { "us" } else { rest }) {
             return Some(Self::Seconds(stamp.in_seconds(unit)));
         }
+
         match text.as_bytes().get(4) {
             Some(b'-' | b'/') => date(text).map(|(stamp, _)| Self::Seconds(stamp)),
             _ => time_of_day(text).map(|(stamp, _)| Self::Again(stamp, Cycle::Day)),
         }
     }
 
-    /// The time at the beginning of a line, and the number of its bytes: many loggers put it there.
+    /// The timestamp at the start of a line.
     pub(crate) fn at_start(line: &str) -> Option<Self> {
         let line = line.trim_start_matches(['[', ' ']);
         let words = line.split([' ', ']']).next()?;
         let is_date = matches!(line.as_bytes().get(4), Some(b'-' | b'/'));
         let seconds = if is_date { date(line) } else { time_of_day(line) };
+
         match seconds {
             Some((stamp, _)) if is_date => Some(Self::Seconds(stamp)),
             Some((stamp, _)) => Some(Self::Again(stamp, Cycle::Day)),
-            // A short number alone is as often no time; one with a fraction or a unit is one.
+            // A short bare number is often not a time. One with a fraction or a unit is.
             None if is_date => None,
             None => Self::read(words).filter(|written| match written {
-                Self::Number(_) => words.contains('.') && !words.ends_with('.') || 6 <= words.len(),
+                Self::Number(_) => words.contains('.') && !words.ends_with('.') || words.len() >= 6,
                 Self::Seconds(_) | Self::Again(..) => true,
             }),
         }
@@ -263,7 +268,9 @@ pub(crate) fn unix_date(number: u64) -> Option<String> {
     }
     let stamp = Stamp::whole(number);
     let Stamp { whole, billionths } = stamp.in_seconds(Unit::of(stamp, stamp, 1, false));
-    let ((year, month, day), time) = (civil(whole / DAY), whole % DAY);
+
+    let (year, month, day) = civil(whole / DAY);
+    let time = whole % DAY;
     let hour = time / 3_600;
     let minute = time / 60 % 60;
     let second = time % 60;
@@ -286,6 +293,7 @@ fn date(text: &str) -> Option<(Stamp, &str)> {
     let (days, rest) = day(text)?;
     let (time, rest) = time_of_day(rest)?;
     let seconds = days * 86_400 + time.whole;
+
     let zone = |zone: &str| {
         let hours = Value(zone.get(..2)?).number()?;
         let minutes = zone.get(2..)?.trim_start_matches(':');
@@ -305,9 +313,10 @@ pub(crate) fn time_of_day(text: &str) -> Option<(Stamp, &str)> {
     let (hours, rest) = Stamp::read(text)?;
     let (minutes, rest) = Stamp::read(rest.strip_prefix(':')?)?;
     let (seconds, rest) = Stamp::read(rest.strip_prefix(':')?)?;
-    if 24 < hours.whole || 59 < minutes.whole || 60 < seconds.whole {
+    if hours.whole > 24 || minutes.whole > 59 || seconds.whole > 60 {
         return None;
     }
+
     let whole = hours.whole * 3_600 + minutes.whole * 60 + seconds.whole;
     Some((Stamp { whole, ..seconds }.in_half(rest), rest))
 }

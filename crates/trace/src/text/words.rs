@@ -1,12 +1,12 @@
-//! The words of a print, with the signs between them.
+//! Splits free-form text into words and the punctuation between them.
 
 use alloc::vec::Vec;
 
-/// A word of a print.
+/// A word of free-form text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Word<'a> {
     pub(crate) text: &'a str,
-    /// The signs and spaces between the word before and this one.
+    /// The punctuation and spaces between the previous word and this one.
     pub(crate) gap: &'a str,
 }
 
@@ -16,7 +16,7 @@ pub(crate) fn words(text: &str) -> Vec<Word<'_>> {
     let mut words = Vec::new();
     let mut end = 0;
     let mut rest = text;
-    while let Some(skipped) = rest.find(|it: char| it.is_alphanumeric()) {
+    while let Some(skipped) = rest.find(|character: char| character.is_alphanumeric()) {
         let begins = text.len() - rest.len() + skipped;
         let length = length(&text[begins..]);
         words.push(Word { text: &text[begins..begins + length], gap: &text[end..begins] });
@@ -31,7 +31,7 @@ pub(crate) fn start(text: &str, max: usize) -> &str {
     if text.len() <= max {
         return text;
     }
-    let end = text.as_bytes()[..max].iter().rposition(|it| matches!(it, b' ' | b',' | b'\t'));
+    let end = text.as_bytes()[..max].iter().rposition(|byte| matches!(byte, b' ' | b',' | b'\t'));
     &text[..end.unwrap_or(0)]
 }
 
@@ -40,13 +40,13 @@ fn length(text: &str) -> usize {
     let mut letters = text.char_indices().peekable();
     while let Some((at, letter)) = letters.next() {
         let next = letters.peek().map_or(' ', |(_, next)| *next);
-        let goes_on = match letter {
+        let continues = match letter {
             '_' => true,
             '-' | '.' | '@' => next.is_alphanumeric(),
             ':' => next.is_ascii_digit() && is_host(&text[..at], &text[at + 1..]),
             _ => letter.is_alphanumeric(),
         };
-        if !goes_on {
+        if !continues {
             return at;
         }
     }
@@ -58,10 +58,10 @@ fn length(text: &str) -> usize {
 fn is_host(word: &str, port: &str) -> bool {
     const FEWEST: usize = 3;
     word.contains(['.', '-', ':'])
-        || FEWEST <= port.bytes().take_while(u8::is_ascii_digit).count()
+        || port.bytes().take_while(u8::is_ascii_digit).count() >= FEWEST
             && !is_one_of(word, &VALUED)
             && !word.contains('_')
-            && 2 < word.len()
+            && word.len() > 2
             && !is_number(word)
 }
 

@@ -6,7 +6,7 @@ use crate::text::field::Field;
 use crate::text::scan::Value;
 use sim::RoleKind;
 
-/// The event that a print tells.
+/// The event that a sentence reports.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Event<'a> {
     /// The server that the sentence is about.
@@ -55,10 +55,11 @@ pub(crate) struct PeerSymptom<'a> {
 impl<'a> Event<'a> {
     /// Turns `alice is leader` into the writer's claim about another server, unless nothing else names a server.
     pub(crate) fn as_hearsay(self, has_files: bool) -> Self {
-        let Some(word) = self.described.filter(|it| has_files || self.subject != Some(it)) else {
+        let Some(word) = self.described.filter(|name| has_files || self.subject != Some(name))
+        else {
             return self;
         };
-        let subject = self.subject.filter(|it| *it != word);
+        let subject = self.subject.filter(|name| *name != word);
         Self {
             subject,
             standing: None,
@@ -78,6 +79,6 @@ impl<'a> Event<'a> {
     pub(crate) fn details(self) -> impl Iterator<Item = (Capture, Value<'a>)> {
         let subject = if self.is_word { None } else { self.subject };
         let details = [(Field::Server, subject), (Field::Term, self.term)];
-        details.into_iter().filter_map(|(field, it)| Some((Capture::Field(field), Value(it?))))
+        details.into_iter().filter_map(|(field, text)| Some((Capture::Field(field), Value(text?))))
     }
 }

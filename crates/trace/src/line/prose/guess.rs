@@ -1,6 +1,6 @@
 //! The pattern that says how the general reader understood a line, so that people can check and correct it.
 
-use super::{Event, Print};
+use super::{Event, Sentence};
 use crate::format::pattern::Pattern;
 use crate::text::date::Date;
 use crate::text::field;
@@ -10,10 +10,10 @@ use alloc::string::String;
 use sim::RoleKind;
 
 impl Pattern {
-    /// The pattern of this line, if it tells a role, a vote, a leader or a symptom.
+    /// The pattern of this line, if it reports a role, a vote, a leader or a symptom.
     pub(crate) fn guess(line: &str) -> Option<Self> {
-        let print = Print::of(line, Date::range(line));
-        let mut event = print.event()?;
+        let sentence = Sentence::of(line, Date::range(line));
+        let mut event = sentence.event()?;
         let is_hearsay = event.is_state && event.speaker.is_some();
         if is_hearsay {
             if event.standing != Some(RoleKind::Leader) {
@@ -22,10 +22,13 @@ impl Pattern {
             event =
                 Event { subject: event.speaker, leader: event.subject, standing: None, ..event };
         }
+
         let standing = event.standing.or(if event.asks { Some(RoleKind::Candidate) } else { None });
-        let names_role =
-            |it: &usize| standing.is_some() && field::role_word(print.text(*it)) == standing;
-        let role = (0..print.words.len()).rfind(names_role);
+        let names_role = |place: &usize| {
+            standing.is_some() && field::role_word(sentence.text(*place)) == standing
+        };
+        let role = (0..sentence.words.len()).rfind(names_role);
+
         let mut constants = String::new();
         if let (Some(standing), None) = (standing, role) {
             constants += &format!("{{role={}}}", field::name_of(standing));
@@ -40,21 +43,25 @@ impl Pattern {
             return None;
         }
 
-        let has_value =
-            |it: &usize| Some(*it) == role || placeholder(&event, print.text(*it)).is_some();
+        let has_value = |place: &usize| {
+            Some(*place) == role || placeholder(&event, sentence.text(*place)).is_some()
+        };
         // Without a word for it, the event may be anywhere in the sentence.
         let is_whole = !constants.is_empty() || event.subject.is_none() || is_hearsay;
-        let first = (0..print.words.len()).find(has_value).unwrap_or(0);
-        let first = if event.subject.is_none() { print.clause(first) } else { first };
-        let last = (0..print.words.len()).rfind(|it| is_whole || has_value(it))?;
+        let first = (0..sentence.words.len()).find(has_value).unwrap_or(0);
+        let first = if event.subject.is_none() { sentence.clause(first) } else { first };
+        let last = (0..sentence.words.len()).rfind(|place| is_whole || has_value(place))?;
+
         // A role in brackets differs from line to line.
-        let is_tag = |it: usize| {
-            field::role_word(print.text(it)).is_some() && print.gap(it + 1).starts_with(']')
+        let is_tag = |place: usize| {
+            field::role_word(sentence.text(place)).is_some()
+                && sentence.gap(place + 1).starts_with(']')
         };
-        let mut text = String::from(if print.gap(first).ends_with('[') { "[" } else { "" });
-        for (place, word) in print.words.iter().enumerate().take(last + 1).skip(first) {
+
+        let mut text = String::from(if sentence.gap(first).ends_with('[') { "[" } else { "" });
+        for (place, word) in sentence.words.iter().enumerate().take(last + 1).skip(first) {
             if first < place {
-                let before = print.text(place - 1);
+                let before = sentence.text(place - 1);
                 text += &between(line, before, word.text);
             }
             text += &match placeholder(&event, word.text) {
@@ -64,10 +71,11 @@ impl Pattern {
                 None => word.text.into(),
             };
         }
-        if print.gap(last + 1).starts_with(']') {
+        if sentence.gap(last + 1).starts_with(']') {
             text.push(']');
         }
-        Self::read(&(text + &constants)).ok().filter(|it| it.captures(line).is_some())
+
+        Self::read(&(text + &constants)).ok().filter(|pattern| pattern.captures(line).is_some())
     }
 }
 
@@ -75,7 +83,7 @@ impl Pattern {
 fn between(line: &str, before: &str, after: &str) -> String {
     let offset = |word: &str| word.as_ptr() as usize - line.as_ptr() as usize;
     let gap = &line[offset(before) + before.len()..offset(after)];
-    match gap.find(|it: char| it.is_ascii_digit()) {
+    match gap.find(|character: char| character.is_ascii_digit()) {
         Some(time) => format!("{}{{...}} ", &gap[..time]),
         None => gap.replace('{', "{{").replace('}', "}}"),
     }
@@ -88,8 +96,8 @@ fn placeholder(event: &Event<'_>, word: &str) -> Option<String> {
         ("server", event.subject),
         ("term", event.term),
         ("vote", event.vote),
-        ("leader", event.leader.or(symptom.and_then(|it| it.leader))),
-        ("peer", symptom.map(|it| it.peer)),
+        ("leader", event.leader.or(symptom.and_then(|symptom| symptom.leader))),
+        ("peer", symptom.map(|symptom| symptom.peer)),
     ];
     values.into_iter().find_map(|(name, value)| {
         let start = (value?.as_ptr() as usize).checked_sub(word.as_ptr() as usize)?;

@@ -1,7 +1,7 @@
 //! Sentences about a server that comes or goes: `S1 crashed`, `S1 steps down`, `node 2 started as follower`.
 
 use super::vocabulary::{LEVELS, SERVERS};
-use super::{Event, Print};
+use super::{Event, Sentence};
 use sim::RoleKind;
 
 /// The verbs of a start.
@@ -13,14 +13,15 @@ const AFTER_START: &str = "as in on at with up successfully state role";
 const NOT_PROCESS: &str = "election elections leader candidate timer timeout heartbeat heartbeats index entry entries \
     command snapshot replication vote votes";
 
-impl<'a> Print<'a> {
+impl<'a> Sentence<'a> {
     /// The place of the only server in a line that ends with `S1 crashed`, `S1 was killed` or `killing S1`.
     pub(super) fn stopped(&self) -> Option<usize> {
         // A reason may follow: `S1 crashed: out of memory`.
         let has_reason =
-            |it: &usize| self.is(*it, "crashed") && self.gap(it + 1).contains([':', '(']);
+            |place: &usize| self.is(*place, "crashed") && self.gap(place + 1).contains([':', '(']);
         let last = (0..self.words.len()).find(has_reason).or(self.words.len().checked_sub(1))?;
         let name = (0..=last).rev().find(|place| self.is_name(*place))?;
+
         // The sentence starts before `node 1` and `leader S1`.
         let is_noun = |place: &usize| self.is(*place, SERVERS) || self.is(*place, "leader");
         let before = (0..name).rev().find(|place| !is_noun(place));
@@ -35,7 +36,9 @@ impl<'a> Print<'a> {
                     !self.gap(word + 1).trim().is_empty() || self.is(word, LEVELS)
                 })
         };
-        let is_only = !(0..name).any(|it| self.is_name(it) && self.text(it) != self.text(name));
+
+        let is_only =
+            !(0..name).any(|place| self.is_name(place) && self.text(place) != self.text(name));
         (is_said && is_only && !self.is_denied(name)).then_some(name)
     }
 
@@ -47,7 +50,7 @@ impl<'a> Print<'a> {
     /// The event of `S1 steps down`. Its term may be the old or the new one, so it has none.
     pub(super) fn step_down(&self) -> Option<Event<'a>> {
         let count = self.words.len();
-        let down = (0..count).find(|it| self.is_step_down(*it) && !self.is_denied(*it))?;
+        let down = (0..count).find(|place| self.is_step_down(*place) && !self.is_denied(*place))?;
         Some(Event { standing: Some(RoleKind::Follower), term: None, ..self.about(down - 1, down) })
     }
 
@@ -58,18 +61,20 @@ impl<'a> Print<'a> {
         let is_server = |place: usize| {
             self.is_name(place) || self.is(place, SERVERS) || self.is_number_of(place)
         };
+
         // `cache initialized` and `starting compaction` are about a part of the server.
         let has_subject = verb == 0
             || !self.gap(verb).trim().is_empty()
             || is_server(verb - 1)
             || self.is(verb - 1, LEVELS);
         let rest = (verb + 1..count).find(|place| !is_server(*place));
-        let is_whole =
-            rest.is_none_or(|it| self.is(it, AFTER_START) || !self.gap(it).trim().is_empty());
+        let is_whole = rest
+            .is_none_or(|place| self.is(place, AFTER_START) || !self.gap(place).trim().is_empty());
         if !has_subject || !is_whole || self.is_denied(verb) || self.has(0..count, NOT_PROCESS) {
             return None;
         }
-        let object = (verb + 1..rest.unwrap_or(count)).find(|it| !self.is(*it, SERVERS));
+
+        let object = (verb + 1..rest.unwrap_or(count)).find(|place| !self.is(*place, SERVERS));
         let mut event = self.about(verb, verb);
         if let Some(name) = object
             && (event.subject.is_none() || event.is_word)
@@ -77,6 +82,7 @@ impl<'a> Print<'a> {
             event.subject = Some(self.text(name));
             event.is_word = false;
         }
+
         // Only with its role is the term certain to be the server's own.
         let is_follower = self.has(verb..count, "follower");
         (is_follower || event.subject.is_some()).then_some(Event {

@@ -1,19 +1,20 @@
-//! The words of a print that can name a server.
+//! The words of a sentence that can name a server.
 
-use super::Print;
+use super::Sentence;
 use super::vocabulary::{
     BECOMES, CHANGES, FIELDS, LEVELS, NO_NAMES, OTHERS, REFUSES, SERVERS, is_in,
 };
 use crate::line::names::numbered;
 use crate::text::words::{has_digit, is_number};
 
-impl Print<'_> {
+impl Sentence<'_> {
     /// True if the word at this place names a server: `node 3`, `S3`, `10.0.0.1:8300`.
     pub(super) fn is_name(&self, place: usize) -> bool {
         let word = self.text(place);
         if !has_digit(word) {
             return false;
         }
+
         // `akka://system-0/user/member-9` names an actor by its last part. `[neo4j/0a1b2c3d]` is a database.
         let is_inner = self.gap(place) == "://" && self.gap(place + 1) == "/";
         let first = (0..=place).rev().find(|place| self.gap(*place) != "/").unwrap_or(0);
@@ -21,6 +22,7 @@ impl Print<'_> {
         if is_inner || self.gap(place) == "/" && !ends_address {
             return false;
         }
+
         // `<0.602.0>` is a process of Erlang.
         if self.gap(place).ends_with('<') && self.gap(place + 1).starts_with('>') {
             return false;
@@ -28,7 +30,8 @@ impl Print<'_> {
         if self.is_thread(place) {
             return false;
         }
-        let is_joint = 0 < place && is_joint(self.gap(place));
+
+        let is_joint = place > 0 && is_joint(self.gap(place));
         if is_joint && self.is(place - 1, SERVERS) {
             return true;
         }
@@ -39,6 +42,7 @@ impl Print<'_> {
         {
             return false;
         }
+
         let (before, number) = numbered(word);
         let noun = before.trim_end_matches(['-', '_', ':', '.', '#']);
         let last = noun.rsplit(['-', '_']).next().unwrap_or(noun);
@@ -54,12 +58,13 @@ impl Print<'_> {
         if !before.trim_end().ends_with('[') || !after.starts_with(']') {
             return false;
         }
+
         let ends_logger = |place: usize| self.gap(place).contains(" - ");
         let is_layout = before.contains("---")
             || self.is(place + 1, LEVELS) && (ends_logger(place + 3) || ends_logger(place + 4))
-            || 0 < place && self.is(place - 1, LEVELS) && ends_logger(place + 2);
-        let mut parts = self.text(place).split(|it: char| !it.is_ascii_alphabetic());
-        is_layout && !parts.any(|it| is_in(it, SERVERS) || is_in(it, "s n"))
+            || place > 0 && self.is(place - 1, LEVELS) && ends_logger(place + 2);
+        let mut parts = self.text(place).split(|character: char| !character.is_ascii_alphabetic());
+        is_layout && !parts.any(|part| is_in(part, SERVERS) || is_in(part, "s n"))
     }
 
     /// True if the verb at this place follows its subject, a term or the start of a clause, apart from
@@ -69,18 +74,21 @@ impl Print<'_> {
             "has have had is am was been just now successfully finally i we from state role";
         const BEFORE: &str = "and so then info warn warning debug trace notice error";
         let starts_clause = |place: usize| place == 0 || !self.gap(place).trim().is_empty();
+
         let first = (0..=verb)
             .rev()
-            .find(|it| {
-                starts_clause(*it) || !self.is(it - 1, AUXILIARY) && !self.is(it - 1, CHANGES)
+            .find(|place| {
+                starts_clause(*place)
+                    || !self.is(place - 1, AUXILIARY) && !self.is(place - 1, CHANGES)
             })
             .unwrap_or(0);
         if starts_clause(first) {
             return true;
         }
+
         let before = first - 1;
         let is_term =
-            0 < before && is_number(self.text(before)) && self.is(before - 1, "term epoch");
+            before > 0 && is_number(self.text(before)) && self.is(before - 1, "term epoch");
         subject == Some(before) || is_term || self.is(before, BEFORE) || self.is(before, SERVERS)
     }
 
@@ -98,9 +106,9 @@ impl Print<'_> {
         is_number(number)
             && number.len() <= 2
             && self.gap(place) == " "
-            && 2 < self.text(noun).len()
+            && self.text(noun).len() > 2
             && (self.is_plain_name(noun)
-                || self.text(noun).bytes().all(|it| it.is_ascii_uppercase()))
+                || self.text(noun).bytes().all(|byte| byte.is_ascii_uppercase()))
             && !self.is(noun, OTHERS)
     }
 
@@ -121,7 +129,7 @@ impl Print<'_> {
 
     /// True if the word is the value of a field that names the server: `id: 1`, `node=n3`.
     pub(super) fn is_field(&self, place: usize) -> bool {
-        0 < place
+        place > 0
             && matches!(self.gap(place).trim(), "=" | ":" | "=\"")
             && self.is(place - 1, FIELDS)
     }
@@ -143,19 +151,21 @@ impl Print<'_> {
         let word = self.text(place);
         // `RaftNode` is a class, `raft.server` a module, `LEAD` a topic.
         let mut letters = word.chars().skip(1);
-        let is_lower = letters.clone().all(|it| !it.is_uppercase());
+        let is_lower = letters.clone().all(|letter| !letter.is_uppercase());
         let is_word = letters.next().is_none() || is_lower;
-        let is_letter =
-            word.len() == 1 && word != "I" && word.bytes().all(|it| it.is_ascii_uppercase());
+        let is_letter = word.len() == 1
+            && word != "I"
+            && word.bytes().all(|letter| letter.is_ascii_uppercase());
+
         is_word
             && (is_letter
-                || ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|it| self.is(place, it)))
+                || ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|list| self.is(place, list)))
             && !word.contains(['.', ':'])
             && !has_digit(word)
     }
 }
 
-/// True if these signs join a noun with its name: `node 3`, `peer=2`, `Node(2)`, `id: 1`.
+/// True if this punctuation joins a noun with its name: `node 3`, `peer=2`, `Node(2)`, `id: 1`.
 fn is_joint(gap: &str) -> bool {
     matches!(gap.trim(), "" | "=" | ":" | "#" | "(" | "=\"" | ": \"" | "{" | "-")
 }
@@ -169,7 +179,8 @@ fn is_source(word: &str) -> bool {
 
 /// True if the word is a length of time or a count: `214ms`, `2nd`.
 fn is_unit(word: &str) -> bool {
-    let unit = word.trim_start_matches(|it: char| it.is_ascii_digit() || it == '.');
+    let unit =
+        word.trim_start_matches(|character: char| character.is_ascii_digit() || character == '.');
     unit.len() < word.len() && is_in(unit, "ms s us ns st nd rd th mb kb x am pm")
 }
 

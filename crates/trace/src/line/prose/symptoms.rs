@@ -6,7 +6,7 @@
 //! sentence must call it a node or name a Raft message.
 
 use super::vocabulary::{REFUSES, SERVERS};
-use super::{Event, PeerSymptom, Print, is_arrow};
+use super::{Event, PeerSymptom, Sentence, is_arrow};
 use crate::format::symptom::Symptom;
 use crate::text::words::is_number;
 
@@ -17,17 +17,21 @@ const MESSAGES: &str =
 const CONNECTION_ERRORS: &str =
     "connection connectionrefusederror econnrefused unreachable unavailable timeout timed deadline";
 
-impl<'a> Print<'a> {
+impl<'a> Sentence<'a> {
     /// The event of a refused vote or a failed connection.
     pub(super) fn peer_symptom(&self) -> Option<Event<'a>> {
         let count = self.words.len();
         let (start, symptom, peer) =
-            (0..count).find_map(|it| self.refusal(it).or_else(|| self.failure(it)))?;
+            (0..count).find_map(|place| self.refusal(place).or_else(|| self.failure(place)))?;
         let is_server = self.is(peer - 1, SERVERS) || self.has(start..peer, MESSAGES);
+
+        let leader = (peer..count)
+            .find(|place| self.is(*place, "leader"))
+            .and_then(|place| self.name_after(place));
         let leader =
-            (peer..count).find(|it| self.is(*it, "leader")).and_then(|it| self.name_after(it));
-        let leader = if symptom.shows_leader() { leader.map(|it| self.text(it)) } else { None };
+            if symptom.shows_leader() { leader.map(|place| self.text(place)) } else { None };
         let peer_symptom = Some(PeerSymptom { symptom, peer: self.text(peer), leader, is_server });
+
         let event = Event { peer_symptom, term: None, is_state: true, ..self.about(start, count) };
         let is_fact = !self.has(self.clause(start)..start, "will would should may if no never");
         (is_fact && event.speaker.is_none()).then_some(event)
@@ -47,16 +51,19 @@ impl<'a> Print<'a> {
         if !is_negated && !self.is(verb, REFUSES) {
             return None;
         }
+
         let before = verb.wrapping_sub(1);
         if self.is(before, VOTES) && self.is(verb + 1, "by") {
             return Some((before, Symptom::Denied, self.name_after(verb + 1)?));
         }
-        let vote = (verb + 1..verb + 3).find(|it| self.is(*it, VOTES))?;
-        let link = (vote + 1..vote + 3).find(|it| self.is(*it, "to for from"))?;
+
+        let vote = (verb + 1..verb + 3).find(|place| self.is(*place, VOTES))?;
+        let link = (vote + 1..vote + 3).find(|place| self.is(*place, "to for from"))?;
         let peer = self.name_after(link)?;
         if self.is(before, "received got") {
             return Some((before, Symptom::Denied, peer));
         }
+
         let reason = || peer + 1..self.words.len();
         let symptom = if self.has(reason(), "already") && self.has(reason(), "voted") {
             Symptom::RejectedVoted
@@ -80,9 +87,9 @@ impl<'a> Print<'a> {
         {
             word + 2
         } else if self.is(word, "cannot error") && self.text(word) != "ERROR" {
-            Some(word + 1).filter(|it| self.gap(*it) == " ")?
+            Some(word + 1).filter(|place| self.gap(*place) == " ")?
         } else if self.is(word, MESSAGES) || self.is(word, "rpc") {
-            let is_link = |it: &usize| self.is(*it, "to") || is_arrow(self.gap(it + 1));
+            let is_link = |place: &usize| self.is(*place, "to") || is_arrow(self.gap(place + 1));
             let peer = self.name_after((word..word + 3).find(is_link)?)?;
             let fails = self.is(peer + 1, "failed timed")
                 && self.has(peer + 1..self.words.len(), CONNECTION_ERRORS);
@@ -90,10 +97,11 @@ impl<'a> Print<'a> {
         } else {
             return None;
         };
+
         let link = if self.is(verb, "reach contact dial") {
             verb
         } else {
-            (verb + 1..verb + 5).find(|it| self.is(*it, "to on"))?
+            (verb + 1..verb + 5).find(|place| self.is(*place, "to on"))?
         };
         if !self.is(verb, CONNECTS) {
             return None;

@@ -1,15 +1,16 @@
-//! The words by which prints tell of roles, votes and servers.
+//! The words with which free-form lines report roles, votes and servers.
 
-/// True if a word is one of a list, whatever its capitals.
+/// True if a word is in a space-separated list, ignoring case.
 pub(super) fn is_in(word: &str, list: &str) -> bool {
     let list = list.as_bytes();
     let word = word.as_bytes();
     let Some(first) = word.first().map(u8::to_ascii_lowercase) else { return false };
+
     // The lists are in lower case, so most positions fail at their first letter.
     let is_at = |at: usize| {
         let end = at + word.len();
         (at == 0 || list[at - 1] == b' ')
-            && list.get(end).is_none_or(|it| *it == b' ')
+            && list.get(end).is_none_or(|byte| *byte == b' ')
             && list.get(at..end).is_some_and(|known| known.eq_ignore_ascii_case(word))
     };
     list.iter().enumerate().any(|(at, letter)| *letter == first && is_at(at))
@@ -77,3 +78,15 @@ pub(super) const NO_NAMES: &str = "info warn warning error debug trace notice fa
 
 /// The log levels.
 pub(super) const LEVELS: &str = "trace debug info notice warn warning error fatal dbg inf wrn err";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_log_level_can_name_a_server() {
+        for level in LEVELS.split(' ') {
+            assert!(is_in(level, NO_NAMES), "{level}");
+        }
+    }
+}
