@@ -22,9 +22,11 @@ impl Node {
                 return self.check_quorum(out);
             }
         };
+
         out.effect(Effect::Reset(Timer::Election));
         // The leader has been silent for a whole timeout, so stickiness no longer protects it.
         self.last_contact = None;
+
         if self.abstains_after_wipe(out) {
             return;
         }

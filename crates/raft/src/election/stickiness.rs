@@ -44,6 +44,7 @@ impl Node {
             | Body::InstallSnapshotResponse { .. }
             | Body::TimeoutNow => return false,
         };
+
         // A restarted server may have forgotten a leader whose lease still counts on it.
         let started = self.started_at.unwrap_or(self.now);
         if self.config.lease_reads
@@ -56,6 +57,7 @@ impl Node {
             self.send(candidate, denial, out);
             return true;
         }
+
         let is_current = self.current_term() <= term;
         let recent_leader = if is_current { self.recent_leader() } else { None };
         let Some(leader) = recent_leader else {
@@ -65,6 +67,7 @@ impl Node {
             out.fired(Fired::MayDisrupt { candidate });
             return false;
         }
+
         out.fired(Fired::HeardFromLeader { candidate, leader });
         self.send(candidate, denial, out);
         true

@@ -66,8 +66,10 @@ impl Node {
         if !acknowledged.contains(server) || !peers.iter().any(has_caught_up) {
             return;
         }
+
         let rounds = rounds + 1;
         out.fired(Fired::EndsCatchUpRound { server, round: rounds });
+
         let in_time = self.now.is_within(self.config.election_timeout, round_start);
         let change = Change::Simple(vec![MemberChange::Voter(server)]);
         match in_time.then(|| self.validate_change(&change, out)) {
@@ -88,6 +90,7 @@ impl Node {
             }
             Some(Err(_)) | None => {}
         }
+
         let target = self.log().last_index();
         let round_start = self.now;
         self.set_catch_up(Some(CatchUp { server, request, rounds, target, round_start }));

@@ -66,6 +66,7 @@ impl Sender<'_> {
             }
             return;
         }
+
         let (before_appended, appended) = new;
         let window = u64::from(self.config.window.min(peer.max_in_flight));
         while !peer.probing && peer.next_index <= self.log.last_index() {
@@ -73,6 +74,7 @@ impl Sender<'_> {
             let max_entries = window.saturating_sub(in_flight).min(u64::from(self.config.batch));
             let max_entries = max_entries.min(self.sendable_from(peer.next_index));
             let bytes = u64::from(self.config.batch_bytes);
+
             let is_appended = peer.next_index.previous() == before_appended
                 && appended.len() as u64 <= max_entries;
             let entries = if is_appended && (appended.len() == 1 || appended.bytes() <= bytes) {
@@ -83,6 +85,7 @@ impl Sender<'_> {
             if entries.is_empty() {
                 return;
             }
+
             let count = entries.len() as u64;
             self.send_append(peer, entries, out);
             peer.next_index.0 = peer.next_index.0.saturating_add(count);
