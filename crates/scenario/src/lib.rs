@@ -1,5 +1,19 @@
 //! Scenarios as text, as links and as lessons.
 //!
+//! This checks that a write survives the crash of its leader:
+//!
+//! ```
+//! let text = "raft-scenario 1
+//! servers 3
+//! at 0us timeout S1
+//! at 500ms put x 1
+//! at 1s crash S1
+//! expect finally S2 has x = 1";
+//!
+//! let scenario = scenario::parse(text).expect("a valid scenario");
+//! assert!(scenario::check(&scenario).is_empty());
+//! ```
+//!
 //! [`parse`] and [`print`] undo each other, and so do [`link::encode`] and [`link::decode`].
 //! [`check`] runs a scenario and judges what it expects, [`trace`] tells what happened and why.
 //!

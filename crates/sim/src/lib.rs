@@ -1,5 +1,22 @@
 //! A deterministic world around a Raft cluster: servers, disks, clocks, a network and clients.
 //!
+//! This crashes the leader, waits for the next one, and rewinds:
+//!
+//! ```
+//! use sim::{Script, ServerAct, Time, Timeline};
+//!
+//! let mut timeline = Timeline::new(Script::default());
+//! timeline.seek(Time::ms(1_000));
+//! let first = timeline.world().leader().expect("a leader");
+//!
+//! timeline.act(ServerAct::Crash(first)).expect("a running server");
+//! timeline.seek(Time::ms(3_000));
+//! assert_ne!(timeline.world().leader().expect("a new leader"), first);
+//!
+//! timeline.seek(Time::ms(900));
+//! assert_eq!(timeline.world().leader(), Some(first));
+//! ```
+//!
 //! [`World::step`] is the entry point: it performs an [`Action`], and returns a [`Record`] of the consequences.
 //! A [`Script`] holds the seed, the settings and the user's actions; a [`Timeline`] plays it, and seeks in it.
 //!
