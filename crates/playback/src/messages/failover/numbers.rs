@@ -1,19 +1,12 @@
 //! The numbers of a study as text.
 
+pub use crate::messages::search::grouped;
+
 use crate::failover::{Bracket, BracketKind};
 use scenario::{Language, say};
 
 const MILLISECOND: u64 = 1_000;
 const SECOND: u64 = 1_000_000;
-
-/// `1,000`.
-#[must_use]
-pub fn grouped(count: usize) -> String {
-    if count < 1_000 {
-        return count.to_string();
-    }
-    format!("{},{:03}", grouped(count / 1_000), count % 1_000)
-}
 
 /// Microseconds to two or three digits: `2.9 ms`, `742 ms`, `1.33 s`.
 #[must_use]

@@ -61,7 +61,7 @@ pub struct TrialProgress {
 }
 
 impl TrialsView {
-    pub(in crate::tools::compare) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let state = &store.compare.trials;
         let (options, _) = Options::from_words(&state.words);
         let obstacle = state.results.as_ref().and_then(|results| results.study.as_ref().err());
