@@ -1,4 +1,26 @@
 //! The points at which the program is divided into downloads.
+//!
+//! | Download | Contents | Loaded |
+//! | --- | --- | --- |
+//! | first | the simulator, the first screen and the English texts of table rows | always |
+//! | `player` | the lab's panels, the stage and the embed | for a link; behind the first screen |
+//! | `card` | the card, the lanes of the logs, the story's rows and the forecast: the part of the player that its first frame does not need | right after the player, also by an embed |
+//! | `algorithm` | the handlers in Why, and their styles (`web/styles/algorithm`) | on demand; the lab prefetches it |
+//! | `lessons` | the English lessons, as text | for a run that names a lesson; otherwise with the tools |
+//! | `tools`, `import` | the tools and their styles (`web/styles/tools`); the scenario tool then loads the editor | on demand; the lab prefetches them |
+//! | `puzzles` | the levels, their screen and its styles (`web/styles/puzzles`) | on demand |
+//! | `exercises` | the exercises; then QuickJS and the editor | on demand |
+//! | `ko`, `zh` | one language, as text | when it is chosen |
+//!
+//! `split!` marks a function whose code, with all that only it uses, goes into a download; `web/parts.js` exports a
+//! loader for each. `cargo xtask build` has [wasm-split](https://github.com/WorldSEnder/wasm-split-prototype)
+//! divide the program, into one file for each set of downloads that share code. The development build of `cargo
+//! xtask serve` and a plain `trunk build` give one whole program. `index.html` lists the files, and `web/loader.js`
+//! fetches them. It also inlines the CSS of the first paint (`xtask/src/first.rs`).
+//!
+//! Invariants: every file that must match its build has a versioned name (`xtask/src/versions.rs`,
+//! `upgrade.test.mjs`). Each route stays within its size in `web/budget.json` (`size.test.mjs`). A click during a
+//! download is handled when it ends; a failure offers Retry, or Reload for a replaced build (`downloads.test.mjs`).
 
 /// Defines an async function whose body, with everything that only it uses, is in a download of its own. Without the
 /// feature `split`, the program is one file.

@@ -7,6 +7,10 @@
 //! `course` does that for the built-in lessons and the manual, and `publish` for a teacher's own.
 //! The style and the script are in `web/course`, and the texts in each language's `course.txt`.
 //!
+//! `docs/README.md` decides which files are in the manual, and is its side navigation. `course` writes the sections
+//! of all pages as one JSON file per language, which MiniSearch indexes in the browser when the search first opens
+//! (`web/course/search.js`). Typical queries have their page among the first three results (`website.test.mjs`).
+//!
 //! # Invariants
 //!
 //! - A step's picture is that of the address behind its link (`web/tests/course.test.mjs`).

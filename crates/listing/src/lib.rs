@@ -16,6 +16,10 @@
 //! `text` has the lines. `walk` evaluates them for a step, with one function per handler and its own copy of the
 //! server's variables. `compare` checks that walk against the core's step, and `listing` joins the results.
 //!
+//! A run stores no steps: `sim/src/play/replay.rs` captures each prior `Node` and input from a replay of one
+//! record. A change to a handler in `raft` needs the same change in `listing`, or its events fall back to
+//! sentences.
+//!
 //! # Invariants
 //!
 //! - A step has a listing only if its path, its replies and its variables agree with the core's. Plain Raft always

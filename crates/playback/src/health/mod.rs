@@ -1,5 +1,16 @@
 //! The health of a cluster at one moment: who leads, or why nobody can, and which actions could help.
 //!
+//! `ServerFault`, `LinkFault` and `NetworkFault` list the faults, and `sim/src/play/faults.rs` has the actions that
+//! end each alone. The liveness checks, the ring, the stage, Status, the sentence and `raft-lab run` all use these
+//! lists (`lab/tests/suite/faults.rs`).
+//!
+//! `Health` counts what is true now. `Forecast` plays copies of the world ahead from an `Origin`, and then repairs
+//! faults in further copies. `StateReport` has the words and the buttons of either. An origin depends only on the
+//! script and the moment, so the store caches one forecast, and computes it when a sentence is needed.
+//!
+//! A forecast agrees with a continuation that is ten times as long (`view/tests/suite/forecast.rs`). Writes commit
+//! once the named cause alone is repaired (`view/tests/suite/causes.rs`).
+//!
 //! Invariant: it depends on roles, logs, faults and links, but not on timers or on messages in flight, so it
 //! does not change with every record. Only manual mode counts its waiting messages. It promises nothing:
 //! the future is the subject of `forecast`.

@@ -1,5 +1,16 @@
 //! A reader's clicks on the buttons of a goal.
 //!
+//! `Attempt` plays a click's whole turn ahead, judges the goal after every record, and the wrong choices at its
+//! end. `raft-lab check` tries all short sequences of clicks with it (`Solutions`). An embed keeps one, and lets
+//! its timeline catch up (`view/src/update/figure.rs`).
+//!
+//! The buttons are HTML outside the iframe, so they work before the player has loaded and keep the focus.
+//! `figure/src/task.rs` renders them, and `web/embed-task.js`, which `embed.js` loads on demand, updates them from
+//! the `task` event. An author tries them in `TaskPreview` (`view/src/tools/scenario/task.rs`), which has a store
+//! of its own.
+//!
+//! At any click rate, the run equals the plain scenario of its clicks (`view/tests/suite/figures.rs`).
+//!
 //! Invariant: one click plays one whole turn, so the run depends only on the order of the clicks. The player and
 //! `check` both play their turns here.
 

@@ -1,5 +1,14 @@
 //! The languages. Each is a folder in `languages`, which `build.rs` lists.
 //!
+//! `scenario/src/language/typography.rs` has the rules for scripts without spaces: how sentences are joined and
+//! where a line may break. All languages and lessons are compiled in, except in the page, which enables the feature
+//! `fetched-texts`. There, an English text that code names is in the download of that code.
+//!
+//! A missing text cannot ship. The compiler checks each key in `say!` and `key!`, and `build.rs` that all languages
+//! have the same keys and parts, with no empty text. Texts that belong to a table row, such as a rule or an
+//! exercise step, are looked up by the row's id. An unknown id fails the native tests (the feature
+//! `checked-texts`), and gives a placeholder that fails the browser tests.
+//!
 //! Invariant: a line that a program names is there, or the program does not compile. What rows name
 //! is looked up; a test asks for all of it in every language.
 

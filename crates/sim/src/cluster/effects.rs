@@ -1,5 +1,8 @@
 //! One step of a server in the cluster: its input, and the effects that it requests.
 //!
+//! Effects are carried out as they arise, so `effects.rs` and `requests.rs` call each other. Queueing them in one
+//! loop would reorder messages and replies, and change every digest.
+//!
 //! Invariant: effects are performed in the order in which the server emitted them. The digest depends on it.
 
 use crate::cluster::capture::capture;

@@ -1,4 +1,11 @@
 //! A run as 64 bits: equal digests mean equal runs.
+//!
+//! Each record adds its time, action, delivered message, fired rules, the fate of its sent messages, the outcomes
+//! of requests and any refusal to a 64-bit digest. It also adds the number of its violations, apart from those of
+//! later properties (`Property::is_hashed`) and those that only later checks find (`Checks::unhashed`).
+//!
+//! The values are encoded by `raft::StableHash`, which is implemented explicitly so that no compiler or target can
+//! change them. `sim::ENGINE_VERSION` increases when a script's digest changes on purpose.
 
 use crate::records::record::Record;
 use core::fmt;

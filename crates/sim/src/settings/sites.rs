@@ -1,5 +1,15 @@
 //! Sites: named groups of servers, with a round trip between each pair.
 //!
+//! `Settings::sites` holds the names, servers and round trips. `Cluster::arrival_time` adds the distance to a
+//! link's latency, so no action on links can change it. Whatever waits for messages asks
+//! `Settings::longest_round_trip`.
+//!
+//! A run holds no action on a site: `SiteAct` (`sim/src/act/site.rs`) expands into released actions at one moment,
+//! and folds them back for the text, the story, the timeline and Undo. `Ring::with_sites` places the servers in
+//! boxes.
+//!
+//! A write takes the round trip to a majority, and a distant cluster violates nothing (`lab/tests/suite/sites.rs`).
+//!
 //! Invariant: distance is no fault. It adds to every link's latency, and no action changes it.
 
 use crate::time::{Span, SpanRange};

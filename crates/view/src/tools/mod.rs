@@ -2,6 +2,12 @@
 //!
 //! Each has a folder with its state, its update and its view model. The player may use a tool's `state.rs` and its
 //! types; it reaches the rest only through the tool's `Handler` and its function `add_view`.
+//!
+//! The released constructors of `Store` install all tools. The page starts with none: a message for an absent tool
+//! waits, `Store::missing_tools` names the download, and `Store::install` returns the waiting messages.
+//!
+//! Invariant: a tool that arrives late gives the same page, and one that never arrives loses no work
+//! (`view/tests/suite/toolbox.rs`).
 
 #![allow(
     clippy::wildcard_enum_match_arm,

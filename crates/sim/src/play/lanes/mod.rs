@@ -1,5 +1,8 @@
 //! The exchanges that the log table shows in the lane below each server's row.
 //!
+//! The marks come from the messages in flight and the leader's progress. The history adds what no state keeps:
+//! rejections, steps back and the reasons for votes.
+//!
 //! Invariant: the marks depend only on the moment and the selection, and agree with the messages and the states
 //! (`tests/suite/lanes.rs`).
 

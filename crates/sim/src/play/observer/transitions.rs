@@ -1,4 +1,8 @@
 //! A server's transitions in one record, from the performed action and the fired rules.
+//!
+//! The roles before and after are not enough, because they do not tell a lost quorum from a higher term.
+//!
+//! Invariant: every box of the role diagram balances after every record (`tests/suite/transitions.rs`).
 
 use super::previous::Previous;
 use super::report::Report;

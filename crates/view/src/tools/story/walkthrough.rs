@@ -1,4 +1,8 @@
 //! Watch what happened: the story as a lesson. It plays in a store of its own, so the run cannot change.
+//!
+//! `Narrator::walkthrough` chooses rows and words them as notes. The inner store plays a copy of the run with those
+//! notes, so links, visits and Undo never see them. Each step has a `StepFocus` from its events, which the stage
+//! marks (`stage/focus.rs`).
 
 use super::state::{Moment, Pace};
 use crate::state::choice::{Place, Tab, Tool};
