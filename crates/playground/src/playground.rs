@@ -114,11 +114,11 @@ impl Playground {
         let acts = scenario::internal::acts(text, self.timeline.world())
             .map_err(|error| error.to_string())?;
 
-        let mut is_done = false;
+        let mut any_succeeded = false;
         let mut refusal = String::new();
         for act in acts {
             match self.timeline.act(act.clone()) {
-                Ok(()) => is_done = true,
+                Ok(()) => any_succeeded = true,
                 Err(NotActed::Refused(why)) => {
                     refusal = scenario::internal::why_not_act(&act, &why, self.language)
                 }
@@ -129,7 +129,7 @@ impl Playground {
         }
 
         // An action on a site succeeds if any of its parts does.
-        if !is_done {
+        if !any_succeeded {
             return Err(refusal);
         }
         Ok(self.last())

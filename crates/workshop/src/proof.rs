@@ -31,6 +31,13 @@ pub struct Proof {
 /// The maximum number of longer runs that are drawn.
 const MAX_LONGER_RUNS: usize = 3;
 
+/// An even sample of the lengths that a run had before it was shortest.
+fn longer_runs(lengths: &[u32]) -> Vec<u32> {
+    let Some((_, longer)) = lengths.split_last() else { return Vec::new() };
+    let step = longer.len() / MAX_LONGER_RUNS + 1;
+    longer.iter().copied().step_by(step).collect()
+}
+
 impl Proof {
     pub(crate) fn of(workshop: &Workshop, report: &Report, language: Language) -> Self {
         if let Outcome::Error(kind, message) = &report.outcome {
@@ -38,11 +45,10 @@ impl Proof {
         }
 
         let blame = &report.blame;
-        let longer = report.lengths.split_last().map_or(&[][..], |(_, longer)| longer);
         Self {
             title: say!(language, "exercise.knew", server = format!("S{}", blame.server)),
             values: values(blame, language),
-            longer: longer.iter().copied().step_by(longer.len() / MAX_LONGER_RUNS + 1).collect(),
+            longer: longer_runs(&report.lengths),
             faults: faults(workshop, report, language),
             rule: Rule::from_id(&blame.rule)
                 .map(|rule| (rule_heading(rule, language), rule.sentence())),

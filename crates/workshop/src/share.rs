@@ -4,7 +4,7 @@
 pub(crate) const MAX_CODE_BYTES: usize = 1 << 16;
 
 /// The diff of the code: `+text` for a new line, and `from count` for lines of the template.
-pub(crate) fn changes(template: &str, code: &str) -> String {
+pub(crate) fn diff(template: &str, code: &str) -> String {
     let given: Vec<&str> = template.split('\n').collect();
     let lines: Vec<&str> = code.split('\n').collect();
     let mut rest = lines.as_slice();
@@ -22,7 +22,7 @@ pub(crate) fn changes(template: &str, code: &str) -> String {
 }
 
 /// The code that these changes give; none if they do not fit the template, or if it is too long.
-pub(crate) fn changed(template: &str, changes: &str) -> Option<String> {
+pub(crate) fn apply_diff(template: &str, changes: &str) -> Option<String> {
     let given: Vec<&str> = template.split('\n').collect();
     let mut code = String::new();
     for part in changes.split('\n') {
@@ -30,7 +30,9 @@ pub(crate) fn changed(template: &str, changes: &str) -> Option<String> {
             code += line;
         } else {
             let (from, count) = part.split_once(' ')?;
-            code += &given.get(from.parse().ok()?..)?.get(..count.parse().ok()?)?.join("\n");
+            let from: usize = from.parse().ok()?;
+            let count: usize = count.parse().ok()?;
+            code += &given.get(from..)?.get(..count)?.join("\n");
         }
         if code.len() > MAX_CODE_BYTES {
             return None;
@@ -49,9 +51,9 @@ mod tests {
     #[test]
     fn any_code_comes_back_from_its_changes() {
         for code in ["", "\n", "a\nb\nc\n", "c\n+표\n0 1\na\nb"] {
-            assert_eq!(changed("a\nb\nc\n", &changes("a\nb\nc\n", code)).as_deref(), Some(code));
+            assert_eq!(apply_diff("a\nb\nc\n", &diff("a\nb\nc\n", code)).as_deref(), Some(code));
         }
-        assert_eq!(changed("a", "0 2"), None);
-        assert_eq!(changed(own::SERVER, &vec!["0 90"; 99].join("\n")), None);
+        assert_eq!(apply_diff("a", "0 2"), None);
+        assert_eq!(apply_diff(own::SERVER, &vec!["0 90"; 99].join("\n")), None);
     }
 }

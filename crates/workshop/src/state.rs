@@ -6,7 +6,7 @@ use crate::exercise::{Exercise, Step};
 use crate::job::{Job, News};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
-use crate::share::changes;
+use crate::share::diff;
 use playback::Playback;
 use scenario::link::{LinkError, ShareLink};
 use view::user_code::UserCode;
@@ -237,7 +237,7 @@ impl Workshop {
 
     /// The code as the lab and its links need it.
     pub(crate) fn user_code(&self, code: &str, replay: &Replay) -> UserCode {
-        let changes = changes(self.exercise.template, code);
+        let changes = diff(self.exercise.template, code);
         UserCode {
             address: self.exercise.address(),
             changes,

@@ -7,7 +7,7 @@ use crate::exercise::{ALL, Exercise};
 use crate::job::{Job, News, Work};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
-use crate::share::{MAX_CODE_BYTES, changed};
+use crate::share::{MAX_CODE_BYTES, apply_diff};
 use crate::state::{Help, Kept, Msg, Notice, Phase, Request, SearchState, Workshop};
 use crate::trial::{printed, proven_lines};
 use scenario::link::{self, LinkError};
@@ -77,7 +77,7 @@ impl Workshop {
         };
 
         let reading = link.lesson.as_ref().ok_or(LinkError::Typo)?;
-        let code = changed(self.exercise.template, &reading.text).ok_or(LinkError::Typo)?;
+        let code = apply_diff(self.exercise.template, &reading.text).ok_or(LinkError::Typo)?;
         let code = code.replace("\r\n", "\n").replace('\r', "\n");
         self.is_from_link = code != self.code;
         self.code = code;

@@ -27,6 +27,7 @@ pub(crate) struct Received {
 impl Received {
     /// Records the reply in `input`, if it is one. `request_term` is the term of the request that it answers.
     pub(crate) fn record(&mut self, node: &Node, input: &Input, request_term: Option<Term>) {
+        // Each term starts afresh, with only the server's own vote.
         if self.term != node.current_term() {
             *self = Self { term: node.current_term(), ..Self::default() };
         }

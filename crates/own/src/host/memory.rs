@@ -241,6 +241,7 @@ impl Memory {
             }
         };
 
+        // The handler of a reply also gets the request, as the caller of an RPC would.
         let note = [json, REQUEST_SEPARATOR, &request.text].concat().into();
         self.send(Message { from, to: request.from, term: report.term, body }, note, out);
     }

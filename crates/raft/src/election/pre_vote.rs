@@ -56,10 +56,12 @@ impl Node {
         granted: bool,
         out: &mut impl Out,
     ) {
+        // With its rule disabled, a late pre-vote is mistaken for a vote.
         let is_late_grant = granted && matches!(self.role, Role::Candidate(_));
         if is_late_grant && self.config.disregards(Rule::PreVoteIsNoVote, out) {
             return self.on_request_vote_response(from, self.current_term(), true, out);
         }
+
         let is_stale = term < self.current_term() || !self.configurations.latest.is_voter(from);
         let quorum = self.quorum();
         let candidate = match &mut self.role {
@@ -69,14 +71,20 @@ impl Node {
                 return;
             }
         };
-        let count = candidate.tally.record_vote(from, granted);
+
+        let same_answers = candidate.tally.record_vote(from, granted);
         if granted {
             let needed = quorum.majority();
-            quorum.report_quorum_counts(Rule::CountsPreVote, candidate.tally.votes, count, out);
-            out.fired(Fired::CountsPreVote { from, votes: count, needed });
+            quorum.report_quorum_counts(
+                Rule::CountsPreVote,
+                candidate.tally.votes,
+                same_answers,
+                out,
+            );
+            out.fired(Fired::CountsPreVote { from, votes: same_answers, needed });
             self.check_pre_vote_won(out);
         } else {
-            out.fired(Fired::PreVoteDenied { from, denied: count });
+            out.fired(Fired::PreVoteDenied { from, denied: same_answers });
         }
     }
 

@@ -16,7 +16,7 @@ use crate::line::Reader;
 use crate::line::names::{Roster, Slot};
 use crate::line::report::{Basis, Origin, Report};
 use alloc::vec::Vec;
-use raft::{Index, Term};
+use raft::{Index, NodeId, Term};
 use sim::{RoleKind, Span, Time};
 
 /// The parts of a log that all clusters share.
@@ -57,7 +57,7 @@ impl Builder {
         }
     }
 
-    /// Adds a report whose server is settled. The time of `event` counts from the start of the trace.
+    /// Adds a report whose server has been identified. The time of `event` counts from the start of the trace.
     pub(crate) fn add_report(
         &mut self,
         trace: &mut Trace,
@@ -86,14 +86,42 @@ impl Builder {
         let without_role = is_vague.then(|| Report { standing: None, ..report.clone() });
         let report = without_role.as_ref().unwrap_or(report);
 
+        let (now, proof) = self.advance(trace, context, (report, event), server, &old);
+        let led_term = proof.leads.map(|_| now.state.term);
+
+        self.doubts.note((report, event), context.reader.parts.stream(report.source), naming);
+        self.outages.observe(&mut trace.outages, (report, peer), (&old, &now));
+        self.record_leadership(trace, context, (report, &now), led_term);
+        story::add_line(trace, context.text, before.as_ref(), &now);
+        self.checks.check(&trace.entries, before.as_ref(), &now, (&proof, report.basis));
+        self.judge(trace, context, &now);
+
+        trace.order.push((server, trace.lives[number].len() as u32));
+        trace.lives[number].push(now);
+        record_origin(trace, context, report, naming);
+        trace.stated.resize_with(self.servers.len(), Default::default);
+        trace.stated[number].note(report, &now);
+        count(&mut trace.counts, report, now.starts);
+    }
+
+    /// Computes the state of a server after a line, and what that line proves.
+    fn advance(
+        &mut self,
+        trace: &mut Trace,
+        context: Context<'_>,
+        (report, event): (&Report, &Event),
+        server: NodeId,
+        old: &State,
+    ) -> (Moment, Proof) {
         let record = trace.records() + 1;
+        let (sources, log) = &mut self.servers[usize::from(server.number())];
+
         // A server that has logged a start would log the next one too.
-        let infers_starts = !context.assumed.contains(&Assumption::NoRestart)
-            && !self.servers[number].0.logs_starts;
-        let (mut new, starts) = next_state(&old, report, infers_starts);
-        let (sources, log) = &mut self.servers[number];
-        let leads = sources.leads_in(report, record);
-        new.term = leads.map_or(new.term, |(term, _)| term);
+        let infers_starts =
+            !context.assumed.contains(&Assumption::NoRestart) && !sources.logs_starts;
+        let (mut new, starts) = next_state(old, report, infers_starts);
+        let (led_term, led_term_source) = sources.leads_in(report, record).unzip();
+        new.term = led_term.unwrap_or(new.term);
 
         if let Some(vote) = report.vote {
             new.vote = vote.and_then(|vote| self.roster.id(vote));
@@ -106,27 +134,20 @@ impl Builder {
 
         if let Some(range) = &report.log {
             trace.entries.holder = (Some(server), record);
-            let count = log.take(&mut trace.entries, context.text, range, report.from.index());
-            new.log = if count.is_some() { new.log } else { log.place };
-            new.last = count.unwrap_or(trace.entries.last(log.place));
+            let length_only =
+                log.take(&mut trace.entries, context.text, range, report.from.index());
+            if let Some(last) = length_only {
+                new.last = last;
+            } else {
+                new.log = log.place;
+                new.last = trace.entries.last(log.place);
+            }
         }
 
+        let time = Time(event.time as u64);
         let now = Moment { record, time, server, line: report.line, starts, state: new };
-        let proof = sources.prove((report, event), (&old, &now), context.reader.is_simulated);
-        let proof = Proof { leads: leads.map(|(_, support)| support), ..proof };
-        self.doubts.note((report, event), context.reader.parts.stream(report.source), naming);
-        self.outages.observe(&mut trace.outages, (report, peer), (&old, &now));
-        self.record_leadership(trace, context, (report, &now), leads.map(|(term, _)| term));
-        story::add_line(trace, context.text, before.as_ref(), &now);
-        self.checks.check(&trace.entries, before.as_ref(), &now, (&proof, report.basis));
-        self.judge(trace, context, &now);
-
-        trace.order.push((server, trace.lives[number].len() as u32));
-        trace.lives[number].push(now);
-        record_origin(trace, context, report, naming);
-        trace.stated.resize_with(self.servers.len(), Default::default);
-        trace.stated[number].note(report, &now);
-        count(&mut trace.counts, report, starts);
+        let proof = sources.prove((report, event), (old, &now), context.reader.is_simulated);
+        (now, Proof { leads: led_term_source, ..proof })
     }
 
     /// Notes the symptom in a line, and the failures that the line ends.
@@ -247,7 +268,7 @@ impl Builder {
         context: Context<'_>,
         (report, now): (&Report, &Moment),
         leader: Slot,
-    ) -> Option<(usize, Option<raft::NodeId>)> {
+    ) -> Option<(usize, Option<NodeId>)> {
         // A server that has stepped down may still name itself.
         let term = report.term.term().filter(|term| *term > Term(0));
         if term.is_none() && Some(leader) == report.server {

@@ -52,7 +52,7 @@ pub(crate) fn spans<'a>(line: &'a str, values: &mut Values<'a>) -> (bool, &'a st
 /// The writer that a line's beginning names: a container (`node1  | …`), the host of syslog, or a name in
 /// brackets (`[node1]`).
 pub(crate) fn writer(line: &str) -> Option<&str> {
-    // An object has a field for it.
+    // A JSON line names its writer in a field.
     if line.starts_with('{') || line.is_empty() {
         return None;
     }

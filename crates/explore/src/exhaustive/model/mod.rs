@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 use raft::{Log, LogPosition, Node, Term};
 use sim::Property;
 
-/// A cluster, by the numbers that its model gives to servers, messages and check histories.
+/// A cluster, by the numbers that its model gives to servers, messages and monitors.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     pub(crate) head: Head,
@@ -302,7 +302,7 @@ impl Model {
         match self.goal {
             Goal::Violation(property) => {
                 (outcome.is_checked || outcome.writes)
-                    && self.violated(head, (from, step.event), outcome) & property.map_or(!0, bit)
+                    && self.check_step(head, (from, step.event), outcome) & property.map_or(!0, bit)
                         != 0
             }
             Goal::Loss(LogPosition { index, term }) => {
@@ -321,33 +321,33 @@ impl Model {
         }
     }
 
-    /// Updates the check history in `head` with an event, and returns the properties that it violates.
-    fn violated(
+    /// Advances the monitor in `head` by an event, and returns the properties that it violates.
+    fn check_step(
         &mut self,
         head: &mut Head,
-        (from, event): (u32, Event),
+        (old_replica, event): (u32, Event),
         outcome: Outcome,
     ) -> Properties {
-        let known = self.tables.monitors[head.monitor].committed_through();
+        let committed_before = self.tables.monitors[head.monitor].committed_through();
         let mut violated = 0;
         if outcome.is_checked {
-            (head.monitor, violated) = self.tables.verdict(head.monitor, from, event);
+            (head.monitor, violated) = self.tables.verdict(head.monitor, old_replica, event);
         }
 
         let Tables { replicas, monitors, server_info, .. } = &self.tables;
         let monitor = &monitors[head.monitor];
         let servers = &head.servers[..self.size];
-        let commits = known < monitor.committed_through();
+        let commit_advanced = committed_before < monitor.committed_through();
         let mut leaders = servers.iter().filter(|number| server_info[**number as usize].is_leader);
-        if commits && !leaders.all(|number| monitor.is_complete(&replicas[*number].node)) {
+        if commit_advanced && !leaders.all(|number| monitor.is_complete(&replicas[*number].node)) {
             violated |= bit(Property::LeaderCompleteness);
         }
 
         let disks = servers
             .iter()
             .map(|number| (replicas[*number].node.id(), &replicas[*number].disk().log));
-        if (commits || outcome.writes)
-            && !monitor.is_kept(replicas[from].node.configuration().0, disks)
+        if (commit_advanced || outcome.writes)
+            && !monitor.is_kept(replicas[old_replica].node.configuration().0, disks)
         {
             violated |= bit(Property::CommittedIsKept);
         }

@@ -1,4 +1,4 @@
-//! Numbered server states, messages and check histories, with the result of each step between them.
+//! Numbered server states, messages and monitors, with the result of each step between them.
 //!
 //! Millions of cluster states share some thousands of server states, so most steps are a lookup.
 
@@ -70,7 +70,7 @@ pub(crate) struct Outcome {
     pub(crate) writes: bool,
 }
 
-/// A change of the check history other than a step.
+/// A change of the monitor other than a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Aging {
     ForgetBefore(Term),
@@ -99,7 +99,7 @@ pub(crate) struct Tables {
     aged: Map<(u32, Aging), u32>,
 }
 
-/// The heap memory of a server state and of a check history, on average. Logs grow in chunks of 64 entries.
+/// The heap memory of a server state and of a monitor, on average. Logs grow in chunks of 64 entries.
 const REPLICA_BYTES: usize = 600;
 const MONITOR_BYTES: usize = 3_000;
 
@@ -128,9 +128,9 @@ impl Tables {
             let replica = &self.replicas[number];
             let term = replica.node.current_term();
             let commit = replica.node.commit_index();
-            let mut state = FixedState::default().build_hasher();
-            (term, commit).hash(&mut state);
-            hash_log(replica.node.log(), &mut state);
+            let mut hasher = FixedState::default().build_hasher();
+            (term, commit).hash(&mut hasher);
+            hash_log(replica.node.log(), &mut hasher);
 
             let can_time_out = replica.has_election_timer;
             let is_wiped = replica.disk().replaced;
@@ -151,15 +151,16 @@ impl Tables {
                 is_stalled: replica.is_stalled,
                 has_election_timer: replica.has_election_timer,
                 has_heartbeat_timer: replica.has_heartbeat_timer,
-                symmetry_key: self.symmetry_keys.add(state.finish(), symmetry_key).0,
+                symmetry_key: self.symmetry_keys.add(hasher.finish(), symmetry_key).0,
             });
         }
         number
     }
 
+    /// Interns a message, and returns its number.
     pub(crate) fn add_message(&mut self, message: Message) -> u32 {
-        let mut state = FixedState::default().build_hasher();
-        message.words(&mut |word| state.write_u64(word));
+        let mut hasher = FixedState::default().build_hasher();
+        message.words(&mut |word| hasher.write_u64(word));
 
         let vote = if let Body::RequestVoteResponse { granted } = message.body {
             Some(granted)
@@ -175,8 +176,10 @@ impl Tables {
         let term = message.term;
         let info = MessageInfo { to, term, vote, outlives_term };
 
-        let (number, is_new) = self.messages.add(state.finish(), message);
-        self.message_info.extend(is_new.then_some(info));
+        let (number, is_new) = self.messages.add(hasher.finish(), message);
+        if is_new {
+            self.message_info.push(info);
+        }
         number
     }
 
@@ -215,7 +218,7 @@ impl Tables {
 
     #[cold]
     fn new_outcome(&mut self, from: u32, event: Event) -> Outcome {
-        // A step that leaves an empty history empty changes no other history either.
+        // A step that leaves an empty monitor empty changes no other monitor either.
         let mut monitor = Monitor::default();
         let (new, messages, broken) = self.run(from, event, &mut monitor);
         let old = &self.replicas[from];
@@ -237,7 +240,7 @@ impl Tables {
         outcome
     }
 
-    /// The check history after an event, and the properties that the event violates.
+    /// The monitor after an event, and the properties that the event violates.
     pub(crate) fn verdict(&mut self, monitor: u32, from: u32, event: Event) -> (u32, Properties) {
         if let Some(known) = self.verdicts.get(&(monitor, from, event)) {
             return *known;
