@@ -35,6 +35,7 @@ fn a_bad_level_gets_its_line_and_a_fix() {
         ("read S5", "read S5, read S2", 1, 13, "a shorter one"),
         ("at 500ms", "at 400ms partition S5\nat 500ms", 1, 14, "reconnect S5"),
         ("rules off confirms-leadership", "", 1, 10, "one disabled rule"),
+        ("confirms-leadership", "confirms-leadership up-to-date-log", 1, 5, "one disabled rule"),
         ("moves timeout", "moves timout", 2, 10, "\"timeout\""),
         ("election timeout 60s..120s", "", 1, 13, "time out by themselves"),
         ("write S2", "write S9", 2, 13, "S1 to S5"),

@@ -37,6 +37,11 @@ impl PuzzleReader {
         self.error.is_none()
     }
 
+    /// Records the line that disables rules. It comes before anything shows that the scenario is a puzzle.
+    pub(crate) const fn set_rules_line(&mut self, line: u32) {
+        self.lines.rules_line = SourceLine(line);
+    }
+
     /// Reads the rest of a line.
     pub(crate) fn read(
         &mut self,

@@ -25,6 +25,7 @@ pub struct PuzzleLines {
     pub hints: Vec<Text>,
     /// The author's winning moves.
     pub solution: Vec<Move>,
+    pub(crate) rules_line: SourceLine,
     pub(crate) moves_line: SourceLine,
     pub(crate) solution_line: SourceLine,
 }

@@ -90,7 +90,14 @@ impl PuzzleView {
         let phase = session.phase();
         let [heading, text] = session.heading();
         let (hints, next_hint) = session.hints();
+
         let instead = language.part("off", game.level.rule.id(), 0);
+        let without_rule = match phase {
+            Phase::Playing | Phase::Won => {
+                Some(say!(language, "algorithm-without", instead = instead))
+            }
+            Phase::Replay => None,
+        };
 
         let offered = game.offered();
         let mut servers = Vec::new();
@@ -109,12 +116,7 @@ impl PuzzleView {
             notice: session.notice(),
             score: score(game, phase, language),
             listing: session.listing(),
-            without_rule: match phase {
-                Phase::Playing | Phase::Won => {
-                    Some(say!(language, "algorithm-without", instead = instead))
-                }
-                Phase::Replay => None,
-            },
+            without_rule,
             hidden_state: join(hidden_state(store.timeline().world(), language)),
             servers,
             buttons: buttons::of_level(game, &offered, language),

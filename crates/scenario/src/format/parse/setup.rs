@@ -48,6 +48,9 @@ impl Reader {
             return Err(duplicate_error(&start, setting.name));
         }
         self.progress.given.push(setting);
+        if setting.name == "rules off" {
+            self.puzzle.set_rules_line(words.line());
+        }
 
         let amount = setting::amount(&mut words, setting);
         self.progress.servers_unknown |= amount.is_err() && setting.name == "servers";

@@ -36,7 +36,7 @@ impl Level {
             Some(lines) if scenario.is_puzzle() => lines.clone(),
             Some(_) | None => return Err(no_moves),
         };
-        let rule = disabled_rule(&scenario, lines.moves_line.0)?;
+        let rule = disabled_rule(&scenario, &lines)?;
 
         let mut correct = scenario.clone();
         correct.script.settings.raft.off = RuleSet::NONE;
@@ -55,15 +55,15 @@ impl Level {
     }
 }
 
-fn disabled_rule(scenario: &Scenario, line: u32) -> Result<Rule, ParseError> {
+fn disabled_rule(scenario: &Scenario, lines: &PuzzleLines) -> Result<Rule, ParseError> {
     let disabled: Vec<Rule> = scenario.script.settings.raft.off.iter().collect();
-    let found = match disabled[..] {
-        _ if !scenario.program.is_empty() => ParseError::quote("program"),
+    let (line, found) = match disabled[..] {
+        _ if !scenario.program.is_empty() => (lines.moves_line, ParseError::quote("program")),
         [rule] => return Ok(rule),
-        [] => phrase!("found-none"),
-        [_, _, ..] => phrase!("found-second"),
+        [] => (lines.moves_line, phrase!("found-none")),
+        [_, _, ..] => (lines.rules_line, phrase!("found-second")),
     };
-    Err(ParseError::new(line, 1, phrase!("wants-one-rule"), found))
+    Err(ParseError::new(line.0, 1, phrase!("wants-one-rule"), found))
 }
 
 fn all_moves(start: &Attempt, written: &[MoveKind]) -> Vec<Move> {
