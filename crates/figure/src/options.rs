@@ -1,5 +1,6 @@
 //! The options of a figure: the attributes of its element, and `moving`.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use view::embed::Embed;
 
 /// The attributes that the element handles itself. The player handles those of [`Embed`].
@@ -92,12 +93,9 @@ impl Options {
 /// A text as a part of a URL.
 #[must_use]
 pub fn percent_encode(text: &str) -> String {
-    let encode = |byte: u8| match byte {
-        b'-' | b'_' | b'.' | b'~' => char::from(byte).to_string(),
-        _ if byte.is_ascii_alphanumeric() => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    text.bytes().map(encode).collect()
+    const ESCAPED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+    utf8_percent_encode(text, ESCAPED).to_string()
 }
 
 /// A text as the contents of an HTML element, or as the value of an attribute.
