@@ -96,7 +96,7 @@ function labelsOf(root) {
     const range = document.createRange();
     range.selectNode(walker.currentNode);
     const { x, y, width, height } = range.getBoundingClientRect();
-    const isWanted = /^(S\d( down)?|x = \d|noop|Leader|Follower|Log|No leader)$/.test(data) && !parentElement.closest('.unseen');
+    const isWanted = /^(S\d( down)?|x = \d|noop|Leader|Follower|Log|No leader|0:\d\d)$/.test(data) && !parentElement.closest('.unseen');
     const layout = parentElement.closest('.raft-wide, .raft-narrow');
     const isHidden = width === 0 || (layout && window.getComputedStyle(layout).display === 'none');
     if (isWanted && !isHidden) labels.push({ data, x: x + width / 2 - origin.x, y: y + height / 2 - origin.y });
@@ -105,22 +105,38 @@ function labelsOf(root) {
 }
 
 for (const width of sample([1280, 632, 390])) {
-  test(`the stage of the player lies on that of the picture, at ${width} pixels`, async (t) => {
-    const runs = ['cut-off-leader start=1.14s', 'three-roles start=612ms', 'forced-recovery start=1.1s', 'changing-members start=820ms'];
-    const { embeds } = await site(t, runs.map((it) => block(`panels=stage src=lesson/${it}`)).join(''), { width, reducedMotion: 'reduce' });
+  test(`the diagram of the player lies on that of the picture, at ${width} pixels`, async (t) => {
+    const stages = ['cut-off-leader start=1.14s', 'three-roles start=612ms', 'forced-recovery start=1.1s', 'changing-members start=820ms'];
+    const runs = [...stages.map((it) => `${it} panels=stage`), 'three-roles start=1.1s panels=roles', 'real-systems end=75s start=end panels=timeline'];
+    const { embeds } = await site(t, runs.map((it) => block(`src=lesson/${it}`)).join(''), { width, reducedMotion: 'reduce' });
     for (const [place, run] of runs.entries()) {
       const embed = embeds.nth(place);
       await embed.scrollIntoViewIfNeeded();
       const pictured = await embed.locator('> svg').evaluate(labelsOf);
       await embed.evaluate((it) => it.state());
-      const player = embed.frameLocator('iframe').locator('.embed:has(.scene)');
-      const played = await player.evaluate(labelsOf);
+      const player = embed.frameLocator('iframe').locator('.embed:has(.scene, .diagram, .tracks)');
       const isNear = (one, other) => one.data === other.data && Math.hypot(one.x - other.x, one.y - other.y) < 4;
       assert.ok(pictured.length >= 5, run);
-      assert.deepEqual(pictured.filter((it) => !played.some((other) => isNear(it, other))), [], run);
+      const moved = (played) => ({ run, labels: pictured.filter((it) => !played.some((other) => isNear(it, other))) });
+      await becomes(() => player.evaluate(labelsOf).then(moved), (it) => it.labels.length === 0);
     }
   });
 }
+
+test('the controls above a handler take the place of its Play button, and the handler stays', async (t) => {
+  for (const width of [1280, 390]) {
+    const { embeds, state } = await site(t, block('src=lesson/clean-election panels=algorithm line=request-vote.vote'), { width });
+    const button = await embeds.getByRole('button', { name: 'Play' }).boundingBox();
+    const pictured = await embeds.locator(width > 600 ? '.raft-wide' : '.raft-narrow').getByText('S2 receives RequestVote').boundingBox();
+    await state();
+
+    const player = embeds.frameLocator('iframe');
+    const played = await player.locator('.handler-menu > b').boundingBox();
+    const controls = await player.locator('.scrub').boundingBox();
+    assert.ok(Math.hypot(played.x - pictured.x, played.y - pictured.y) < 4, JSON.stringify([pictured, played]));
+    assert.ok(button.y >= controls.y && button.y + button.height <= controls.y + controls.height);
+  }
+});
 
 test('a moving picture has legible text on a phone, clear of the Play button', async (t) => {
   const { embeds } = await site(t, block(`${LESSON} moving end=1.2s`), { width: 360 });

@@ -27,9 +27,12 @@ const TITLE_LINE: f64 = 20.0;
 const CAPTION_LINE: f64 = 18.0;
 /// The room above and below the stage of a task.
 const TASK_MARGIN: f64 = 18.0;
-/// The height of the last row, which has the time and room for a Play button.
+/// The height of the row that has the time and room for a Play button.
 const FOOTER: f64 = 48.0;
-/// The width of that button and the time.
+/// The heights of the player's controls, in the wide and in the narrow layout.
+const WIDE_CONTROLS: f64 = 44.0;
+const NARROW_CONTROLS: f64 = 53.0;
+/// The width of the Play button and the time.
 pub(crate) const FOOTER_RESERVE: f64 = 200.0;
 
 /// The panels that a picture can draw, with the last event where the player shows it.
@@ -70,18 +73,21 @@ pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion
     let Responsive { theme, href, height, animation, .. } = options;
     let frame = view::internal::panels(store);
     let palette = Palette::of(theme);
-    let (wide, wide_height) = layout(store, &frame, options, WIDE)?;
-    let (narrow, narrow_height) = layout(store, &frame, options, NARROW)?;
-    let [wide_height, narrow_height] = [wide_height, narrow_height].map(|it| height.unwrap_or(it));
+    let wide = layout(store, &frame, options, WIDE)?;
+    let narrow = layout(store, &frame, options, NARROW)?;
+    let wide_height = height.unwrap_or(wide.height);
+    let narrow_height = height.unwrap_or(narrow.height);
+
     let title = escaped(&format!("{}, {}", title(&frame), Motion::of(store).clock));
     let description = escaped(&in_words(store, &frame));
     // A task has one border around its picture and its buttons.
     let border = if store.attempt().is_some() { palette.panel } else { palette.line };
     let drawing = format!(
         "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
-         <g class=\"raft-wide\">{wide}</g><g class=\"raft-narrow\" display=\"none\">{narrow}</g>",
-        palette.panel, border,
+         <g class=\"raft-wide\">{}</g><g class=\"raft-narrow\" display=\"none\">{}</g>",
+        palette.panel, border, wide.svg, narrow.svg,
     );
+
     // The routers of VitePress and MkDocs Material fail on an SVG link, and leave an HTML link with a target alone.
     let (role, content) = match href.map(escaped) {
         Some(href) => (
@@ -93,8 +99,9 @@ pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion
         ),
         None => ("img", drawing),
     };
+
     // Pictures on one page share their styles, so a rule with heights needs a class of its own.
-    let size = format!("raft-{wide_height}-{narrow_height}");
+    let mut size = format!("raft-{wide_height}-{narrow_height}");
     let (colours, mut style) = match theme {
         Theme::System => ("is-adaptive", adaptive_colours(&content, "is-adaptive")),
         Theme::Light | Theme::Dark => (palette.name, String::new()),
@@ -102,6 +109,14 @@ pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion
     if animation.is_some() {
         style += STILL;
     }
+    if let Some((wide_top, narrow_top)) = wide.button_top.zip(narrow.button_top) {
+        size += &format!("-{wide_top}-{narrow_top}");
+        let button = format!("raft-playground:has(>.{size})::part(play)");
+        style += &format!(
+            "{button}{{top:{wide_top}px}}@container raft (max-width:{BREAKPOINT}px){{{button}{{top:{narrow_top}px}}}}"
+        );
+    }
+
     Ok(format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {FIGURE_CLASS} {colours} {size}\" width=\"100%\" \
          height=\"{wide_height}\" role=\"{role}\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">\
@@ -167,13 +182,21 @@ fn body(store: &Store, frame: &Frame, options: Responsive, width: f64) -> Result
     Ok(Body { height: pen.height(), drawing: pen.into_text(), when, header: frame.header })
 }
 
-/// One layout, as an SVG that is centred in a wider parent and shrinks in a narrower one, and its height.
+/// The picture for one width.
+struct Layout {
+    /// An SVG that is centred in a wider parent and shrinks in a narrower one.
+    svg: String,
+    height: u32,
+    /// The distance of the Play button from the top; none if it is at the bottom.
+    button_top: Option<u32>,
+}
+
 fn layout(
     store: &Store,
     frame: &Frame,
     options: Responsive,
     width: f64,
-) -> Result<(String, u32), NoMotion> {
+) -> Result<Layout, NoMotion> {
     let body = body(store, frame, options, width)?;
     let palette = Palette::of(options.theme);
     let has_stage = options.stage.is_some();
@@ -190,30 +213,54 @@ fn layout(
         pen.element("text", &format!("x=\"14\" y=\"{y}\" {look}"), line);
         pen.down(TITLE_LINE);
     }
+
     let mut spare = spare_height(frame, has_stage, width == NARROW);
     if options.animation.is_some() && !has_stage && width == NARROW {
         // An animation already has room for its longest caption.
         spare -= CAPTION_LINE;
     }
-    let top = pen.height() - TITLE_LINE;
+    let mut top = pen.height() - TITLE_LINE;
     let height = (top + body.height + spare + FOOTER).ceil();
+
+    // The Play button and the time stand where the player will have its controls.
+    let mut row_top = height - FOOTER;
+    let mut button_top = None;
+    if !has_stage && has_controls_first(frame) {
+        row_top = top + Picture::TITLE;
+        button_top = Some(row_top as u32 + 4);
+        top += if width == NARROW { NARROW_CONTROLS } else { WIDE_CONTROLS };
+    }
+
     pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));
+    draw_settings_and_time(&mut pen, &body, row_top, width);
+    Ok(Layout { button_top, ..centred(pen, width, height) })
+}
+
+/// True if the player has its controls above the first panel, whose height changes with each event.
+fn has_controls_first(frame: &Frame) -> bool {
+    let Some(embed) = &frame.embed else { return false };
+    embed.has_controls && embed.panels.first() == Some(&Panel::Tab(Tab::Why))
+}
+
+fn draw_settings_and_time(pen: &mut Pen, body: &Body, row_top: f64, width: f64) {
     let settings = match &lines(&body.header.raft, width - FOOTER_RESERVE, 12.0)[..] {
         [first, _, ..] => format!("{first} …"),
         _ => body.header.raft.clone(),
     };
+
+    let palette = pen.palette();
     let fill = if body.header.is_standard { palette.muted } else { palette.warning };
-    let (x, y) = ((width - Picture::MARGIN).px(), (height - 20.0).px());
+    let x = (width - Picture::MARGIN).px();
+    let y = (row_top + 28.0).px();
     pen.element(
         "text",
         &format!("x=\"{x}\" y=\"{y}\" text-anchor=\"end\" fill=\"{fill}\""),
         &format!("{settings} · {}", body.when),
     );
-    Ok(centred(pen, width, height))
 }
 
 /// The layout above the buttons of a task. It has neither title nor time, only a warning about modified Raft.
-fn task_layout(mut pen: Pen, body: &Body, width: f64, spare: f64) -> (String, u32) {
+fn task_layout(mut pen: Pen, body: &Body, width: f64, spare: f64) -> Layout {
     let top = TASK_MARGIN - Picture::TITLE;
     pen.raw(&format!("<g transform=\"translate(0 {})\">{}</g>", top.px(), body.drawing));
 
@@ -228,11 +275,12 @@ fn task_layout(mut pen: Pen, body: &Body, width: f64, spare: f64) -> (String, u3
     centred(pen, width, (top + body.height + spare).ceil())
 }
 
-fn centred(pen: Pen, width: f64, height: f64) -> (String, u32) {
+fn centred(pen: Pen, width: f64, height: f64) -> Layout {
     let view = format!(
         "viewBox=\"0 0 {width} {height}\" height=\"{height}\" preserveAspectRatio=\"xMidYMin\""
     );
-    (format!("<svg {view}>{}</svg>", pen.into_text()), height as u32)
+    let svg = format!("<svg {view}>{}</svg>", pen.into_text());
+    Layout { svg, height: height as u32, button_top: None }
 }
 
 /// The pixels by which the player is taller than this layout, as measured in Chromium and rounded up. Panels that a
@@ -252,6 +300,7 @@ fn spare_height(frame: &Frame, has_stage: bool, is_narrow: bool) -> f64 {
         (has_stage, [8.0, 14.0]),
         (has_buttons, [if frame.cluster.servers.len() < 8 { 0.0 } else { 48.0 }, 52.0]),
         (has(Panel::Tab(Tab::Logs)), [20.0, -20.0]),
+        (has(Panel::Tab(Tab::Why)), [24.0, 24.0]),
         (has_note, [50.0, 56.0]),
         (has_note && has_question, [56.0, 44.0]),
         (has(Panel::Timeline), [8.0, 8.0]),

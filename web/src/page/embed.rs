@@ -51,6 +51,7 @@ impl App {
         let has_logs = embed.panels.contains(&Panel::Tab(Tab::Logs));
         let class = classes!(
             "embed",
+            self.is_centred(embed).then_some("is-centred"),
             embed.is_readonly.then_some("is-readonly"),
             self.page.wants_algorithm.then_some("with-algorithm"),
             self.page.is_bare.then_some("is-bare"),
@@ -113,6 +114,13 @@ impl App {
                 </p>
             </article>
         }
+    }
+
+    /// True if the first panel has the width of its picture. The ring and the logs need all the room that there is.
+    fn is_centred(&self, embed: &EmbedView) -> bool {
+        let first = embed.panels.first();
+        self.page.narration.is_some()
+            || matches!(first, Some(Panel::Timeline | Panel::Tab(Tab::Roles | Tab::Why)))
     }
 
     /// A violation has its own place above the panels, so it does not take that of the algorithm.

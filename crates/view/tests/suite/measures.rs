@@ -84,7 +84,7 @@ fn embed(is_narrow: bool) -> String {
         format!("--figure-names-and-indexes: {}%", layout.figure_names(true)),
     ];
     let scale = Layout { has_two_lanes: true, ..layout }.figure_scale();
-    rule(".embed.has-stage", &frame)
+    rule(".embed.is-centred", &frame)
         + &rule(".embed .has-two-lanes", &[format!("--figure-scale: {scale}")])
 }
 

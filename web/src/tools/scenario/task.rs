@@ -97,7 +97,7 @@ fn use_frames(is_moving: bool, send: Callback<Intent>) {
 fn stage(preview: &TaskPreview) -> Html {
     let Some((picture, details, caption)) = preview.stage() else { return Html::default() };
     html! {
-        <div class="embed has-stage has-task">
+        <div class="embed is-centred has-stage has-task">
             <div class="front is-embedded">
                 <p aria-live="polite">{ caption }</p>
                 if let Some(row) = &details.clients { { clients(row, &picture) } }
