@@ -229,7 +229,7 @@ impl Log {
 
         self.assembly.update(&self.reader, file, (*unit, assumed));
         file.left_out.clone_from(&self.left_out);
-        self.assembly.share(&mut self.file, self.lines);
+        self.assembly.attach_file(&mut self.file, self.lines);
         self.is_shared = true;
         &self.assembly.traces
     }
@@ -237,7 +237,7 @@ impl Log {
     /// The file, for changes. The clusters release it first, so that its text is not copied.
     fn file(&mut self) -> &mut File {
         if core::mem::take(&mut self.is_shared) {
-            self.assembly.release();
+            self.assembly.detach_file();
         }
         Arc::make_mut(&mut self.file)
     }

@@ -1,42 +1,43 @@
 //! The clusters of a log, assembled from its reports and extended while it grows.
 
+use crate::cluster::appender::Appender;
 use crate::cluster::builder::{Builder, Context};
 use crate::cluster::event::{Event, merge, sort};
 use crate::cluster::gone::gone;
 use crate::cluster::members::{Members, Products, members, stands_alone};
 use crate::cluster::proof::Assumption;
+use crate::cluster::runs;
 use crate::cluster::speakers::Speakers;
 use crate::cluster::status::Status;
 use crate::cluster::times::Times;
 use crate::cluster::trace::Trace;
-use crate::cluster::{clocks, runs};
 use crate::file::{File, Limit, leave_out};
-use crate::line::message::{Message, flights};
-use crate::line::names::{Roster, Slot};
+use crate::line::names::Slot;
 use crate::line::report::{Basis, Report};
 use crate::line::{Reader, Unread};
-use crate::text::stamp::{Unit, Written};
+use crate::text::stamp::Unit;
 use alloc::rc::Rc;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::Term;
-use sim::{History, RoleKind, Sorted, Time};
+use sim::RoleKind;
 
 /// The clusters of a log, with the guesses from which they were built.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Assembly {
     pub(crate) traces: Vec<Rc<Trace>>,
-    /// The state of each trace.
-    growing: Vec<Growing>,
+    /// The appender of each trace.
+    appenders: Vec<Appender>,
     /// The trace to which new reports belong, by the number of their cluster.
     targets: Vec<Target>,
     products: Products,
     times: Times,
     /// The lines of the reports that do not count.
     dropped: Vec<u32>,
-    /// The number of reports that are included, and their number at the last full assembly.
-    done: usize,
-    assembled: usize,
+    /// The number of reports that are included.
+    reports_seen: usize,
+    /// The numbers of reports, messages and addresses at the last full assembly.
+    reports_at_rebuild: usize,
     messages: usize,
     addresses: usize,
 }
@@ -50,26 +51,11 @@ enum Target {
     Trace(usize),
 }
 
-#[derive(Clone, Debug)]
-/// The state needed to append events to a trace.
-struct Growing {
-    builder: Builder,
-    speakers: Rc<Speakers>,
-    /// The offset of each server's clock.
-    ahead: Sorted<Slot, i64>,
-    /// The time that is displayed as 0.
-    start: i64,
-}
-
-/// A file whose times begin later than this begins at 0 instead, in microseconds.
-const LATE: i64 = 10_000_000;
-/// The most by which a new line may lag behind another file's and still be appended, in microseconds.
-const LAG: i64 = 2_000_000;
 /// The number of reports below which a full assembly is always fast enough.
-const SMALL: usize = 200;
-/// The most events after a heading that may be the last lines of the previous test.
-const LEFTOVERS: usize = 64;
-/// The most unknown entries that are inserted before known ones, in all clusters together.
+const MIN_INCREMENTAL: usize = 200;
+/// The maximum number of events after a heading that may be the last lines of the previous test.
+const MAX_LEFTOVERS: usize = 64;
+/// The maximum number of unknown entries that are inserted before known ones, in all clusters together.
 const MAX_MISSING: usize = 2_000_000;
 
 impl Assembly {
@@ -83,9 +69,10 @@ impl Assembly {
         let context = Context { reader, text: &file.text, assumed };
 
         // Guesses improve with more lines. Repeating them whenever the log doubles keeps the cost linear.
-        let is_settled = self.assembled >= SMALL && reader.reports.len() < 2 * self.assembled;
-        let is_extended = is_settled && self.extend(context).is_some();
-        if !is_extended || self.done == 0 {
+        let is_settled = self.reports_at_rebuild >= MIN_INCREMENTAL
+            && reader.reports.len() < 2 * self.reports_at_rebuild;
+        let is_extended = is_settled && self.try_extend(context);
+        if !is_extended || self.reports_seen == 0 {
             *self = Self::default();
             if let Err(limit) = self.assemble(context, unit) {
                 *self = Self::default();
@@ -93,13 +80,13 @@ impl Assembly {
             }
         }
 
-        self.done = reader.reports.len();
+        self.reports_seen = reader.reports.len();
         if self.traces.is_empty() {
             self.traces = Vec::from([Rc::new(Trace::empty())]);
-            self.assembled = 0;
+            self.reports_at_rebuild = 0;
         }
 
-        // The other lines of a product are no state changes.
+        // Unmatched lines from a known product are not state changes.
         if !self.products.is_empty() {
             file.unread.clear();
         }
@@ -120,7 +107,7 @@ impl Assembly {
     }
 
     /// Gives the traces their file. `lines` is the number of its lines that are not empty.
-    pub(crate) fn share(&mut self, file: &mut Arc<File>, lines: usize) {
+    pub(crate) fn attach_file(&mut self, file: &mut Arc<File>, lines: usize) {
         let left_out = &mut Arc::make_mut(file).left_out;
         if let Some(first) = self.dropped.first() {
             leave_out(left_out, Unread::Print, *first);
@@ -138,7 +125,7 @@ impl Assembly {
     }
 
     /// Takes the file from the traces, so that it can be changed without being copied.
-    pub(crate) fn release(&mut self) {
+    pub(crate) fn detach_file(&mut self) {
         let empty = Arc::default();
         for trace in &mut self.traces {
             Rc::make_mut(trace).file = Arc::clone(&empty);
@@ -157,7 +144,7 @@ impl Assembly {
     /// Builds all traces from scratch.
     fn assemble(&mut self, context: Context<'_>, unit: Option<Unit>) -> Result<(), Limit> {
         let reader = context.reader;
-        self.assembled = reader.reports.len();
+        self.reports_at_rebuild = reader.reports.len();
         self.messages = reader.messages.len();
         self.addresses = reader.addresses.values().count();
 
@@ -181,10 +168,13 @@ impl Assembly {
             let before = self.traces.len();
             self.add_runs(context, members, &mut spare)?;
 
-            let is_plain = !is_part && last == Some(number) && before < self.traces.len();
+            let is_appendable = !is_part && last == Some(number) && before < self.traces.len();
             if let Some(last) = last {
-                self.targets[last] =
-                    if is_plain { Target::Trace(self.traces.len() - 1) } else { Target::Split };
+                self.targets[last] = if is_appendable {
+                    Target::Trace(self.traces.len() - 1)
+                } else {
+                    Target::Split
+                };
             }
         }
         Ok(())
@@ -206,15 +196,16 @@ impl Assembly {
         }
 
         merge(&mut events, reader, self.times.is_timeless);
-        let is_one = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
+        let is_single_run = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
         let mut starts =
-            if is_one { Vec::new() } else { runs::boundaries(&mut events, &reader.reports) };
+            if is_single_run { Vec::new() } else { runs::boundaries(&mut events, &reader.reports) };
+
         // The first lines after a heading may still come from the previous test. They belong to no run.
         let wins = |report: &Report| {
             report.standing == Some(RoleKind::Leader) && report.basis == Basis::Event
         };
         let is_leftover = |end: &usize| {
-            follows_test && *end <= LEFTOVERS && !events[..*end].iter().map(report).any(wins)
+            follows_test && *end <= MAX_LEFTOVERS && !events[..*end].iter().map(report).any(wins)
         };
         if !starts.first().is_some_and(is_leftover) {
             starts.insert(0, 0);
@@ -223,7 +214,7 @@ impl Assembly {
         let ends = starts.iter().copied().skip(1).chain([events.len()]);
         for (run, (start, end)) in (1..).zip(starts.iter().copied().zip(ends)) {
             let events = &mut events[start..end];
-            if !is_one {
+            if !is_single_run {
                 runs::mark_repeated_election(events, &reader.reports);
             }
 
@@ -246,19 +237,21 @@ impl Assembly {
             let mut builder = Builder::new(roster, reader.is_paxos);
             builder.doubts.files = speakers.files;
             trace.has_file_names = speakers.has_file_names;
-            builder.doubts.previous = (follows_test || run > 1).then(|| self.last_leader(reader));
+            let follows_run = follows_test || run > 1;
+            builder.doubts.previous =
+                if follows_run { Some(self.last_leader(reader)) } else { None };
             trace.entries.spare = *spare;
 
-            let growing =
-                Growing::build(&mut trace, context, builder, Rc::clone(&speakers), events);
+            let appender =
+                Appender::build(&mut trace, context, builder, Rc::clone(&speakers), events);
             *spare = trace.entries.spare;
             if trace.records() > 0 {
                 self.traces.push(Rc::new(trace));
-                self.growing.push(growing);
+                self.appenders.push(appender);
             }
         }
 
-        if Limit::Clusters.most() < self.traces.len() { Err(Limit::Clusters) } else { Ok(()) }
+        if self.traces.len() > Limit::Clusters.most() { Err(Limit::Clusters) } else { Ok(()) }
     }
 
     /// The last leader of the last trace, with its term.
@@ -267,21 +260,23 @@ impl Assembly {
         reader.names.find(&leader.server).zip(leader.term)
     }
 
-    /// Appends the new reports to their traces. Returns none if one of them could change a guess.
-    fn extend(&mut self, context: Context<'_>) -> Option<()> {
+    /// Appends the new reports to their traces. Returns false if one of them could change a guess.
+    fn try_extend(&mut self, context: Context<'_>) -> bool {
         let reader = context.reader;
         if self.messages != reader.messages.len()
             || self.addresses != reader.addresses.values().count()
             || self.times.is_newest_first
         {
-            return None;
+            return false;
         }
 
         let mut events = Vec::new();
-        for (place, report) in (self.done as u32..).zip(&reader.reports[self.done..]) {
+        for (place, report) in
+            (self.reports_seen as u32..).zip(&reader.reports[self.reports_seen..])
+        {
             let changes_clock = self.times.is_timeless && report.stamp.is_some();
             if self.products.note(reader, report) || report.follows_reset || changes_clock {
-                return None;
+                return false;
             }
             if self.includes(reader, report) {
                 events.push(Event::new(place, place, self.times.next(reader, report)));
@@ -289,108 +284,19 @@ impl Assembly {
         }
 
         sort(&mut events);
-        for event in events {
-            let report = &reader.reports[event.place as usize];
-            match *self.targets.get(report.cluster as usize)? {
-                Target::Ignored if !stands_alone(report) => {}
-                Target::Ignored | Target::Split => return None,
-                Target::Trace(place) => {
-                    self.growing[place].append(
-                        Rc::make_mut(&mut self.traces[place]),
-                        context,
-                        event,
-                    )?;
-                }
-            }
-        }
-        Some(())
-    }
-}
-
-impl Growing {
-    /// Fills a trace with the events of one run.
-    fn build(
-        trace: &mut Trace,
-        context: Context<'_>,
-        builder: Builder,
-        speakers: Rc<Speakers>,
-        events: &mut [Event],
-    ) -> Self {
-        let reader = context.reader;
-        let ahead = clocks::ahead(events, &reader.reports);
-        if !ahead.is_empty() {
-            for event in events.iter_mut() {
-                event.time -= event.server.and_then(|server| ahead.get(&server)).unwrap_or(&0);
-            }
-            sort(events);
-        }
-
-        trace.ahead = ahead
-            .iter()
-            .filter_map(|(server, by)| Some((builder.roster.id(*server)?, *by)))
-            .collect();
-        let first = events.first().map_or(0, |event| event.time);
-        let start = if (0..=LATE).contains(&first) { 0 } else { first };
-        trace.history = messages(reader, events, &builder.roster, start);
-        trace.counts.messages = trace.history.flights().count();
-        trace.order.reserve(events.len());
-
-        let mut growing = Self { builder, speakers, ahead, start };
-        for event in events {
-            let (report, naming) = growing.speakers.settle(&reader.reports[event.place as usize]);
-            let event = Event { time: event.time - start, ..*event };
-            growing.builder.add_report(trace, context, (&report, &event, naming));
-        }
-        growing
+        events.into_iter().all(|event| self.try_append(context, event))
     }
 
-    /// Appends an event, unless it names a new server, is out of order or may start another run.
-    fn append(&mut self, trace: &mut Trace, context: Context<'_>, event: Event) -> Option<()> {
+    /// Passes an event to the trace of its cluster. Returns false if that takes a full assembly.
+    fn try_append(&mut self, context: Context<'_>, event: Event) -> bool {
         let report = &context.reader.reports[event.place as usize];
-        let roster = &self.builder.roster;
-        let is_known = self.speakers.knows(report);
-        let (report, naming) = self.speakers.settle(report);
-
-        let id = report
-            .server
-            .and_then(|server| roster.id(server).filter(|id| roster.name(*id).is_some()));
-        let last = id.and_then(|id| trace.life(id).last()).map(|moment| moment.state.term);
-        let falls = report.own_term().is_some_and(|term| last.is_none_or(|last| term < last));
-
-        let ahead = report.server.and_then(|server| self.ahead.get(&server)).unwrap_or(&0);
-        let time = event.time - ahead - self.start;
-        let end = trace.end().0 as i64;
-
-        let is_new = report.server.is_some() && id.is_none()
-            || report.vote.flatten().is_some_and(|candidate| !roster.knows(candidate));
-        let may_start_run = runs::is_election(&report)
-            && report.own_term().is_some_and(|term| term <= runs::first_term(&report));
-        if !is_known || is_new || may_start_run || id.is_some() && falls || time < end - LAG {
-            return None;
-        }
-
-        let event = Event { time: time.max(end), server: report.server, ..event };
-        self.builder.add_report(trace, context, (&report, &event, naming));
-        Some(())
-    }
-}
-
-/// Returns a history with the messages of these events.
-fn messages(reader: &Reader, events: &[Event], roster: &Roster, start: i64) -> History {
-    let mut sent: Vec<(Time, &Message)> = Vec::new();
-    // Most logs have no messages, and a million lookups would take time.
-    if !reader.messages.is_empty() {
-        for event in events {
-            let time = Time((event.time - start) as u64);
-            sent.extend(reader.messages_of(event.place).iter().map(|message| (time, message)));
+        match self.targets.get(report.cluster as usize) {
+            None | Some(Target::Split) => false,
+            Some(Target::Ignored) => !stands_alone(report),
+            Some(&Target::Trace(position)) => {
+                let trace = Rc::make_mut(&mut self.traces[position]);
+                self.appenders[position].try_append(trace, context, event)
+            }
         }
     }
-
-    let of_written = |written| match written {
-        Written::Seconds(stamp) => {
-            u64::try_from(stamp.microseconds(Unit::Seconds) - start).ok().map(Time)
-        }
-        Written::Number(_) | Written::Again(..) => None,
-    };
-    History::of(Vec::new(), Vec::new(), flights(&sent, roster, of_written))
 }

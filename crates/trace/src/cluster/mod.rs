@@ -4,6 +4,7 @@
 //! server and time of each event. `builder` then computes the states, with `proof`, `check` and `doubt` for
 //! the verdicts, and `leaders` and `outage` for the diagnosis.
 
+mod appender;
 pub(crate) mod assembly;
 mod builder;
 pub(crate) mod check;

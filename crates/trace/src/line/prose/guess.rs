@@ -24,8 +24,8 @@ impl Pattern {
         }
 
         let standing = event.standing.or(if event.asks { Some(RoleKind::Candidate) } else { None });
-        let names_role = |place: &usize| {
-            standing.is_some() && field::role_word(sentence.text(*place)) == standing
+        let names_role = |index: &usize| {
+            standing.is_some() && field::role_word(sentence.text(*index)) == standing
         };
         let role = (0..sentence.words.len()).rfind(names_role);
 
@@ -43,31 +43,31 @@ impl Pattern {
             return None;
         }
 
-        let has_value = |place: &usize| {
-            Some(*place) == role || placeholder(&event, sentence.text(*place)).is_some()
+        let has_value = |index: &usize| {
+            Some(*index) == role || placeholder(&event, sentence.text(*index)).is_some()
         };
         // Without a word for it, the event may be anywhere in the sentence.
         let is_whole = !constants.is_empty() || event.subject.is_none() || is_hearsay;
         let first = (0..sentence.words.len()).find(has_value).unwrap_or(0);
         let first = if event.subject.is_none() { sentence.clause(first) } else { first };
-        let last = (0..sentence.words.len()).rfind(|place| is_whole || has_value(place))?;
+        let last = (0..sentence.words.len()).rfind(|index| is_whole || has_value(index))?;
 
         // A role in brackets differs from line to line.
-        let is_tag = |place: usize| {
-            field::role_word(sentence.text(place)).is_some()
-                && sentence.gap(place + 1).starts_with(']')
+        let is_tag = |index: usize| {
+            field::role_word(sentence.text(index)).is_some()
+                && sentence.gap(index + 1).starts_with(']')
         };
 
         let mut text = String::from(if sentence.gap(first).ends_with('[') { "[" } else { "" });
-        for (place, word) in sentence.words.iter().enumerate().take(last + 1).skip(first) {
-            if first < place {
-                let before = sentence.text(place - 1);
+        for (index, word) in sentence.words.iter().enumerate().take(last + 1).skip(first) {
+            if first < index {
+                let before = sentence.text(index - 1);
                 text += &between(line, before, word.text);
             }
             text += &match placeholder(&event, word.text) {
                 Some(placeholder) => placeholder,
-                None if Some(place) == role => "{role}".into(),
-                None if has_digit(word.text) || is_tag(place) => "{_}".into(),
+                None if Some(index) == role => "{role}".into(),
+                None if has_digit(word.text) || is_tag(index) => "{_}".into(),
                 None => word.text.into(),
             };
         }

@@ -18,48 +18,53 @@ impl<'a> Sentence<'a> {
     pub(super) fn stopped(&self) -> Option<usize> {
         // A reason may follow: `S1 crashed: out of memory`.
         let has_reason =
-            |place: &usize| self.is(*place, "crashed") && self.gap(place + 1).contains([':', '(']);
+            |index: &usize| self.is(*index, "crashed") && self.gap(index + 1).contains([':', '(']);
         let last = (0..self.words.len()).find(has_reason).or(self.words.len().checked_sub(1))?;
-        let name = (0..=last).rev().find(|place| self.is_name(*place))?;
+        let name = (0..=last).rev().find(|index| self.is_name(*index))?;
 
         // The sentence starts before `node 1` and `leader S1`.
-        let is_noun = |place: &usize| self.is(*place, SERVERS) || self.is(*place, "leader");
-        let before = (0..name).rev().find(|place| !is_noun(place));
+        let is_noun = |index: &usize| self.is(*index, SERVERS) || self.is(*index, "leader");
+        let before = (0..name).rev().find(|index| !is_noun(index));
         let is_said = if name == last {
             before.is_some_and(|verb| self.is(verb, "killing killed crashing"))
         } else {
             let shuts_down = self.is(last, "down") && self.is(last - 1, "shut shuts shutting");
             (shuts_down || self.is(last, "crashed crashes died killed stopped"))
                 && (name + 1..last)
-                    .all(|place| self.is(place, "has is was been shut shuts shutting"))
+                    .all(|index| self.is(index, "has is was been shut shuts shutting"))
                 && before.is_none_or(|word| {
                     !self.gap(word + 1).trim().is_empty() || self.is(word, LEVELS)
                 })
         };
 
         let is_only =
-            !(0..name).any(|place| self.is_name(place) && self.text(place) != self.text(name));
-        (is_said && is_only && !self.is_denied(name)).then_some(name)
+            !(0..name).any(|index| self.is_name(index) && self.text(index) != self.text(name));
+        (is_said && is_only && !self.is_negated(name)).then_some(name)
     }
 
     /// True if the word is the `down` of `stepping down`.
-    pub(super) fn is_step_down(&self, place: usize) -> bool {
-        self.is(place, "down") && self.is(place.wrapping_sub(1), "steps stepped stepping")
+    pub(super) fn is_step_down(&self, index: usize) -> bool {
+        self.is(index, "down") && self.is(index.wrapping_sub(1), "steps stepped stepping")
     }
 
     /// The event of `S1 steps down`. Its term may be the old or the new one, so it has none.
     pub(super) fn step_down(&self) -> Option<Event<'a>> {
         let count = self.words.len();
-        let down = (0..count).find(|place| self.is_step_down(*place) && !self.is_denied(*place))?;
-        Some(Event { standing: Some(RoleKind::Follower), term: None, ..self.about(down - 1, down) })
+        let down =
+            (0..count).find(|index| self.is_step_down(*index) && !self.is_negated(*index))?;
+        Some(Event {
+            standing: Some(RoleKind::Follower),
+            term: None,
+            ..self.subject_and_term(down - 1, down)
+        })
     }
 
     /// The event of `S1 started as follower`, `starting node 1 on port 8001` or `[S1] server initialized`.
     pub(super) fn start(&self) -> Option<Event<'a>> {
         let count = self.words.len();
-        let verb = (0..count).find(|place| self.is(*place, STARTS))?;
-        let is_server = |place: usize| {
-            self.is_name(place) || self.is(place, SERVERS) || self.is_number_of(place)
+        let verb = (0..count).find(|index| self.is(*index, STARTS))?;
+        let is_server = |index: usize| {
+            self.is_name(index) || self.is(index, SERVERS) || self.is_number_of(index)
         };
 
         // `cache initialized` and `starting compaction` are about a part of the server.
@@ -67,15 +72,15 @@ impl<'a> Sentence<'a> {
             || !self.gap(verb).trim().is_empty()
             || is_server(verb - 1)
             || self.is(verb - 1, LEVELS);
-        let rest = (verb + 1..count).find(|place| !is_server(*place));
+        let rest = (verb + 1..count).find(|index| !is_server(*index));
         let is_whole = rest
-            .is_none_or(|place| self.is(place, AFTER_START) || !self.gap(place).trim().is_empty());
-        if !has_subject || !is_whole || self.is_denied(verb) || self.has(0..count, NOT_PROCESS) {
+            .is_none_or(|index| self.is(index, AFTER_START) || !self.gap(index).trim().is_empty());
+        if !has_subject || !is_whole || self.is_negated(verb) || self.has(0..count, NOT_PROCESS) {
             return None;
         }
 
-        let object = (verb + 1..rest.unwrap_or(count)).find(|place| !self.is(*place, SERVERS));
-        let mut event = self.about(verb, verb);
+        let object = (verb + 1..rest.unwrap_or(count)).find(|index| !self.is(*index, SERVERS));
+        let mut event = self.subject_and_term(verb, verb);
         if let Some(name) = object
             && (event.subject.is_none() || event.is_word)
         {

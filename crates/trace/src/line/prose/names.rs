@@ -9,33 +9,33 @@ use crate::text::words::{has_digit, is_number};
 
 impl Sentence<'_> {
     /// True if the word at this place names a server: `node 3`, `S3`, `10.0.0.1:8300`.
-    pub(super) fn is_name(&self, place: usize) -> bool {
-        let word = self.text(place);
+    pub(super) fn is_name(&self, index: usize) -> bool {
+        let word = self.text(index);
         if !has_digit(word) {
             return false;
         }
 
         // `akka://system-0/user/member-9` names an actor by its last part. `[neo4j/0a1b2c3d]` is a database.
-        let is_inner = self.gap(place) == "://" && self.gap(place + 1) == "/";
-        let first = (0..=place).rev().find(|place| self.gap(*place) != "/").unwrap_or(0);
-        let ends_address = self.gap(first) == "://" && self.gap(place + 1) != "/";
-        if is_inner || self.gap(place) == "/" && !ends_address {
+        let is_inner = self.gap(index) == "://" && self.gap(index + 1) == "/";
+        let first = (0..=index).rev().find(|index| self.gap(*index) != "/").unwrap_or(0);
+        let ends_address = self.gap(first) == "://" && self.gap(index + 1) != "/";
+        if is_inner || self.gap(index) == "/" && !ends_address {
             return false;
         }
 
         // `<0.602.0>` is a process of Erlang.
-        if self.gap(place).ends_with('<') && self.gap(place + 1).starts_with('>') {
+        if self.gap(index).ends_with('<') && self.gap(index + 1).starts_with('>') {
             return false;
         }
-        if self.is_thread(place) {
+        if self.is_thread(index) {
             return false;
         }
 
-        let is_joint = place > 0 && is_joint(self.gap(place));
-        if is_joint && self.is(place - 1, SERVERS) {
+        let is_joint = index > 0 && is_joint(self.gap(index));
+        if is_joint && self.is(index - 1, SERVERS) {
             return true;
         }
-        if is_joint && self.is(place - 1, OTHERS)
+        if is_joint && self.is(index - 1, OTHERS)
             || is_source(word)
             || is_unit(word)
             || is_measure(word)
@@ -52,18 +52,18 @@ impl Sentence<'_> {
 
     /// True if the word stands where Java's loggers print the thread, and does not mention a server:
     /// `[main-2] INFO Logger - `, `INFO [main-2] Logger - ` or `--- [main-2]`.
-    fn is_thread(&self, place: usize) -> bool {
-        let before = self.gap(place);
-        let after = self.gap(place + 1);
+    fn is_thread(&self, index: usize) -> bool {
+        let before = self.gap(index);
+        let after = self.gap(index + 1);
         if !before.trim_end().ends_with('[') || !after.starts_with(']') {
             return false;
         }
 
-        let ends_logger = |place: usize| self.gap(place).contains(" - ");
+        let ends_logger = |index: usize| self.gap(index).contains(" - ");
         let is_layout = before.contains("---")
-            || self.is(place + 1, LEVELS) && (ends_logger(place + 3) || ends_logger(place + 4))
-            || place > 0 && self.is(place - 1, LEVELS) && ends_logger(place + 2);
-        let mut parts = self.text(place).split(|character: char| !character.is_ascii_alphabetic());
+            || self.is(index + 1, LEVELS) && (ends_logger(index + 3) || ends_logger(index + 4))
+            || index > 0 && self.is(index - 1, LEVELS) && ends_logger(index + 2);
+        let mut parts = self.text(index).split(|character: char| !character.is_ascii_alphabetic());
         is_layout && !parts.any(|part| is_in(part, SERVERS) || is_in(part, "s n"))
     }
 
@@ -73,13 +73,13 @@ impl Sentence<'_> {
         const AUXILIARY: &str =
             "has have had is am was been just now successfully finally i we from state role";
         const BEFORE: &str = "and so then info warn warning debug trace notice error";
-        let starts_clause = |place: usize| place == 0 || !self.gap(place).trim().is_empty();
+        let starts_clause = |index: usize| index == 0 || !self.gap(index).trim().is_empty();
 
         let first = (0..=verb)
             .rev()
-            .find(|place| {
-                starts_clause(*place)
-                    || !self.is(place - 1, AUXILIARY) && !self.is(place - 1, CHANGES)
+            .find(|index| {
+                starts_clause(*index)
+                    || !self.is(index - 1, AUXILIARY) && !self.is(index - 1, CHANGES)
             })
             .unwrap_or(0);
         if starts_clause(first) {
@@ -93,19 +93,19 @@ impl Sentence<'_> {
     }
 
     /// True if the number before a verb is a server's: `1 became leader`, `[1] became leader`.
-    pub(super) fn is_number_of(&self, place: usize) -> bool {
-        let is_alone = self.gap(place).ends_with('[') && self.gap(place + 1).starts_with(']');
-        let begins = place == 0 || self.is(place - 1, LEVELS);
-        is_number(self.text(place)) && (begins || is_alone)
+    pub(super) fn is_number_of(&self, index: usize) -> bool {
+        let is_alone = self.gap(index).ends_with('[') && self.gap(index + 1).starts_with(']');
+        let begins = index == 0 || self.is(index - 1, LEVELS);
+        is_number(self.text(index)) && (begins || is_alone)
     }
 
     /// True if the word is a small number after a noun that is not in the vocabulary, or after a topic: `box 2`, `ELEC 2`.
-    pub(super) fn follows_noun(&self, place: usize) -> bool {
-        let number = self.text(place);
-        let noun = place.wrapping_sub(1);
+    pub(super) fn follows_noun(&self, index: usize) -> bool {
+        let number = self.text(index);
+        let noun = index.wrapping_sub(1);
         is_number(number)
             && number.len() <= 2
-            && self.gap(place) == " "
+            && self.gap(index) == " "
             && self.text(noun).len() > 2
             && (self.is_plain_name(noun)
                 || self.text(noun).bytes().all(|byte| byte.is_ascii_uppercase()))
@@ -113,9 +113,9 @@ impl Sentence<'_> {
     }
 
     /// True if the word is a small number with a label at the start of the line: `Index:2, …`.
-    pub(super) fn is_labelled(&self, place: usize) -> bool {
+    pub(super) fn is_labelled(&self, index: usize) -> bool {
         const COUNTERS: &str = "t term epoch time tick thread goroutine line level step round";
-        place == 1
+        index == 1
             && is_number(self.text(1))
             && self.text(1).len() <= 2
             && matches!(self.gap(1).trim(), ":" | "=" | "#")
@@ -123,32 +123,32 @@ impl Sentence<'_> {
     }
 
     /// True if the number is the server's in a line such as `[0][L][T3] sends heartbeats`.
-    pub(super) fn is_column(&self, place: usize) -> bool {
-        place == 0 && self.is_word_in_brackets(0) && self.tagged_term().is_some()
+    pub(super) fn is_column(&self, index: usize) -> bool {
+        index == 0 && self.is_word_in_brackets(0) && self.tagged_term().is_some()
     }
 
     /// True if the word is the value of a field that names the server: `id: 1`, `node=n3`.
-    pub(super) fn is_field(&self, place: usize) -> bool {
-        place > 0
-            && matches!(self.gap(place).trim(), "=" | ":" | "=\"")
-            && self.is(place - 1, FIELDS)
+    pub(super) fn is_field(&self, index: usize) -> bool {
+        index > 0
+            && matches!(self.gap(index).trim(), "=" | ":" | "=\"")
+            && self.is(index - 1, FIELDS)
     }
 
     /// True if the word before a verb can be a name without a number: `alice became leader`.
-    pub(super) fn is_person(&self, place: usize) -> bool {
-        let begins = place == 0 || self.gap(place).contains(['[', ']', ':', '|', '>']);
-        begins && self.is_plain_name(place)
+    pub(super) fn is_person(&self, index: usize) -> bool {
+        let begins = index == 0 || self.gap(index).contains(['[', ']', ':', '|', '>']);
+        begins && self.is_plain_name(index)
     }
 
     /// True if the word stands alone in brackets, and can be a name: `[alice]`, `[0]`.
-    pub(super) fn is_word_in_brackets(&self, place: usize) -> bool {
-        let is_alone = self.gap(place).ends_with('[') && self.gap(place + 1).starts_with(']');
-        is_alone && (self.is_plain_name(place) || is_number(self.text(place)))
+    pub(super) fn is_word_in_brackets(&self, index: usize) -> bool {
+        let is_alone = self.gap(index).ends_with('[') && self.gap(index + 1).starts_with(']');
+        is_alone && (self.is_plain_name(index) || is_number(self.text(index)))
     }
 
     /// True if the word can be a name although it has no digit: `alice`, `A`.
-    pub(super) fn is_plain_name(&self, place: usize) -> bool {
-        let word = self.text(place);
+    pub(super) fn is_plain_name(&self, index: usize) -> bool {
+        let word = self.text(index);
         // `RaftNode` is a class, `raft.server` a module, `LEAD` a topic.
         let mut letters = word.chars().skip(1);
         let is_lower = letters.clone().all(|letter| !letter.is_uppercase());
@@ -159,7 +159,7 @@ impl Sentence<'_> {
 
         is_word
             && (is_letter
-                || ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|list| self.is(place, list)))
+                || ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|list| self.is(index, list)))
             && !word.contains(['.', ':'])
             && !has_digit(word)
     }

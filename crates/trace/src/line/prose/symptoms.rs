@@ -22,27 +22,32 @@ impl<'a> Sentence<'a> {
     pub(super) fn peer_symptom(&self) -> Option<Event<'a>> {
         let count = self.words.len();
         let (start, symptom, peer) =
-            (0..count).find_map(|place| self.refusal(place).or_else(|| self.failure(place)))?;
+            (0..count).find_map(|index| self.refusal(index).or_else(|| self.failure(index)))?;
         let is_server = self.is(peer - 1, SERVERS) || self.has(start..peer, MESSAGES);
 
         let leader = (peer..count)
-            .find(|place| self.is(*place, "leader"))
-            .and_then(|place| self.name_after(place));
+            .find(|index| self.is(*index, "leader"))
+            .and_then(|index| self.name_after(index));
         let leader =
-            if symptom.shows_leader() { leader.map(|place| self.text(place)) } else { None };
+            if symptom.shows_leader() { leader.map(|index| self.text(index)) } else { None };
         let peer_symptom = Some(PeerSymptom { symptom, peer: self.text(peer), leader, is_server });
 
-        let event = Event { peer_symptom, term: None, is_state: true, ..self.about(start, count) };
+        let event = Event {
+            peer_symptom,
+            term: None,
+            is_state: true,
+            ..self.subject_and_term(start, count)
+        };
         let is_fact = !self.has(self.clause(start)..start, "will would should may if no never");
         (is_fact && event.speaker.is_none()).then_some(event)
     }
 
     /// The place of the name that follows this word, alone or after a noun such as `node`.
     fn name_after(&self, word: usize) -> Option<usize> {
-        let place = word + 1 + usize::from(self.is(word + 1, SERVERS));
-        let is_alone = !self.gap(place + 1).trim().is_empty() || self.text(place + 1).is_empty();
-        let is_named = self.is_name(place) || is_number(self.text(place)) && is_alone;
-        if is_named { Some(place) } else { None }
+        let index = word + 1 + usize::from(self.is(word + 1, SERVERS));
+        let is_alone = !self.gap(index + 1).trim().is_empty() || self.text(index + 1).is_empty();
+        let is_named = self.is_name(index) || is_number(self.text(index)) && is_alone;
+        if is_named { Some(index) } else { None }
     }
 
     /// The first word, the symptom and the peer of `denied vote to S3` or `vote denied by S3`.
@@ -57,8 +62,8 @@ impl<'a> Sentence<'a> {
             return Some((before, Symptom::Denied, self.name_after(verb + 1)?));
         }
 
-        let vote = (verb + 1..verb + 3).find(|place| self.is(*place, VOTES))?;
-        let link = (vote + 1..vote + 3).find(|place| self.is(*place, "to for from"))?;
+        let vote = (verb + 1..verb + 3).find(|index| self.is(*index, VOTES))?;
+        let link = (vote + 1..vote + 3).find(|index| self.is(*index, "to for from"))?;
         let peer = self.name_after(link)?;
         if self.is(before, "received got") {
             return Some((before, Symptom::Denied, peer));
@@ -87,9 +92,9 @@ impl<'a> Sentence<'a> {
         {
             word + 2
         } else if self.is(word, "cannot error") && self.text(word) != "ERROR" {
-            Some(word + 1).filter(|place| self.gap(*place) == " ")?
+            Some(word + 1).filter(|index| self.gap(*index) == " ")?
         } else if self.is(word, MESSAGES) || self.is(word, "rpc") {
-            let is_link = |place: &usize| self.is(*place, "to") || is_arrow(self.gap(place + 1));
+            let is_link = |index: &usize| self.is(*index, "to") || is_arrow(self.gap(index + 1));
             let peer = self.name_after((word..word + 3).find(is_link)?)?;
             let fails = self.is(peer + 1, "failed timed")
                 && self.has(peer + 1..self.words.len(), CONNECTION_ERRORS);
@@ -101,7 +106,7 @@ impl<'a> Sentence<'a> {
         let link = if self.is(verb, "reach contact dial") {
             verb
         } else {
-            (verb + 1..verb + 5).find(|place| self.is(*place, "to on"))?
+            (verb + 1..verb + 5).find(|index| self.is(*index, "to on"))?
         };
         if !self.is(verb, CONNECTS) {
             return None;

@@ -1,0 +1,170 @@
+//! Sentences about an election: its start, its votes and its winner.
+
+use super::Sentence;
+use super::event::Event;
+use super::roles::RoleMention;
+use super::vocabulary::{FOR, REFUSES, SERVERS, is_in};
+use crate::text::words::is_number;
+use core::ops::Range;
+
+impl<'a> Sentence<'a> {
+    /// The event of a vote, a leader, a role or an election's start, in this order of precedence.
+    pub(super) fn election_event(&self) -> Option<Event<'a>> {
+        let is_pre_vote = self.words.iter().any(|word| denotes_pre_vote(word.text));
+        let mention = self.main_role(is_pre_vote);
+
+        if !is_pre_vote
+            && mention.is_none_or(|mention| mention.is_tag)
+            && let Some((verb, candidate)) = self.vote()
+        {
+            let standing = mention.map(|mention| mention.role);
+            let event = self.subject_and_term(verb, candidate);
+            // The term in the line's prefix may predate the vote.
+            let term = event.term.filter(|term| Some(*term) != self.tagged_term());
+            return Some(Event { vote: Some(self.text(candidate)), standing, term, ..event });
+        }
+
+        if let Some(leader) = self.leader() {
+            let event = self.subject_and_term(leader.start, leader.end);
+            return Some(Event { leader: Some(self.text(leader.end)), ..event });
+        }
+        if let Some(mention) = mention {
+            return Some(self.role_event(mention, is_pre_vote));
+        }
+
+        if is_pre_vote {
+            return None;
+        }
+        if let Some(verb) = self.asks() {
+            return Some(Event { asks: true, ..self.subject_and_term(verb, verb) });
+        }
+        if let Some(verb) = self.begins() {
+            return Some(Event { begins: true, ..self.subject_and_term(verb, verb) });
+        }
+        self.commit_mention()
+    }
+
+    fn role_event(&self, mention: RoleMention, is_pre_vote: bool) -> Event<'a> {
+        let event = self.subject_and_term(mention.from, mention.to);
+        let asks = mention.is_tag && !is_pre_vote && self.asks().is_some();
+
+        // `I am leader in term 2` cannot be about another server.
+        let is_first_person = self.is(mention.from, "am") && event.term.is_some();
+        // Anything may follow a tag, such as the term of a message.
+        let term = if mention.is_tag && !asks { self.tagged_term() } else { event.term };
+
+        Event {
+            standing: Some(mention.role),
+            is_state: mention.is_state && !is_first_person,
+            term,
+            is_loose: event.is_loose && !mention.is_tag,
+            asks,
+            described: self.described(mention),
+            ..event
+        }
+    }
+
+    /// The event of `leader commit 5`. A follower may print this too, so it states no role.
+    fn commit_mention(&self) -> Option<Event<'a>> {
+        let leader = (0..self.words.len()).find(|index| {
+            self.is(*index, "leader")
+                && self.has(index + 1..index + 4, "commit committed commitindex commit_index")
+        })?;
+
+        let event = self.subject_and_term(leader, leader);
+        if self.is_negated(leader + 2) || event.is_word {
+            return None;
+        }
+        Some(Event { is_mention: true, ..event })
+    }
+
+    /// The indexes of a granted vote's verb and of its candidate.
+    fn vote(&self) -> Option<(usize, usize)> {
+        let count = self.words.len();
+        if self.has(0..count, "no not false already request response")
+            || self.has(0..count, REFUSES)
+        {
+            return None;
+        }
+
+        (0..count)
+            .filter(|index| {
+                self.is(*index, "vote votes voted voting grants granted granting cast yes")
+            })
+            .find_map(|verb| Some((verb, self.candidate_after(verb)?)))
+    }
+
+    fn candidate_after(&self, verb: usize) -> Option<usize> {
+        // `A` is a server, and `a` is an article.
+        let object = (verb + 1..self.words.len())
+            .find(|index| !self.is(*index, FOR) || self.text(*index) == "A")?;
+
+        let is_received = verb > 0 && self.is(verb - 1, "received got has gets a");
+        let is_question = (object..=object + 1).any(|index| self.gap(index).contains('?'));
+        if is_received || is_question || self.is_negated(verb) {
+            return None;
+        }
+
+        // The less the object looks like a server, the more context it needs.
+        let has_preposition = self.is(object - 1, "for to");
+        let has_voter = (0..verb).any(|index| self.is_name(index) || self.is_person(index));
+        let is_numeric = is_number(self.text(object));
+        if self.is_name(object) || is_numeric && self.is(object - 1, SERVERS) {
+            return if has_preposition || has_voter { Some(object) } else { None };
+        }
+
+        // `votes for alice` and `votes for 2`, but not `votes for itself`.
+        let is_person =
+            has_voter && self.is_plain_name(object) && !self.is(object, "itself myself term");
+        let is_id = is_numeric && !self.is(object + 1, "votes of");
+        if has_preposition && (is_person || is_id) { Some(object) } else { None }
+    }
+
+    /// `elected leader S1`, `leader changed to S1`: the words that say it, up to the name.
+    fn leader(&self) -> Option<Range<usize>> {
+        let count = self.words.len();
+        let index = (0..count).find(|index| self.is(*index, "leader"))?;
+        let name = (index + 1..count)
+            .find(|index| !self.is(*index, FOR) && !self.is(*index, "is now changed at"))?;
+
+        let is_new = self
+            .has(index.saturating_sub(2)..index, "new elected found discovered follows following");
+        let is_stated = self.is(index + 1, "is changed now");
+        let is_name =
+            self.is_name(name) || is_number(self.text(name)) && self.is(name - 1, SERVERS);
+        let is_near =
+            !(index + 1..=name).any(|index| self.gap(index).contains([',', ';', ')', '{']));
+        let names_leader = (is_new || is_stated) && is_name && is_near && !self.is_negated(index);
+        if names_leader { Some(index..name) } else { None }
+    }
+
+    /// The index of the verb with which the server asks for votes, or gets them.
+    fn asks(&self) -> Option<usize> {
+        const ASKS: &str = "ask asks asking request requests requesting requested solicit soliciting collecting \
+            broadcasting gathering";
+        const HAS: &str = "has have got received collected with gathered";
+        let vote = (0..self.words.len()).find(|index| self.is(*index, "vote votes"))?;
+        let verb = |index: &usize| {
+            self.is(*index, ASKS) || self.is(*index, HAS) && is_number(self.text(*index + 1))
+        };
+        let verb = (vote.saturating_sub(6)..vote).find(verb)?;
+        if self.is_negated(verb) { None } else { Some(verb) }
+    }
+
+    /// The index of the verb with which an election begins.
+    fn begins(&self) -> Option<usize> {
+        let is_timeout = |index: &usize| {
+            self.is(*index, "timed") && self.is(*index + 1, "out")
+                || self.is(*index, "timeout starts starting started")
+                    && self.has(index + 1..index + 4, "election")
+        };
+        (0..self.words.len()).find(is_timeout).filter(|index| !self.is_negated(*index))
+    }
+}
+
+/// True if the word denotes a pre-vote, a dry run or a poll.
+fn denotes_pre_vote(word: &str) -> bool {
+    let begins =
+        |with: &str| word.get(..with.len()).is_some_and(|start| start.eq_ignore_ascii_case(with));
+    begins("prevot") || begins("pre-") || begins("pre_") || is_in(word, "pre dry poll msgprevote")
+}
