@@ -14,7 +14,7 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen(typescript_custom_section)]
 const EVENTS: &str = r#"
-/** The events, each with the argument of its listeners. */
+/** Maps each event name to the type of its listener's argument. */
 export interface PlaygroundEvents {
     /** Fires for each record that `act`, `step` or `runUntil` produces. */
     record: RunRecord;
@@ -216,7 +216,7 @@ impl JsPlayground {
         Ok(result)
     }
 
-    /// Runs until a time in milliseconds. Stops earlier if `fact` holds, such as `S1 is leader`, or if a property is
+    /// Runs until a time in milliseconds. Stops early if the condition `fact` holds, such as `S1 is leader`, or if a property is
     /// violated. Returns true if the fact holds or, without a fact, if the time was reached.
     #[wasm_bindgen(js_name = runUntil)]
     pub fn run_until(&self, time: f64, fact: Option<String>) -> Result<bool, JsValue> {
@@ -288,7 +288,7 @@ impl JsPlayground {
         Ok(value)
     }
 
-    /// True if a fact holds now. The syntax is that of a scenario's expectations: `S1 is leader`, `S2 has x = 1`,
+    /// True if a condition holds now. Uses the syntax of a scenario's `expect` lines, such as `S1 is leader`, `S2 has x = 1`,
     /// `all logs equal`.
     pub fn holds(&self, fact: &str) -> Result<bool, JsError> {
         self.playground.borrow().holds(fact).map_err(js_error)

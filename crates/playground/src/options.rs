@@ -4,7 +4,7 @@ use scenario::{Language, Run, Scenario};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-/// The run to open: one of `scenario`, `link` and `lesson`, or else a new cluster that the other fields describe.
+/// The run to open. Set one of `scenario`, `link` or `lesson`; otherwise the other fields configure a new cluster.
 /// The default is a new cluster of five servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]

@@ -39,7 +39,7 @@ pub struct BranchInfo {
     pub current: bool,
 }
 
-/// The result of an expectation of the scenario.
+/// The result of one `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct Expectation {

@@ -10,7 +10,7 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct ServerSummary {
-    /// The name: `S1`.
+    /// The name, such as `S1`.
     pub id: String,
     /// The role: `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
     pub standing: &'static str,
@@ -33,7 +33,7 @@ pub struct ServerSummary {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct RunRecord {
-    /// The number, from 1.
+    /// The sequence number, starting at 1.
     pub number: u64,
     /// The time in milliseconds.
     pub time: f64,
@@ -46,21 +46,21 @@ pub struct RunRecord {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<&'static str>,
-    /// The message that was delivered, lost or held: `S1->S2 #3`.
+    /// The message that was delivered, lost or held, such as `S1->S2 #3`.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
-    /// The record in one sentence.
+    /// A one-sentence summary.
     pub headline: String,
     /// The server that handled the event.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub server: Option<String>,
-    /// The state of that server after its step, or of the server that the action was about.
+    /// The resulting state of `server`, or of the action's target.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<ServerSummary>,
-    /// The change of that server's log, if it changed. Only traces have it.
+    /// The change to the server's log, if any. Set only by `raft-lab trace`.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log: Option<LogChange>,
@@ -78,13 +78,13 @@ pub struct RunRecord {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Conclusion {
-    /// The name.
+    /// The rule's name.
     pub rule: &'static str,
-    /// The section of the paper or thesis that states it: `§5.4.1`.
+    /// The section of the paper or thesis that states it, such as `§5.4.1`.
     pub section: &'static str,
     /// The condition that made it fire.
     pub reason: String,
-    /// The consequence.
+    /// The rule's effect.
     pub consequence: String,
 }
 
@@ -93,7 +93,7 @@ pub struct Conclusion {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Passed {
-    /// The name: `S1->S2 #3`.
+    /// The name, such as `S1->S2 #3`.
     pub id: String,
     /// The kind: `heartbeat`, `entries`, `vote-request` and so on.
     pub kind: &'static str,
@@ -122,8 +122,8 @@ pub struct Told {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Broken {
-    /// The name: `election-safety`.
+    /// The name, such as `election-safety`.
     pub property: &'static str,
-    /// The violation in one sentence.
+    /// A one-sentence summary.
     pub sentence: String,
 }

@@ -18,7 +18,7 @@ pub struct ClusterState {
     pub record: u64,
     /// The digest of the run up to this moment. Equal runs have equal digests.
     pub digest: String,
-    /// The leader. If several servers believe that they lead, the one of the latest term.
+    /// The leader. If several servers claim leadership, this is the one with the highest term.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub leader: Option<String>,
@@ -39,11 +39,11 @@ pub struct ClusterState {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(hashmap_as_object))]
 pub struct ServerState {
-    /// The name: `S1`.
+    /// The name, such as `S1`.
     pub id: String,
     /// The role: `down`, `learner`, `follower`, `pre-candidate`, `candidate` or `leader`.
     pub standing: &'static str,
-    /// True if it is frozen.
+    /// True if the server is frozen (paused).
     pub frozen: bool,
     /// The current term.
     pub term: u64,
@@ -68,7 +68,7 @@ pub struct ServerState {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct MessageState {
-    /// The name: `S1->S2 #3`.
+    /// The name, such as `S1->S2 #3`.
     pub id: String,
     /// The sender.
     pub from: String,
@@ -78,11 +78,11 @@ pub struct MessageState {
     pub kind: &'static str,
     /// The sender's term.
     pub term: u64,
-    /// The time of sending, in milliseconds.
+    /// The send time in milliseconds.
     pub sent_at: f64,
     /// The arrival time in milliseconds, if it arrives.
     pub arrives_at: f64,
-    /// The message's fate: `arrives`, `lost`, or `waits` while it is queued.
+    /// The delivery status: `arrives`, `lost`, or `waits` while the message is queued.
     pub fate: &'static str,
 }
 
@@ -91,20 +91,20 @@ pub struct MessageState {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct RequestState {
-    /// The number, in the order of requests.
+    /// The request's sequence number.
     pub number: u64,
-    /// The client: `C1`.
+    /// The client, such as `C1`.
     pub client: String,
-    /// The server that it reached.
+    /// The server that received the request.
     pub server: String,
-    /// The operation: `put x 1`.
+    /// The operation, such as `put x 1`.
     pub asks: String,
-    /// The time of sending, in milliseconds.
+    /// The send time in milliseconds.
     pub asked_at: f64,
-    /// `pending`, `watching`, or how it ended: `acknowledged`, `read`, `failed`, `refused`, `unknown`,
-    /// `closed`.
+    /// The status: `pending`, `watching`, or one of the outcomes `acknowledged`, `read`, `failed`, `refused`,
+    /// `unknown` and `closed`.
     pub outcome: &'static str,
-    /// The time at which it ended, in milliseconds.
+    /// The completion time in milliseconds.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ended_at: Option<f64>,
