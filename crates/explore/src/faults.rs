@@ -40,7 +40,7 @@ pub enum Share {
     Never,
     /// A quarter as often as usual.
     Seldom,
-    /// As often as the rules that are off call for.
+    /// The default frequency, which depends on the disabled rules.
     #[default]
     Usual,
     /// Three times as often as usual, and also where no rule calls for it.

@@ -20,12 +20,13 @@
 //! no thread, and its work is counted in records: the same start finds the same run on every machine.
 //!
 //! The module `exhaustive` instead tries every order of events within bounds, and `combined` asks both
-//! searches one question.
+//! searches one question. Both are exported only through `internal`.
 //!
 //! # Layout
 //!
 //! `random` generates runs, `judge.rs` decides whether one fails, and `shrink` shortens it. `table`
-//! answers questions about a table of logs. For a user server the search also generates series of
+//! answers questions about a table with each server's log, and `linearizability.rs` checks the clients'
+//! history. For a user server the search also generates series of
 //! short terms (`random/schedule.rs`), and ends each run with a progress check (`random/probe.rs`,
 //! `liveness.rs`). The exhaustive search (`exhaustive/mod.rs` lists its layers) calls `Node::step`
 //! itself, and the simulator's checks through `Monitor`.
@@ -42,7 +43,7 @@
 //!   (`tests/exhaustive.rs`).
 //! - Without reductions, it counts the same states as stateright
 //!   (`crates/peers/tests/exhaustive.rs`).
-//! - A table is called possible, and an entry losable, only after a run on the core has shown it.
+//! - The answer that logs can occur, or that an entry can be lost, comes with a run that shows it.
 //!   The opposite answers agree with brute force on small tables, also with a leader, commit
 //!   indexes, unknown logs and servers that stay down (`tests/tables.rs`).
 //! - The linearizability checker agrees with an independent one

@@ -14,8 +14,9 @@
 //! assert!(scenario::check(&scenario).is_empty());
 //! ```
 //!
-//! [`parse`] and [`print`] undo each other, and so do [`link::encode`] and [`link::decode`].
-//! [`check`] runs a scenario and judges what it expects, [`trace`] tells what happened and why.
+//! [`parse`] and [`print`] are inverses, and so are [`link::encode`] and [`link::decode`].
+//! [`check`] runs a scenario and returns its failed expectations, and [`trace`] explains each event.
+//! [`open`] accepts any source of a run: a scenario, a link or the address of a lesson.
 //!
 //! # Layout
 //!

@@ -22,20 +22,28 @@
 //!
 //! # Layout
 //!
-//! Its folders, from the top layer down: `table` (whether initial logs can occur), `play`,
-//! `records`, `act`, `cluster`, `check`, `server` and `client`, `network` and `machine`,
-//! `settings`.
+//! Its folders, from the top layer down:
+//!
+//! - `table` decides whether initial logs can occur.
+//! - `play` runs scripts, and seeks in them.
+//! - `records` derives the history and the story of a run.
+//! - `act` defines the user's actions.
+//! - `cluster` has the world and its step.
+//! - `check` checks the safety properties.
+//! - `server` and `client` are the simulated processes.
+//! - `network` has the links, and `machine` the replicated state machine.
+//! - `settings` has the settings and the profiles.
 //!
 //! # Invariants
 //!
 //! - A script gives the same records in every build (`tests/parity.rs`, and
 //!   `web/tests/release/parity.test.mjs` for wasm).
 //! - Adding an action does not change unrelated random values (`an_added_act_draws_nothing_anew`).
-//! - The checks find each safety property violated exactly when an oracle does that reads
+//! - The check of each safety property agrees with an oracle that reads
 //!   only the servers' states (`tests/suite/second_judge.rs`).
 //! - With all rules enabled, random faults never violate a checked property
 //!   (`tests/suite/storms.rs`).
-//! - In manual mode (`cluster/manual.rs`) the queue is kept but not served, and each action
+//! - In manual mode (`cluster/manual.rs`) queued events wait for the user, and each action
 //!   advances the clock by one step, so notes and links address steps by time
 //!   (`crates/view/tests/suite/manual.rs`).
 //! - A forced recovery (`cluster/recovery.rs`) loses exactly the writes that

@@ -23,11 +23,14 @@
 //! if it contradicts no guess, and otherwise all clusters are assembled again. Server states are
 //! immutable and share their log prefixes, so seeking is immediate even in a million lines.
 //!
-//! `cluster/proof.rs` tracks the line that states each value, and `doubt.rs` the certainty of
-//! servers and runs. A check that needs an `Assumption` from either yields a warning. The diagnosis
-//! starts from `findings.rs`, which groups the symptoms that lines state, with or without roles.
-//! `outage.rs` adds the leaderless periods, and `status.rs` weighs all witnesses at the end of the
-//! log. `diagnosis` then ranks the causes, and lists the servers.
+//! `cluster/proof.rs` records the line that states each value, and `doubt.rs` whether a report's server
+//! or run was guessed. A check that depends on a guess (an `Assumption`) yields only a warning.
+//!
+//! The diagnosis starts from `findings.rs`, which groups the symptoms that lines state, with or without
+//! roles. `outage.rs` adds the leaderless periods, and `status.rs` combines the servers' last reports.
+//! `diagnosis` then ranks the causes, and lists the servers.
+//!
+//! The patterns of known products are in `formats`; `docs/own-log.md` explains their syntax.
 //!
 //! # Invariants
 //!
@@ -39,7 +42,7 @@
 //!   (`crates/lab/tests/suite/outages.rs`).
 //! - A log that is read while it grows gives the same result as one that is read at once
 //!   (`tests/suite/growing.rs`).
-//! - Every line is either parsed or listed with a reason (`no_text_makes_it_panic`).
+//! - Arbitrary text causes no panic (`no_text_makes_it_panic`).
 //! - Every format has a sample that is read differently without its patterns (`tests/samples`).
 //! - The reported leaders and outages match those of a real cluster (`crates/lab/tests/real.rs`).
 

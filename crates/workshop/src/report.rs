@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 pub struct Report {
     /// The run as a scenario; empty if the code could not be read.
     pub(crate) run: String,
-    /// The time in microseconds and the record up to which the page may play it.
+    /// The playback limit: a time in microseconds, and a record number.
     pub(crate) stop: (u64, u64),
     pub(crate) outcome: Outcome,
     pub(crate) blame: Blame,
@@ -40,7 +40,7 @@ pub(crate) enum Outcome {
     Passed,
     /// A property was violated in the last record.
     Violated,
-    /// The cluster makes no progress: the key of the text that says how.
+    /// The cluster makes no progress. Holds the explanation's translation key.
     Stuck(String),
     /// An error stopped a server: its kind, and the JavaScript engine's message.
     Error(String, String),

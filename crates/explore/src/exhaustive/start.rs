@@ -12,7 +12,7 @@ use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::internal::{Monitor, monitor, stay_down};
 use sim::{Act, DiskState, Property, Settings, Timeline};
 
-/// The most servers of a search.
+/// The maximum cluster size.
 pub(super) const MAX_SERVERS: usize = 9;
 
 /// The reason why a search cannot answer.
@@ -36,7 +36,7 @@ pub enum Obstacle {
     Edited,
     /// The cluster has more than nine servers.
     Servers,
-    /// A rule is off that decides events which the model does not have.
+    /// A disabled rule is not modelled.
     Rule(Rule),
     /// The property concerns clients or time.
     Property(Property),
@@ -44,7 +44,7 @@ pub enum Obstacle {
     Violated(Property),
     /// The initial logs cannot occur, so any violation may follow from them.
     ImpossibleStart,
-    /// An unknown initial log cannot be empty, but runs so, so no answer would be about the table.
+    /// The table requires an unknown log to have entries, but the simulator starts it empty.
     UnknownLogs,
     /// The run has no room for more actions.
     TooLong,

@@ -3,7 +3,7 @@
 use sim::internal::ActKind;
 use sim::{Act, ClientAct, ReadBy, Script, ServerAct, SettingAct, Settings};
 
-/// A missing feature. Those that void a verdict come first.
+/// A missing feature, ordered by priority: those that invalidate a verdict come first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Feature {
     Recovery,

@@ -24,7 +24,7 @@ impl Trail {
         Self::with_exception(code, script, record, field).map(|(trail, _)| trail)
     }
 
-    /// The same, with the line of that record's exception, or 0. QuickJS records positions mostly at
+    /// Like `of`, but also returns the line of that record's exception, or 0. QuickJS records positions mostly at
     /// calls, so the marks make its stack traces exact.
     pub(crate) fn with_exception(
         code: &str,
@@ -46,8 +46,8 @@ impl Trail {
             if number == record {
                 call("__watch", field)?;
             }
-            let faults = [run.step(&watched, Time::NEVER)?, plain.step(script, Time::NEVER)?];
-            if let [Some(fault), Some(_)] = faults.map(|record| record.followed.fault.as_ref()) {
+            let records = [run.step(&watched, Time::NEVER)?, plain.step(script, Time::NEVER)?];
+            if let [Some(fault), Some(_)] = records.map(|record| record.followed.fault.as_ref()) {
                 thrown_at = fault.line;
             } else if run.world().digest() != plain.world().digest() {
                 return None;
