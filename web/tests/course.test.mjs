@@ -218,6 +218,22 @@ test('Play keeps the height, the values and the key of a picture', async (t) => 
   }
 });
 
+test('the figure of a handler plays its own clip, at the height of its picture', async (t) => {
+  const articles = ['ko/up-to-date-log', 'en/clean-election', 'zh/old-entry', 'en/conflicting-logs'];
+  for (const [article, width] of sample(articles.flatMap((it) => [[it, 390], [it, 1440]]))) {
+    const { page } = await open(t, `course/${article}.html`, { width, pace: 8 });
+    const figure = page.locator('raft-playground[panels^=algorithm]');
+    const { height } = await figure.boundingBox();
+    await figure.getByRole('button').click();
+
+    const slider = figure.frameLocator('iframe').getByRole('slider');
+    const end = Number(await slider.getAttribute('aria-valuemax'));
+    await becomes(() => figure.evaluate((it) => it.state()), (it) => it.time >= end && !it.playing);
+    assert.ok(end - Number(await slider.getAttribute('aria-valuemin')) < 50, article);
+    assert.equal((await figure.boundingBox()).height, height, `${article} at ${width}`);
+  }
+});
+
 test('the first screen and Share link to the course, and a copy of the player does not', async (t) => {
   for (const [file, count] of [['', 1], ['index.htm', 0]]) {
     const watched = await openPage(here.browser, 'about:blank');
