@@ -10,6 +10,7 @@ use crate::syntax::value;
 use crate::syntax::words::Words;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use core::fmt;
 use raft::{NodeId, NodeSet};
 use sim::{FOLLOWER, LEADER, Property};
@@ -43,18 +44,34 @@ pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Aim, Pars
         words.choice(&[("down", ())], None)?;
         return Ok(Aim::Down(count));
     }
-    if let Some(property) = Property::ALL.iter().find(|property| words.take(property.id())) {
+
+    if let Some(property) = property(words)? {
         words.choice(&[("broken", ())], None)?;
-        return Ok(Aim::Broken(*property));
+        return Ok(Aim::Broken(property));
     }
     if let Some((key, value)) = committed(words)? {
         return Ok(Aim::Committed { key, value });
     }
+
     match expect::fact(words, servers) {
         Err(error) if value::server(first.text).is_none() => {
             Err(error.with_expected(phrase!("wants-aim")))
         }
         fact => fact.map(Aim::Fact),
+    }
+}
+
+/// Reads the id of a property. Any word before `broken` must be one, so a misspelt id gets its correction.
+fn property(words: &mut Words<'_>) -> Result<Option<Property>, ParseError> {
+    let ids: Vec<(&str, Property)> = Property::ALL.iter().map(|it| (it.id(), *it)).collect();
+    let mut ahead = words.clone();
+    match ahead.choice(&ids, None) {
+        Ok(property) => {
+            *words = ahead;
+            Ok(Some(property))
+        }
+        Err(error) if ahead.take("broken") && ahead.peek().is_none() => Err(error),
+        Err(_) => Ok(None),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::judge::attempt::Attempt;
 use crate::language::phrase::phrase;
+use crate::model::expect::SourceLine;
 use crate::model::puzzle::{Move, MoveKind, PuzzleLines};
 use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
@@ -57,13 +58,19 @@ impl Level {
 
 fn disabled_rule(scenario: &Scenario, lines: &PuzzleLines) -> Result<Rule, ParseError> {
     let disabled: Vec<Rule> = scenario.script.settings.raft.off.iter().collect();
-    let (line, found) = match disabled[..] {
-        _ if !scenario.program.is_empty() => (lines.moves_line, ParseError::quote("program")),
-        [rule] => return Ok(rule),
-        [] => (lines.moves_line, phrase!("found-none")),
-        [_, _, ..] => (lines.rules_line, phrase!("found-second")),
-    };
-    Err(ParseError::new(line.0, 1, phrase!("wants-one-rule"), found))
+    let error =
+        |line: SourceLine, found| ParseError::new(line.0, 1, phrase!("wants-one-rule"), found);
+    match disabled[..] {
+        _ if !scenario.program.is_empty() => {
+            Err(error(lines.moves_line, ParseError::quote("program")))
+        }
+        [rule] => Ok(rule),
+        [] => Err(error(lines.moves_line, phrase!("found-none"))),
+        [_, _, ..] => {
+            Err(error(lines.rules_line, phrase!("found-second"))
+                .with_hint(phrase!("hint-one-rule")))
+        }
+    }
 }
 
 fn all_moves(start: &Attempt, written: &[MoveKind]) -> Vec<Move> {
