@@ -4,7 +4,7 @@
 use crate::command::lab;
 use crate::outages::assert_says;
 use serde_json::Value;
-use sim::{ClientOperation, Command, Outcome, RequestStatus, Response, Run, Time};
+use sim::{ClientOperation, Command, Outcome, RequestStatus, Response, Run, Time, World};
 
 const TWO_SITES: &str = "profile etcd-real; site main S1 S2 S3; site backup S4 S5; rtt all 20ms";
 const THREE_SITES: &str = "profile etcd-real; site virginia S1 S2; site ohio S3 S4; site oregon S5; \
@@ -63,6 +63,21 @@ fn the_medians_of_three_deployments_are_those_worked_out_by_hand() {
     }
 }
 
+/// True if a write that was first sent between these times has ended without any acknowledged attempt.
+fn has_failed_write(world: &World, after: Time, before: Time) -> bool {
+    let acknowledged: Vec<_> = world
+        .ended_from(0)
+        .filter(|it| {
+            matches!(it.life, RequestStatus::Settled { outcome: Outcome::Acknowledged { .. }, .. })
+        })
+        .map(|it| it.again.unwrap_or(it.id))
+        .collect();
+
+    let mut first_attempts = world.ended_from(0).filter(|it| it.again.is_none());
+    first_attempts
+        .any(|it| it.asked_at > after && it.asked_at < before && !acknowledged.contains(&it.id))
+}
+
 /// Replays a run's link, and compares its numbers with the requests of that world.
 pub(crate) fn assert_replays(run: &Value) {
     let opened = scenario::open(run["link"].as_str().expect("a link").as_bytes()).expect("a run");
@@ -84,8 +99,9 @@ pub(crate) fn assert_replays(run: &Value) {
         let RequestStatus::Settled { at, outcome } = &request.life else { return None };
         let Outcome::Acknowledged { response, .. } = outcome else { return None };
         let sent = sent_at(request.again.unwrap_or(request.id))?;
-        // A late reply ends no outage while a later write waits too.
-        let may_end_it = at.since(sent).0 <= 500_000 || *at == world.now();
+        // A reply ends no outage while a later write waits too long, or in vain.
+        let is_timely = at.since(sent).0 <= 500_000;
+        let may_end_it = is_timely && !has_failed_write(world, sent, *at) || *at == world.now();
         let counts =
             key == "probe" && sent >= Time(fault) && may_end_it && *response != Response::NoSession;
         counts.then(|| (at.0 - fault, request.server.to_string()))
