@@ -6,6 +6,7 @@ use crate::judge::attempt::MAX_TURN_RECORDS;
 use crate::judge::solutions::Flaw;
 use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
+use crate::syntax::error::ParseError;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -50,9 +51,7 @@ impl Proof {
     }
 
     fn check(scenario: &Scenario, max_moves: usize) -> Result<Self, Flaw> {
-        let level = Level::new(scenario.clone());
-        let level =
-            Rc::new(level.map_err(|error| Flaw::new(error.line, error.expected, error.found))?);
+        let level = Rc::new(Level::new(scenario.clone()).map_err(invalid_level)?);
         check_idle_turns(&level)?;
         let solved = play_solution(&level)?;
         check_rule_matters(&level)?;
@@ -82,6 +81,14 @@ impl Proof {
             "par {par}; no sequence of up to {searched} moves wins, and longer ones were not tried"
         )
     }
+}
+
+fn invalid_level(error: ParseError) -> Flaw {
+    let found = match error.hint {
+        Some(hint) => format!("{}; {hint}", error.found),
+        None => error.found,
+    };
+    Flaw::new(error.line, error.expected, found)
 }
 
 fn check_idle_turns(level: &Level) -> Result<(), Flaw> {
