@@ -40,7 +40,7 @@ impl Node {
     /// Requests a snapshot after every `snapshot_every` applied entries.
     pub(crate) fn request_snapshot_if_due(&mut self, out: &mut impl Out) {
         let interval = u64::from(self.config.snapshot_every);
-        if 0 < interval && interval <= self.last_applied.0.saturating_sub(self.snapshot_requested.0)
+        if interval > 0 && self.last_applied.0.saturating_sub(self.snapshot_requested.0) >= interval
         {
             self.request_snapshot(out);
         }
@@ -111,6 +111,7 @@ impl Node {
         if !self.recognize_leader(leader, out) {
             return;
         }
+
         if last.index <= self.commit_index {
             out.fired(Fired::HasSnapshot { last });
         } else if let Some(bytes) = self.receive_chunk(leader, chunk, out) {
@@ -118,6 +119,7 @@ impl Node {
         } else {
             return;
         }
+
         if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
             following.incoming = None;
             following.record_match(last.index);
@@ -136,10 +138,12 @@ impl Node {
         let Chunk { about: SnapshotInfo { last, .. }, offset, data, done } = chunk;
         let Role::Follower(follower) = &mut self.role else { return None };
         let following = follower.following.as_mut()?;
+
         let partial = following.incoming.take().filter(|incoming| incoming.last == last);
         let mut bytes = partial.map_or(Vec::new(), |incoming| incoming.bytes);
+
         let wanted = bytes.len() as u64;
-        let too_long = Snapshot::LONGEST < wanted + data.len() as u64 || Index::MAX < last.index;
+        let too_long = wanted + data.len() as u64 > Snapshot::LONGEST || last.index > Index::MAX;
         if offset == wanted && !too_long {
             out.fired(Fired::TakesChunk { last, offset, done });
             bytes.extend_from_slice(data);
@@ -149,6 +153,7 @@ impl Node {
         } else {
             out.fired(Fired::RefusesChunk { last, offset, wanted });
         }
+
         let offset = bytes.len() as u64;
         following.incoming = Some(IncomingSnapshot { last, bytes });
         self.send(leader, Body::InstallSnapshotResponse { last, offset }, out);

@@ -57,12 +57,14 @@ impl Node {
         } else {
             other.map(|voted_for| Fired::VotedForAnother { candidate, voted_for })
         };
+
         if let Some(reason) = reason {
             out.fired(reason);
             let denial = Body::PaxosVoteResponse { granted: false, entries: Entries::None };
             self.send(candidate, denial, out);
             return;
         }
+
         out.fired(Fired::PromisesEntries { candidate, term, after: commit_index });
         self.durable.candidate_commit_index = commit_index;
         self.grant_vote(candidate, out);

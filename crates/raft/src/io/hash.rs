@@ -58,9 +58,10 @@ impl StableHash for Entries {
 impl StableHash for Message {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         let kind = self.body.kind();
-        let way = u64::from(self.from.number()) << 8;
-        sink(kind << 16 | way | u64::from(self.to.number()));
+        let sender = u64::from(self.from.number()) << 8;
+        sink(kind << 16 | sender | u64::from(self.to.number()));
         self.term.words(sink);
+
         match &self.body {
             Body::RequestVoteRequest { last, .. } | Body::PreVoteRequest { last } => {
                 last.words(sink);

@@ -84,7 +84,8 @@ impl<T> Chunked<T> {
     /// The number of leading elements for which `is_before` holds. It must hold for no element
     /// after one for which it does not.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
-        let (mut from, mut to) = (0, self.len);
+        let mut from = 0;
+        let mut to = self.len;
         while from < to {
             let middle = from.midpoint(to);
             if self.get(middle).is_some_and(&is_before) {

@@ -6,7 +6,7 @@ use crate::io::{Answer, Effect, Out};
 use crate::node::Node;
 use crate::node::progress::Progress;
 use crate::node::role::{CatchUp, Leader, Role};
-use crate::quorum::configuration::{Change, MemberChange};
+use crate::quorum::configuration::{Change, Configuration, MemberChange};
 use crate::rule::Fired;
 use crate::types::node_set::NodeSet;
 use crate::types::{NodeId, RequestId};
@@ -17,39 +17,49 @@ impl Node {
     pub(super) fn needs_catch_up(&self, change: &Change) -> Option<NodeId> {
         let Change::Simple(changes) = change else { return None };
         let [MemberChange::Voter(server)] = changes.as_slice() else { return None };
-        let new = !self.configurations.latest.is_voter(*server);
-        (new && 0 < self.config.catch_up_rounds).then_some(*server)
+        let is_new = !self.configurations.latest.is_voter(*server);
+        if is_new && self.config.catch_up_rounds > 0 { Some(*server) } else { None }
     }
 
+    /// Adds `server` as a learner, unless it is one, and starts its first round. The leader replies now only
+    /// if it refuses the request.
     pub(super) fn start_catch_up(
         &mut self,
         server: NodeId,
         request: RequestId,
         out: &mut impl Out,
     ) {
-        let is_busy = matches!(self.role, Role::Leader(Leader { catch_up: Some(_), .. }));
-        let is_learner = self.configurations.latest.learners.contains(server);
-        let change = Change::Simple(vec![MemberChange::Learner(server)]);
-        let learner = match self.validate_change(&change, out) {
-            Ok(_) if is_busy => Err(Fired::OneChangeAtATime { index: self.configurations.index }),
-            other => other,
-        };
-        match learner {
+        let with_learner = match self.validate_catch_up(server, out) {
+            Ok(configuration) => configuration,
             Err(reason) => {
                 out.fired(reason);
                 out.effect(Effect::Reply(request, Answer::Refused));
                 return;
             }
-            Ok(_) if is_learner => {}
-            Ok(configuration) => self.append_configuration(configuration, None, out),
+        };
+        if !self.configurations.latest.learners.contains(server) {
+            self.append_configuration(with_learner, None, out);
         }
+
         let target = self.log().last_index();
         let round_start = self.now;
-        let rounds = 0;
         out.fired(Fired::BeginsCatchUp { server, target });
-        if let Role::Leader(leader) = &mut self.role {
-            leader.catch_up = Some(CatchUp { server, request, rounds, target, round_start });
+        self.set_catch_up(Some(CatchUp { server, request, rounds: 0, target, round_start }));
+    }
+
+    /// The configuration with `server` as a learner, or the first rule that forbids its catch-up now.
+    fn validate_catch_up(
+        &self,
+        server: NodeId,
+        out: &mut impl Out,
+    ) -> Result<Configuration, Fired> {
+        let change = Change::Simple(vec![MemberChange::Learner(server)]);
+        let configuration = self.validate_change(&change, out)?;
+
+        if matches!(self.role, Role::Leader(Leader { catch_up: Some(_), .. })) {
+            return Err(Fired::OneChangeAtATime { index: self.configurations.index });
         }
+        Ok(configuration)
     }
 
     /// Ends a round of catching up if the new server has acknowledged it. "The replication of

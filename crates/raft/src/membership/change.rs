@@ -71,20 +71,24 @@ impl Node {
         let index = self.log().last_index().next();
         let term = self.current_term();
         out.fired(Fired::AppendsConfiguration { index, term });
+
         let before = self.configurations.latest;
         let Role::Leader(leader) = &mut self.role else { return };
         if let Some(id) = request {
             leader.proposals.push(index, id, 0);
         }
+
         // A new voter has had no time to respond to check-quorum (thesis §6.2).
         let added = configuration.voters.without(before.voters.or(before.outgoing));
         leader.recent_active = leader.recent_active.or(added);
+
         // A removed member stays a peer until the change is committed: it should learn of its removal.
         for id in configuration.members().iter().filter(|id| *id != self.id) {
             if let Err(position) = leader.peers.binary_search_by_key(&id, |peer| peer.id) {
                 leader.peers.insert(position, Progress::new(id, index));
             }
         }
+
         let payload = Payload::Configuration(Arc::new(configuration));
         self.append_as_leader(Entry { term, payload }, out);
     }

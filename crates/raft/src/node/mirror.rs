@@ -51,6 +51,7 @@ impl Node {
         if let Some((previous, entries)) = shown.log {
             self.mirror_log(previous, &entries);
         }
+
         self.role = match shown.acting {
             Acting::Follower(leader) => Role::Follower(Follower::of(leader)),
             Acting::Candidate(votes) => {
@@ -66,6 +67,7 @@ impl Node {
                 Role::Leader(Leader { peers, ..Leader::default() })
             }
         };
+
         self.commit_index = shown.commit_index;
         self.last_applied = shown.last_applied;
         self.durable = Durable::of(&self.persistent);

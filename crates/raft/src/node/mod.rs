@@ -136,7 +136,8 @@ impl Node {
 
     /// The other servers that vote.
     pub(crate) fn other_voters(&self) -> impl Iterator<Item = NodeId> + use<> {
-        let (id, Configuration { voters, outgoing, .. }) = (self.id, self.configurations.latest);
+        let id = self.id;
+        let Configuration { voters, outgoing, .. } = self.configurations.latest;
         voters.or(outgoing).iter().filter(move |other| *other != id)
     }
 

@@ -100,7 +100,7 @@ impl Configuration {
             Change::Simple(changes) => {
                 let new = self.with(changes)?;
                 let changed = new.voters.without(self.voters).or(self.voters.without(new.voters));
-                if 1 < changed.len() { Err(ChangeError::SeveralVoters) } else { Ok(new) }
+                if changed.len() > 1 { Err(ChangeError::SeveralVoters) } else { Ok(new) }
             }
             Change::EnterJoint { .. } if self.voters.is_empty() => Err(ChangeError::NoVoters),
             Change::EnterJoint { changes, auto_leave } => {

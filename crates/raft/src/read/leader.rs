@@ -106,7 +106,7 @@ impl Node {
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
         reads.round = reads.round.next();
         reads.round_starts.push_back((reads.round, now));
-        if MAX_ROUNDS < reads.round_starts.len() {
+        if reads.round_starts.len() > MAX_ROUNDS {
             reads.round_starts.pop_front();
         }
     }
@@ -159,16 +159,16 @@ impl Node {
     /// The last round that a majority answered. The leader itself counts for every round.
     fn confirmed_round(&self) -> Option<Round> {
         let Role::Leader(Leader { reads, peers, .. }) = &self.role else { return None };
-        let answered = |round: Round| -> NodeSet {
-            let answers = |peer: &&Progress| round <= peer.round;
-            let others = peers.iter().filter(answers).map(|peer| peer.id);
-            others.chain(core::iter::once(self.id)).collect()
-        };
-        let confirmed = |round: &Round| {
-            self.quorum().vote_result(answered(*round), NodeSet::EMPTY) == VoteResult::Won
-        };
-        let rounds = peers.iter().map(|peer| peer.round).chain(core::iter::once(reads.round));
-        rounds.filter(|round| !round.is_none()).filter(confirmed).max()
+
+        let rounds = peers.iter().map(|peer| peer.round).chain([reads.round]);
+        rounds.filter(|round| !round.is_none() && self.majority_answered(*round, peers)).max()
+    }
+
+    /// True if the leader and the peers that answered this round or a later one are a majority.
+    fn majority_answered(&self, round: Round, peers: &[Progress]) -> bool {
+        let followers = peers.iter().filter(|peer| peer.round >= round).map(|peer| peer.id);
+        let answered: NodeSet = followers.chain([self.id]).collect();
+        self.quorum().vote_result(answered, NodeSet::EMPTY) == VoteResult::Won
     }
 
     /// Serves a read: the state machine has applied everything up to `index`.

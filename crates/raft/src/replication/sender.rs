@@ -167,7 +167,8 @@ impl Sender<'_> {
     fn send_append(&self, peer: &mut Progress, entries: Entries, out: &mut impl Out) {
         // If that entry is compacted, prevLogIndex is 0, which always matches.
         let previous = self.log.position(peer.next_index.previous()).unwrap_or_default();
-        let (leader_commit, round) = (self.commit_index, self.round);
+        let leader_commit = self.commit_index;
+        let round = self.round;
         peer.sent_commit = leader_commit;
         let body = Body::AppendEntriesRequest { previous, entries, leader_commit, round };
         self.send(peer.id, body, out);

@@ -113,7 +113,7 @@ impl FromIterator<NodeId> for NodeSet {
 impl fmt::Display for NodeSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (place, server) in self.iter().enumerate() {
-            if 0 < place {
+            if place > 0 {
                 f.write_str(" ")?;
             }
             server.fmt(f)?;
