@@ -2,7 +2,8 @@
 
 pub use crate::cluster::check::Suspect;
 pub use crate::cluster::findings::{Finding, Quote};
-pub use crate::cluster::outage::{Opening, Outage};
+pub use crate::cluster::opening::Opening;
+pub use crate::cluster::outage::Outage;
 pub use crate::cluster::proof::Assumption;
 pub use crate::cluster::status::Status;
 /// The diagnosis at the end of a log.

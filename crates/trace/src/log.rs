@@ -130,8 +130,8 @@ impl Log {
 
     /// Reads more text of an input. Only its very last line may lack a line break.
     pub fn push(&mut self, input: usize, text: &str) {
-        if !self.options.discards_others && Limit::Bytes.most() < self.file.text.len() + text.len()
-        {
+        let size = self.file.text.len() + text.len();
+        if !self.options.discards_others && size > Limit::Bytes.most() {
             self.file().limit = Some(Limit::Bytes);
         }
 
@@ -189,7 +189,7 @@ impl Log {
 
         let paths: Vec<&str> =
             headings.iter().filter_map(|(_, line)| heading::path(line)).collect();
-        if Limit::Clusters.most() < paths.len() {
+        if paths.len() > Limit::Clusters.most() {
             self.file().limit = Some(Limit::Clusters);
             return;
         }
@@ -353,9 +353,9 @@ fn read_line(
 
 fn exceeded(reader: &Reader, file: &File) -> Option<Limit> {
     let events = reader.reports.len() + reader.changes + reader.messages.len();
-    if Limit::Events.most() < events.max(reader.names.len()) {
+    if events.max(reader.names.len()) > Limit::Events.most() {
         Some(Limit::Events)
-    } else if Limit::Clusters.most() < reader.parts.clusters().len() {
+    } else if reader.parts.clusters().len() > Limit::Clusters.most() {
         Some(Limit::Clusters)
     } else {
         // Headings and line breaks are added to the text that was given.

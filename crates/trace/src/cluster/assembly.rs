@@ -4,7 +4,7 @@ use crate::cluster::appender::Appender;
 use crate::cluster::builder::{Builder, Context};
 use crate::cluster::event::{Event, merge, sort};
 use crate::cluster::gone::gone;
-use crate::cluster::members::{Members, Products, members, stands_alone};
+use crate::cluster::members::{Members, Products, counts_without_group, members};
 use crate::cluster::proof::Assumption;
 use crate::cluster::runs;
 use crate::cluster::speakers::Speakers;
@@ -201,13 +201,9 @@ impl Assembly {
             if is_single_run { Vec::new() } else { runs::boundaries(&mut events, &reader.reports) };
 
         // The first lines after a heading may still come from the previous test. They belong to no run.
-        let wins = |report: &Report| {
-            report.standing == Some(RoleKind::Leader) && report.basis == Basis::Event
-        };
-        let is_leftover = |end: &usize| {
-            follows_test && *end <= MAX_LEFTOVERS && !events[..*end].iter().map(report).any(wins)
-        };
-        if !starts.first().is_some_and(is_leftover) {
+        let starts_with_leftovers = follows_test
+            && starts.first().is_some_and(|end| may_be_leftovers(&events[..*end], &reader.reports));
+        if !starts_with_leftovers {
             starts.insert(0, 0);
         }
 
@@ -292,11 +288,20 @@ impl Assembly {
         let report = &context.reader.reports[event.place as usize];
         match self.targets.get(report.cluster as usize) {
             None | Some(Target::Split) => false,
-            Some(Target::Ignored) => !stands_alone(report),
+            Some(Target::Ignored) => !counts_without_group(report),
             Some(&Target::Trace(position)) => {
                 let trace = Rc::make_mut(&mut self.traces[position]);
                 self.appenders[position].try_append(trace, context, event)
             }
         }
     }
+}
+
+/// True if these events are few, and no server wins an election in them.
+fn may_be_leftovers(events: &[Event], reports: &[Report]) -> bool {
+    events.len() <= MAX_LEFTOVERS
+        && !events.iter().any(|event| {
+            let report = &reports[event.place as usize];
+            report.standing == Some(RoleKind::Leader) && report.basis == Basis::Event
+        })
 }

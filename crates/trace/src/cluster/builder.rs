@@ -4,9 +4,9 @@ use crate::cluster::check::{Checks, Suspect};
 use crate::cluster::doubt::{Doubts, Naming};
 use crate::cluster::event::Event;
 use crate::cluster::findings::{Quote, Scope, Statement, end_failures, end_requests};
-use crate::cluster::leaders::Leaders;
+use crate::cluster::leaders::{Current, Leaders};
 use crate::cluster::log::KnownLog;
-use crate::cluster::outage::{Current, Outages, add_late_symptom};
+use crate::cluster::outage::{Outages, add_late_symptom};
 use crate::cluster::proof::{Assumption, Proof, Sources};
 use crate::cluster::state::{Moment, State};
 use crate::cluster::story;
@@ -150,7 +150,8 @@ impl Builder {
         (now, Proof { leads: led_term_source, ..proof })
     }
 
-    /// Notes the symptom in a line, and the failures that the line ends.
+    /// Adds the symptom in a line to the findings of the current period and of the whole log, and ends the
+    /// findings that the line refutes.
     fn note_symptom(
         &mut self,
         trace: &mut Trace,
@@ -162,42 +163,34 @@ impl Builder {
             return;
         }
 
-        let name = |slot: Option<Slot>| slot.map(|slot| context.reader.names.get(slot));
+        let names = &context.reader.names;
         let server = report.server.and_then(|slot| self.roster.id(slot));
-        let reporter = name(report.server.or(report.writer));
+        let reporter = report.server.or(report.writer).map(|slot| names.get(slot));
         if let Some(reporter) = reporter {
-            self.outages.see(reporter);
+            self.outages.note_alive(reporter);
         }
 
-        let is_own = report.peer.is_some() && report.peer == report.server;
-        let leader = name(report.leader);
-        let quote = Quote { line: report.line, time };
-        let symptom = if is_own { None } else { report.symptom };
-        let statement = symptom.map(|symptom| {
-            let leader = if symptom.shows_leader() { leader } else { None };
-            // A late heartbeat is reported once per follower, but says nothing about them.
-            let peer = if symptom != Symptom::Slow { name(report.peer) } else { None };
-            let error = report.error;
-            let is_free_form = report.origin == Origin::General;
-            Statement { symptom, error, quote, server, reporter, peer, leader, is_free_form }
-        });
+        let statement = statement(context.reader, report, server, time);
         if let Some(statement) = &statement {
             add_late_symptom(&mut trace.outages, statement, Span::ms(report.took_ms.into()));
         }
 
+        // A denied candidate knows the leader only from the voter, so it has not reached that leader.
+        let is_denied = report.symptom == Some(Symptom::DeniedLeader);
+        let reached_leader = if is_denied { None } else { report.leader };
         let followed = report.named_leader().and_then(|slot| self.roster.id(slot));
+
         let period = self.outages.findings(&mut trace.outages);
         for (findings, scope) in [(period, Scope::Period), (&mut trace.symptoms, Scope::Log)] {
-            let is_hearsay = report.symptom == Some(Symptom::DeniedLeader);
-            if let Some(leader) = leader
-                && server.is_some()
-                && !is_hearsay
-            {
-                end_failures(findings, leader, server);
+            // A server that follows a leader has a connection to it, in both directions.
+            if let (Some(leader), Some(_)) = (reached_leader, server) {
+                end_failures(findings, names.get(leader), server);
             }
-            if let Some((follower, leader)) = reporter.zip(followed) {
-                end_failures(findings, follower, Some(leader));
+            if let (Some(follower), Some(_)) = (reporter, followed) {
+                end_failures(findings, follower, followed);
             }
+
+            // A winner no longer waits for votes.
             if let (Some(RoleKind::Leader), Some(winner)) = (report.standing, server) {
                 end_requests(findings, winner);
             }
@@ -215,50 +208,69 @@ impl Builder {
         (report, now): (&Report, &Moment),
         term: Option<Term>,
     ) {
-        let own_term = report.own_term().filter(|term| Term(0) < *term);
-        let leader = report.named_leader();
-        let is_announced =
-            report.symptom == Some(Symptom::NewLeader) && report.term.term().is_none();
-        let named = if let Some(leader) = leader
-            && is_announced
+        let shown = self.shown_leadership(trace, context, (report, now), term);
+        trace.has_own_terms |= report.own_term().is_some_and(|term| term > Term(0));
+        let Some((place, server)) = shown else { return };
+        let term = trace.leaders[place].term;
+
+        // A server that only describes itself as a leader, without a term, may be a stale one.
+        let knows_current_term = self.outages.leader.is_some_and(|leader| leader.term.is_some());
+        let describes_itself = report.basis == Basis::Description && server == Some(now.server);
+        if knows_current_term && describes_itself && term.is_none() {
+            return;
+        }
+
+        let quote = Quote { line: report.line, time: now.time };
+        self.outages.elect(
+            &mut trace.outages,
+            Current { place, server, term },
+            (now.server, quote),
+        );
+        trace.leader = self.outages.leader.map(|leader| leader.place);
+    }
+
+    /// Finds or adds the leadership that a line shows. Returns its position in `trace.leaders`, and its server
+    /// if that has lines of its own.
+    fn shown_leadership(
+        &mut self,
+        trace: &mut Trace,
+        context: Context<'_>,
+        (report, now): (&Report, &Moment),
+        term: Option<Term>,
+    ) -> Option<(usize, Option<NodeId>)> {
+        let named = report.named_leader();
+        let leads = now.state.standing == RoleKind::Leader;
+
+        // The line announces a new leader, without its term.
+        if let Some(leader) = named
+            && report.symptom == Some(Symptom::NewLeader)
+            && report.term.term().is_none()
         {
             let lacks_leader = trace.leader.is_none()
                 || trace.outages.last().is_some_and(|outage| outage.end.is_none());
             let name = context.reader.names.get(leader);
-            let place = self.leaders.announce(&mut trace.leaders, (name, now), lacks_leader);
-            place.map(|place| (place, self.roster.id(leader)))
-        } else if now.state.standing == RoleKind::Leader
-            && leader.is_none_or(|slot| Some(slot) == report.server)
-        {
+            let place = self.leaders.announce(&mut trace.leaders, (name, now), lacks_leader)?;
+            return Some((place, self.roster.id(leader)));
+        }
+
+        // The line's own server leads.
+        if leads && (named.is_none() || named == report.server) {
+            let own_term = report.own_term().filter(|term| *term > Term(0));
+            if report.standing.is_none() && own_term.is_none() {
+                return None;
+            }
+
             let name = self.roster.name(now.server).unwrap_or_default();
             let is_win = report.standing.is_some() && report.basis == Basis::Event;
-            let is_stated = report.standing.is_some() || own_term.is_some();
-            let claim =
-                || self.leaders.claim(&mut trace.leaders, (name, now), (term.or(own_term), is_win));
-            is_stated.then(claim).map(|place| (place, Some(now.server)))
-        } else {
-            if now.state.standing != RoleKind::Leader {
-                self.leaders.resign(now.server);
-            }
-            leader
-                .and_then(|leader| self.record_named_leader(trace, context, (report, now), leader))
-        };
-
-        trace.has_own_terms |= own_term.is_some();
-        // A server that only describes itself as a leader, without a term, may be a stale one.
-        let has_term = self.outages.leader.is_some_and(|leader| leader.term.is_some());
-        let is_stale = |(place, server): &(usize, _)| {
-            has_term
-                && report.basis == Basis::Description
-                && *server == Some(now.server)
-                && trace.leaders[*place].term.is_none()
-        };
-        if let Some((place, server)) = named.filter(|named| !is_stale(named)) {
-            let current = Current { place, server, term: trace.leaders[place].term };
-            let quote = Quote { line: report.line, time: now.time };
-            self.outages.elect(&mut trace.outages, current, (now.server, quote));
-            trace.leader = self.outages.leader.map(|leader| leader.place);
+            let place =
+                self.leaders.claim(&mut trace.leaders, (name, now), (term.or(own_term), is_win));
+            return Some((place, Some(now.server)));
         }
+
+        if !leads {
+            self.leaders.resign(now.server);
+        }
+        self.record_named_leader(trace, context, (report, now), named?)
     }
 
     /// Records the leader that a server names. Returns the position of that leadership, and the leader's id.
@@ -392,4 +404,32 @@ fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool
     new.commit = report.commit.index().unwrap_or(new.commit);
     new.applied = report.applied.index().unwrap_or(new.applied);
     (new, starts)
+}
+
+/// The symptom that a line of `server` states, with the servers that it is about.
+fn statement<'a>(
+    reader: &'a Reader,
+    report: &Report,
+    server: Option<NodeId>,
+    time: Time,
+) -> Option<Statement<'a>> {
+    let symptom = report.symptom?;
+    let is_about_itself = report.peer.is_some() && report.peer == report.server;
+    if is_about_itself {
+        return None;
+    }
+
+    let leader = if symptom.shows_leader() { report.leader } else { None };
+    // A slow leader reports its late heartbeat once per follower, which says nothing about those.
+    let peer = if symptom == Symptom::Slow { None } else { report.peer };
+    Some(Statement {
+        symptom,
+        error: report.error,
+        quote: Quote { line: report.line, time },
+        server,
+        reporter: report.server.or(report.writer).map(|slot| reader.names.get(slot)),
+        peer: peer.map(|slot| reader.names.get(slot)),
+        leader: leader.map(|slot| reader.names.get(slot)),
+        is_free_form: report.origin == Origin::General,
+    })
 }

@@ -1,4 +1,4 @@
-//! The difference between a violation and a warning: certain servers, and a single run.
+//! Decides which assumptions a suspected violation needs. One that needs any is reported as a warning.
 //!
 //! `OneRun` is needed if the terms start again or most servers restart; if the term is 1 or 2, and
 //! the lines are a minute apart or its leader later votes in it again; or if two servers of a
@@ -33,8 +33,11 @@ struct Witness {
     stream: Slot,
     writer: Option<Slot>,
     naming: Naming,
+    /// True if the line has the format of a known product, such as etcd.
     is_product: bool,
+    /// True if the line reports a change, and not only a state.
     is_event: bool,
+    /// True if the sentence has unknown words that may change its meaning.
     is_loose: bool,
     /// True if the line is free-form text that lacks its server or its term.
     is_guess: bool,
@@ -46,14 +49,16 @@ pub(crate) struct Doubts {
     witnesses: Vec<Witness>,
     /// The last record at which a new run may have started.
     boundary: u64,
-    /// The time of the previous record, and the last record after a long pause in a first term.
-    pause: (Option<i64>, u64),
+    /// The time of the previous record.
+    last_time: Option<i64>,
+    /// The last record in a first term that follows a long pause.
+    after_pause: u64,
     /// The stream of each server; none if it has several.
     streams: Sorted<Slot, Option<Slot>>,
     /// The greatest term of each server.
     terms: Sorted<Slot, Term>,
     /// The pairs of servers of which one has mentioned the other.
-    links: Sorted<(Slot, Slot), ()>,
+    mentions: Sorted<(Slot, Slot), ()>,
     /// The number of files or headings that name a server.
     pub(crate) files: usize,
     /// The last leader of the preceding test, if there is one; its servers may still be printing.
@@ -62,13 +67,19 @@ pub(crate) struct Doubts {
 
 /// The last term in which a new cluster elects its first leader, if nothing goes wrong.
 const BOOTSTRAP: Term = Term(2);
-/// The most links that are kept.
-const MAX_LINKS: usize = 512;
+/// The number of mentions above which no more are stored.
+const MAX_MENTIONS: usize = 512;
 /// The number of records at the start of a test among which lines of the previous test are likely.
 const LEFTOVERS: u64 = 200;
 
+/// True if the violation is that two different servers led one term.
+fn are_rival_leaders(broken: &Broken, witnesses: &[Witness]) -> bool {
+    let (Some(one), Some(other)) = (witnesses.first(), witnesses.last()) else { return false };
+    broken.violation.property == Property::ElectionSafety && one.server != other.server
+}
+
 impl Doubts {
-    /// Notes the next record.
+    /// Stores the facts about the next record that may later weaken it as evidence. `stream` is its file.
     pub(crate) fn note(
         &mut self,
         (report, event): (&Report, &Event),
@@ -95,23 +106,31 @@ impl Doubts {
         if event.is_boundary {
             self.boundary = record;
         }
-        let is_pause = self
-            .pause
-            .0
-            .replace(event.time)
-            .is_some_and(|previous| event.time - previous >= LONG_PAUSE);
+        let previous_time = self.last_time.replace(event.time);
+        let is_pause = previous_time.is_some_and(|previous| event.time - previous >= LONG_PAUSE);
         if is_pause && report.own_term().is_none_or(|term| term <= first_term(report)) {
-            self.pause.1 = record;
+            self.after_pause = record;
         }
 
         let term = self.terms.entry(server, Term::default);
         *term = report.own_term().unwrap_or_default().max(*term);
-        let known = self.streams.entry(server, || Some(stream));
-        *known = known.filter(|known| *known == stream);
 
+        let only_stream = self.streams.entry(server, || Some(stream));
+        if *only_stream != Some(stream) {
+            *only_stream = None;
+        }
+
+        if is_product {
+            self.note_mentions(server, report);
+        }
+    }
+
+    /// Notes the other servers that a line names, which shows that they are in the cluster of `server`.
+    fn note_mentions(&mut self, server: Slot, report: &Report) {
         for other in [report.vote.flatten(), report.leader, report.peer].into_iter().flatten() {
-            if is_product && other != server && self.links.values().nth(MAX_LINKS).is_none() {
-                self.links.insert((server, other), ());
+            let is_full = self.mentions.values().nth(MAX_MENTIONS).is_some();
+            if other != server && !is_full {
+                self.mentions.insert((server, other), ());
             }
         }
     }
@@ -133,58 +152,70 @@ impl Doubts {
     pub(crate) fn assumptions(&self, broken: &Broken) -> Vec<Assumption> {
         let witnesses: Vec<Witness> =
             broken.evidence.iter().filter_map(|evidence| self.witness(evidence.record)).collect();
-        let (Some(one), Some(other), Some(first)) =
-            (witnesses.first(), witnesses.last(), broken.evidence.first())
-        else {
-            return Vec::new();
-        };
+        let mut needed = Vec::new();
 
-        let property = broken.violation.property;
-        let term = broken.violation.term;
-        let are_rivals = property == Property::ElectionSafety && one.server != other.server;
-        let is_early = term <= BOOTSTRAP;
+        if self.may_span_two_runs(broken, &witnesses) {
+            needed.push(Assumption::OneRun);
+        }
 
         // Two wins of a term are a violation whichever servers won.
-        let is_mixed = |witness: &Witness| {
+        let are_rivals = are_rival_leaders(broken, &witnesses);
+        let relies_on_file = witnesses.iter().any(|witness| {
             witness.naming == Naming::File
                 && !(are_rivals && witness.is_event)
                 && !(witness.is_product && self.files > 1)
+        });
+        if relies_on_file {
+            needed.push(Assumption::ServerPerFile);
+        }
+
+        if witnesses.iter().any(|witness| witness.naming == Naming::Word) {
+            needed.push(Assumption::Names);
+        }
+        if witnesses.iter().any(|witness| witness.is_loose) {
+            needed.push(Assumption::Wording);
+        }
+        needed
+    }
+
+    /// True if the evidence for a violation may come from two different runs or clusters.
+    fn may_span_two_runs(&self, broken: &Broken, witnesses: &[Witness]) -> bool {
+        let (Some(one), Some(other), Some(first)) =
+            (witnesses.first(), witnesses.last(), broken.evidence.first())
+        else {
+            return false;
+        };
+        let term = broken.violation.term;
+        let are_rivals = are_rival_leaders(broken, witnesses);
+
+        let crosses_boundary = first.record < self.boundary;
+        let crosses_pause = first.record < self.after_pause && term <= BOOTSTRAP;
+        let crosses_files = one.stream != other.stream
+            && witnesses.iter().any(|witness| self.streams.get(&witness.server) == Some(&None));
+        let crosses_clusters = are_rivals && one.is_product && self.are_strangers(one, other, term);
+
+        // The servers of the preceding test may still be printing.
+        let is_leftover = match self.previous {
+            None => false,
+            Some(last_leader) if are_rivals => witnesses
+                .iter()
+                .any(|witness| !witness.is_event && last_leader == Some((witness.server, term))),
+            Some(_) => {
+                let is_counter =
+                    matches!(first.fact, Fact::InTerm(_) | Fact::Commits(_) | Fact::Applies(_));
+                is_counter && first.record <= LEFTOVERS
+            }
         };
 
-        let is_spread = |witness: &Witness| self.streams.get(&witness.server) == Some(&None);
-        let is_leftover = self.previous.is_some_and(|leader| {
-            let is_old =
-                |witness: &Witness| !witness.is_event && leader == Some((witness.server, term));
-            let falls = matches!(first.fact, Fact::InTerm(_) | Fact::Commits(_) | Fact::Applies(_));
-            if are_rivals {
-                witnesses.iter().any(is_old)
-            } else {
-                falls && first.record <= LEFTOVERS
-            }
-        });
-        let may_be_two = first.record < self.boundary
-            || first.record < self.pause.1 && is_early
-            || one.stream != other.stream && witnesses.iter().any(is_spread)
-            || are_rivals && one.is_product && self.are_strangers(one, other, term)
-            || is_leftover;
-
-        let needs = [
-            (may_be_two, Assumption::OneRun),
-            (witnesses.iter().any(is_mixed), Assumption::ServerPerFile),
-            (witnesses.iter().any(|witness| witness.naming == Naming::Word), Assumption::Names),
-            (witnesses.iter().any(|witness| witness.is_loose), Assumption::Wording),
-        ];
-        needs
-            .into_iter()
-            .filter_map(|(is_needed, assumption)| is_needed.then_some(assumption))
-            .collect()
+        crosses_boundary || crosses_pause || crosses_files || crosses_clusters || is_leftover
     }
 
     /// True if two servers seem to be in different clusters: no chain of mentions connects them, although
     /// both mention others, or although both have only just bootstrapped.
     fn are_strangers(&self, one: &Witness, other: &Witness, term: Term) -> bool {
         let are_apart = one.writer != other.writer || self.terms.values().count() == 2;
-        let (one, other) = (one.server, other.server);
+        let one = one.server;
+        let other = other.server;
 
         let ours = self.connected(one);
         // A bootstrap has several lines: at least a follower's or a candidate's, and the leader's.
@@ -209,7 +240,7 @@ impl Doubts {
         let mut next = 0;
 
         while let Some(server) = reached.get(next).copied() {
-            for (&(one, other), ()) in self.links.iter() {
+            for (&(one, other), ()) in self.mentions.iter() {
                 let peer = if one == server { other } else { one };
                 if (one == server || other == server) && !reached.contains(&peer) {
                     reached.push(peer);

@@ -93,13 +93,14 @@ impl Entries {
     pub(crate) fn first_conflict(&self, one: Place, other: Place) -> Option<Index> {
         let index = self.first_difference(one, other)?;
         let is_known =
-            |log| self.at(log, index).is_some_and(|entry| Term(0) < self.get(entry).term);
+            |log| self.at(log, index).is_some_and(|entry| self.get(entry).term > Term(0));
         (is_known(one) && is_known(other)).then_some(index)
     }
 
     fn first_difference(&self, one: Place, other: Place) -> Option<Index> {
         let shared = self.last(one).min(self.last(other));
-        let (mut one, mut other) = (self.up_to(one, shared), self.up_to(other, shared));
+        let mut one = self.up_to(one, shared);
+        let mut other = self.up_to(other, shared);
         let mut divergence = None;
         while one != other {
             divergence = Some(self.last(one));

@@ -99,7 +99,7 @@ impl Finding {
     }
 
     /// Drops the lines that are too old for a period that starts now. True if the finding still counts.
-    pub(super) fn narrow(&mut self, now: Time) -> bool {
+    pub(super) fn trim_to_recent(&mut self, now: Time) -> bool {
         self.slide(now);
         // A peer is unreachable from the first line on.
         if self.symptom == Symptom::Unreachable {
@@ -168,73 +168,97 @@ impl Statement<'_> {
     pub(crate) fn add_to(&self, findings: &mut Vec<Finding>, scope: Scope) {
         let is_lasting = self.symptom == Symptom::Disconnected;
         let symptom = if is_lasting { Symptom::Unreachable } else { self.symptom };
-        let is_own = |finding: &Finding| {
-            finding.server == self.server && finding.reporter.as_deref() == self.reporter
-        };
-        let is_pair = |finding: &Finding| is_own(finding) && finding.peer.as_deref() == self.peer;
 
         // A server that shuts down closes its connections, which says nothing about its peers.
-        if let Some(stop) =
-            findings.iter_mut().find(|finding| finding.symptom == Symptom::Stop && is_own(finding))
-        {
+        let stop = findings
+            .iter_mut()
+            .find(|finding| finding.symptom == Symptom::Stop && self.has_reporter_of(finding));
+        if let Some(stop) = stop {
             stop.is_over |= symptom == Symptom::Start;
             if symptom == Symptom::Unreachable && !stop.is_over {
                 return;
             }
         }
 
+        self.end_refuted(findings, symptom, scope);
+
+        let known = findings.iter_mut().find(|finding| {
+            finding.symptom == symptom
+                && self.has_servers_of(finding)
+                && finding.leader.as_deref() == self.leader
+        });
+        if let Some(known) = known {
+            let lasting_error = if known.is_over { None } else { known.error };
+            known.error = self.error.or(lasting_error);
+            known.add(self.quote, scope);
+            known.is_lasting |= is_lasting;
+        } else if !symptom.is_marker() {
+            make_room(findings);
+            findings.push(self.to_finding(symptom, is_lasting));
+        }
+    }
+
+    /// True if the finding was reported by the server of this line.
+    fn has_reporter_of(&self, finding: &Finding) -> bool {
+        finding.server == self.server && finding.reporter.as_deref() == self.reporter
+    }
+
+    /// True if the finding has the same reporter and the same peer.
+    fn has_servers_of(&self, finding: &Finding) -> bool {
+        self.has_reporter_of(finding) && finding.peer.as_deref() == self.peer
+    }
+
+    /// Ends the failures, requests and refusals that a start, an answer or a restored connection refutes.
+    fn end_refuted(&self, findings: &mut Vec<Finding>, symptom: Symptom, scope: Scope) {
         if let (Symptom::Start, Some(name)) = (symptom, self.reporter) {
             end_failures(findings, name, None);
         }
         if symptom.is_answer() {
-            findings.retain(|finding| !(finding.symptom == Symptom::Asked && is_pair(finding)));
+            findings.retain(|finding| {
+                !(finding.symptom == Symptom::Asked && self.has_servers_of(finding))
+            });
         }
+
         if symptom.is_answer() || symptom == Symptom::Reachable {
-            let failures =
-                findings.iter_mut().filter(|finding| finding.is_failure() && is_pair(finding));
-            for finding in failures {
-                finding.is_over = true;
+            for finding in findings.iter_mut() {
+                finding.is_over |= finding.is_failure() && self.has_servers_of(finding);
             }
         }
+
         // A leader that replicates to a candidate has won it back.
         if symptom == Symptom::Reachable && scope == Scope::Log && self.peer.is_some() {
             for refusal in findings.iter_mut().filter(|finding| finding.refused() == self.peer) {
                 refusal.is_over = true;
             }
         }
+    }
 
-        let is_same = |finding: &&mut Finding| {
-            finding.symptom == symptom
-                && is_pair(finding)
-                && finding.leader.as_deref() == self.leader
-        };
-        if let Some(known) = findings.iter_mut().find(is_same) {
-            let lasting_error = if known.is_over { None } else { known.error };
-            known.error = self.error.or(lasting_error);
-            known.add(self.quote, scope);
-            known.is_lasting |= is_lasting;
-        } else if !symptom.is_marker() {
-            if findings.len() == MAX_FINDINGS {
-                // The oldest of the least important symptom makes room.
-                let rank =
-                    |at: &usize| (findings[*at].symptom.rank(), Reverse(findings[*at].last.time));
-                findings.remove((0..MAX_FINDINGS).max_by_key(rank).unwrap_or(0));
-            }
-            findings.push(Finding {
-                symptom,
-                error: self.error,
-                server: self.server,
-                reporter: self.reporter.map(String::from),
-                peer: self.peer.map(String::from),
-                leader: self.leader.map(String::from),
-                count: 1,
-                quote: self.quote,
-                last: self.quote,
-                is_over: false,
-                is_free_form: self.is_free_form,
-                is_lasting,
-                window: VecDeque::from([self.quote]),
-            });
+    fn to_finding(&self, symptom: Symptom, is_lasting: bool) -> Finding {
+        Finding {
+            symptom,
+            error: self.error,
+            server: self.server,
+            reporter: self.reporter.map(String::from),
+            peer: self.peer.map(String::from),
+            leader: self.leader.map(String::from),
+            count: 1,
+            quote: self.quote,
+            last: self.quote,
+            is_over: false,
+            is_free_form: self.is_free_form,
+            is_lasting,
+            window: VecDeque::from([self.quote]),
         }
     }
+}
+
+/// Removes the oldest finding of the least important symptom, if the list is full.
+fn make_room(findings: &mut Vec<Finding>) {
+    if findings.len() < MAX_FINDINGS {
+        return;
+    }
+
+    let least_important = (0..MAX_FINDINGS)
+        .max_by_key(|at| (findings[*at].symptom.rank(), Reverse(findings[*at].last.time)));
+    findings.remove(least_important.unwrap_or(0));
 }

@@ -10,6 +10,16 @@ use alloc::vec::Vec;
 use raft::{NodeId, Term};
 use sim::{RoleKind, Sorted, Time};
 
+/// The leadership that is in force, or was last.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Current {
+    /// Its position among the leaderships.
+    pub(crate) place: usize,
+    /// The leader; none if it has no line of its own.
+    pub(crate) server: Option<NodeId>,
+    pub(crate) term: Option<Term>,
+}
+
 /// A time in which a server led.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leadership {

@@ -42,16 +42,10 @@ impl KnownLog {
         }
 
         // A program that prints its whole log mostly repeats itself, so only the new suffix is parsed.
-        let before = self.whole.as_ref().and_then(|range| slice(range).strip_suffix(']'));
-        let continues = |before: &&str| {
-            let rest = if before.len() > 1 && from.is_none() {
-                listed.strip_prefix(*before)
-            } else {
-                None
-            };
-            rest.is_some_and(|rest| rest.trim_start().starts_with([',', ']']))
+        let same = match &self.whole {
+            Some(previous) if from.is_none() => repeated_prefix(slice(previous), listed),
+            Some(_) | None => None,
         };
-        let same = before.map(str::trim_end).filter(continues);
 
         let (rest, mut log) = match same {
             Some(before) => (range.start as usize + before.len(), Some(self.place)),
@@ -80,7 +74,7 @@ impl KnownLog {
             log = self.before(entries, from.unwrap_or(Index(1)));
         }
         self.place = log.unwrap_or(self.place);
-        self.whole = from.is_none().then(|| range.clone());
+        self.whole = if from.is_none() { Some(range.clone()) } else { None };
         None
     }
 
@@ -134,3 +128,12 @@ impl Element {
 
 /// The names of an entry's command; earlier ones count more.
 const COMMANDS: [&str; 8] = ["command", "cmd", "data", "value", "op", "payload", "type", "kind"];
+
+/// The list `previous` without its closing bracket, if it has entries and `listed` starts with all of them.
+fn repeated_prefix<'a>(previous: &'a str, listed: &str) -> Option<&'a str> {
+    let prefix = previous.strip_suffix(']')?.trim_end();
+    let rest = listed.strip_prefix(prefix)?.trim_start();
+
+    let has_entries = prefix.len() > 1;
+    if has_entries && rest.starts_with([',', ']']) { Some(prefix) } else { None }
+}

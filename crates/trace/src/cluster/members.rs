@@ -75,11 +75,16 @@ fn states_role(report: &Report) -> bool {
 }
 
 /// True if the report counts even without a group, in a log that has groups.
-pub(crate) fn stands_alone(report: &Report) -> bool {
-    let is_trouble = |symptom: Symptom| {
+pub(crate) fn counts_without_group(report: &Report) -> bool {
+    let is_fault = |symptom: Symptom| {
         !symptom.is_marker() && !matches!(symptom, Symptom::Stop | Symptom::Answered)
     };
-    states_role(report) || report.symptom.is_some_and(is_trouble)
+    states_role(report) || report.symptom.is_some_and(is_fault)
+}
+
+/// True if a server that has just been created could print this line.
+fn is_initial_state(report: &Report) -> bool {
+    report.standing != Some(RoleKind::Leader) && report.own_term().is_none_or(|term| term.0 == 0)
 }
 
 /// Groups events into clusters. With `is_one_run`, no file counts as a run of its own.
@@ -96,36 +101,30 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
         }
     }
 
-    let grouped = clusters
-        .iter()
-        .zip(&events_by_cluster)
-        .filter(|(cluster, events)| cluster.group.is_some() && !events.is_empty());
-    let has_groups: Sorted<u32, ()> = grouped.map(|(cluster, _)| (cluster.test, ())).collect();
-    let first_test = clusters
-        .iter()
-        .zip(&events_by_cluster)
-        .find(|(_, events)| !events.is_empty())
-        .map(|(cluster, _)| cluster.test);
-    let has_tests = clusters
-        .iter()
-        .zip(&events_by_cluster)
-        .any(|(cluster, events)| cluster.test > 0 && !events.is_empty());
+    let mut used = Vec::new();
+    for (cluster, events) in clusters.iter().zip(&events_by_cluster) {
+        if !events.is_empty() {
+            used.push(cluster);
+        }
+    }
+    let grouped = used.iter().filter(|cluster| cluster.group.is_some());
+    let has_groups: Sorted<u32, ()> = grouped.map(|cluster| (cluster.test, ())).collect();
+    let first_test = used.first().map(|cluster| cluster.test);
+    let has_tests = used.iter().any(|cluster| cluster.test > 0);
 
     let mut members = Vec::new();
     for (number, (cluster, events)) in (0..).zip(clusters.iter().zip(events_by_cluster)) {
         let mut reports = events.iter().map(|event| &reader.reports[event.place as usize]);
-        // Lines without a group beside those of groups are about the process.
-        let is_process = cluster.group.is_none() && has_groups.get(&cluster.test).is_some();
+
         // Servers that are created before the heading of their test print their initial state.
         let is_preamble = has_tests && cluster.test == 0 && parts.name(*cluster).is_none();
-        let is_initial = |report: &Report| {
-            report.standing != Some(RoleKind::Leader)
-                && report.own_term().is_none_or(|term| term.0 == 0)
-        };
-        if is_preamble && reports.clone().all(is_initial) {
+        if is_preamble && reports.clone().all(is_initial_state) {
             continue;
         }
-        if events.is_empty() || is_process && !reports.any(stands_alone) {
+
+        // Lines without a group beside those of groups are about the process.
+        let is_process = cluster.group.is_none() && has_groups.get(&cluster.test).is_some();
+        if events.is_empty() || (is_process && !reports.any(counts_without_group)) {
             continue;
         }
 
@@ -136,14 +135,16 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
             split = by_file(reader, &events);
         }
 
-        match split {
-            None => members.push(Members { number, name, is_part: false, follows_test, events }),
-            Some(split) => members.extend(split.into_iter().map(|(part, events)| {
-                let name = Some(
-                    name.as_ref().map_or(part.into(), |name| alloc::format!("{part}: {name}")),
-                );
-                Members { number, name, is_part: true, follows_test, events }
-            })),
+        let Some(split) = split else {
+            members.push(Members { number, name, is_part: false, follows_test, events });
+            continue;
+        };
+        for (part, events) in split {
+            let name = match &name {
+                Some(name) => alloc::format!("{part}: {name}"),
+                None => part.into(),
+            };
+            members.push(Members { number, name: Some(name), is_part: true, follows_test, events });
         }
     }
     members
@@ -158,37 +159,55 @@ const MAX_PAIRS: usize = 200;
 /// Splits by the kind of container, where several have servers of the same name: `zero1` and `alpha1` each
 /// run a server 1, of two clusters.
 fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
-    let report = |event: &Event| &reader.reports[event.place as usize];
-    let kind = |writer: Slot| numbered(reader.names.get(writer)).0.trim_end_matches(['-', '_']);
-    let is_container =
-        |writer: &Slot| !reader.parts.is_file(*writer) && reader.parts.is_prefix(*writer);
-
-    let mut pairs: Vec<(Slot, Slot)> = Vec::new();
-    for report in
-        events.iter().map(report).filter(|report| report.basis == Basis::Event && !report.is_word)
-    {
-        let has_state = report.standing.is_some() || report.term.term().is_some();
-        let pair =
-            if has_state { report.server.zip(report.writer.filter(is_container)) } else { None };
-        pairs.extend(pair.filter(|pair| pairs.len() < MAX_PAIRS && !pairs.contains(pair)));
-    }
-
-    let differs = |(one, by): &(Slot, Slot)| {
-        pairs.iter().any(|(other, writer)| one == other && kind(*by) != kind(*writer))
-    };
-    if !pairs.iter().any(differs) {
+    let placements = placements(reader, events);
+    let has_namesakes = placements.iter().any(|&(server, container)| {
+        placements.iter().any(|&(other, other_container)| {
+            other == server && kind(reader, other_container) != kind(reader, container)
+        })
+    });
+    if !has_namesakes {
         return None;
     }
 
     let mut split: Vec<(&str, Vec<Event>)> = Vec::new();
-    for name in pairs.iter().map(|(_, writer)| kind(*writer)) {
-        if split.iter().all(|(known, _)| *known != name) {
-            let is_of_kind =
-                |event: &&Event| report(event).writer.is_none_or(|writer| kind(writer) == name);
-            split.push((name, events.iter().filter(is_of_kind).copied().collect()));
+    for (_, container) in placements {
+        let name = kind(reader, container);
+        if split.iter().any(|(known, _)| *known == name) {
+            continue;
         }
+
+        let own_events = events.iter().filter(|event| {
+            let writer = reader.reports[event.place as usize].writer;
+            writer.is_none_or(|writer| kind(reader, writer) == name)
+        });
+        split.push((name, own_events.copied().collect()));
     }
     Some(split)
+}
+
+/// The name of a container without its number: `zero` for `zero-1`.
+fn kind(reader: &Reader, container: Slot) -> &str {
+    let (stem, _) = numbered(reader.names.get(container));
+    stem.trim_end_matches(['-', '_'])
+}
+
+/// The servers that report a role or a term, each with the container that wrote the line.
+fn placements(reader: &Reader, events: &[Event]) -> Vec<(Slot, Slot)> {
+    let mut placements = Vec::new();
+    for event in events {
+        let report = &reader.reports[event.place as usize];
+        let has_state = report.standing.is_some() || report.term.term().is_some();
+        if report.basis != Basis::Event || report.is_word || !has_state {
+            continue;
+        }
+
+        let (Some(server), Some(writer)) = (report.server, report.writer) else { continue };
+        let is_container = !reader.parts.is_file(writer) && reader.parts.is_prefix(writer);
+        if is_container && placements.len() < MAX_PAIRS && !placements.contains(&(server, writer)) {
+            placements.push((server, writer));
+        }
+    }
+    placements
 }
 
 /// Splits by file, where each file is a whole run: it starts at the first term, and has the same several

@@ -2,7 +2,7 @@
 //!
 //! `assembly` drives the stages. `members`, `speakers`, `times`, `clocks` and `runs` decide the cluster,
 //! server and time of each event. `builder` then computes the states, with `proof`, `check` and `doubt` for
-//! the verdicts, and `leaders` and `outage` for the diagnosis.
+//! the verdicts, and `leaders`, `opening` and `outage` for the diagnosis.
 
 mod appender;
 pub(crate) mod assembly;
@@ -18,6 +18,7 @@ pub(crate) mod gone;
 pub(crate) mod leaders;
 mod log;
 mod members;
+pub(crate) mod opening;
 pub(crate) mod outage;
 pub(crate) mod proof;
 mod runs;

@@ -10,9 +10,11 @@
 
 use crate::cluster::elections::{Elections, is_campaigning};
 use crate::cluster::findings::{Finding, Quote, Scope, Statement, end_failures};
+use crate::cluster::leaders::Current;
+use crate::cluster::opening::{Opening, opening};
 use crate::cluster::state::{Moment, State};
 use crate::format::symptom::Symptom;
-use crate::line::report::{Basis, Report};
+use crate::line::report::Report;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, Term};
@@ -46,17 +48,17 @@ pub struct Outage {
     /// The connections that had failed before the period.
     pub(crate) disconnects: Vec<Disconnect>,
     /// The last time at which a server became a follower in a way that a new leader can cause.
-    pub(super) followed: Option<Time>,
+    pub(super) followed_at: Option<Time>,
     /// The last time at which a line showed that the previous leader may still lead, or lead again.
-    pub(super) named: Option<Time>,
+    pub(super) leader_seen_at: Option<Time>,
     /// The time of the last election.
     pub(super) last_election: Option<Time>,
     /// The last time at which a server campaigned, stopped or started.
-    disturbed: Time,
+    disturbed_at: Time,
     /// The servers that are campaigning.
     candidates: NodeSet,
     /// True if a majority has campaigned at once. The previous leader then had no quorum, whoever still names it.
-    is_total: bool,
+    has_majority_campaigned: bool,
 }
 
 /// One server's failure to reach a peer, as it stood when a period began.
@@ -79,8 +81,8 @@ impl Outage {
         }
 
         if self.candidates.len() > (servers / 2).max(1) {
-            self.is_total = true;
-            self.named = None;
+            self.has_majority_campaigned = true;
+            self.leader_seen_at = None;
         }
     }
 
@@ -89,8 +91,8 @@ impl Outage {
         let has_leader = report.symptom == Some(Symptom::RejectedLeader)
             && !is_campaigning(now.state.standing)
             || report.symptom == Some(Symptom::DeniedLeader);
-        if has_leader && !self.opening.is_confirmed() && !self.is_total {
-            self.named = Some(Time(now.time.0 + 1));
+        if has_leader && !self.opening.is_confirmed() && !self.has_majority_campaigned {
+            self.leader_seen_at = Some(Time(now.time.0 + 1));
         }
 
         // A voter that times out itself no longer has the leader that it named.
@@ -98,8 +100,16 @@ impl Outage {
             finding.symptom == Symptom::RejectedLeader && finding.server == Some(now.server)
         };
         if is_timeout && self.findings.iter().any(has_refused) {
-            self.named = None;
+            self.leader_seen_at = None;
         }
+    }
+
+    /// True if this server has reported a message with a newer term.
+    fn shows_deposal_of(&self, leader: NodeId) -> bool {
+        self.findings.iter().any(|finding| {
+            finding.server == Some(leader)
+                && matches!(finding.symptom, Symptom::HigherVote | Symptom::HigherTerm)
+        })
     }
 
     /// Records the leader's own line that ends its leadership. A period that was only partial starts again here.
@@ -109,7 +119,7 @@ impl Outage {
             self.since = quote;
             self.is_partial = false;
             self.elections = 0;
-            self.findings.retain_mut(|finding| finding.narrow(quote.time));
+            self.findings.retain_mut(|finding| finding.trim_to_recent(quote.time));
         }
 
         self.server = leader;
@@ -122,41 +132,9 @@ impl Outage {
         self.end.is_none()
             && matches!(self.opening, Opening::TimedOut | Opening::Election)
             && self
-                .followed
-                .is_some_and(|time| self.disturbed <= time && time.0 + LONGEST_TIMEOUT < now.0)
+                .followed_at
+                .is_some_and(|time| self.disturbed_at <= time && time.0 + LONGEST_TIMEOUT < now.0)
     }
-}
-
-/// The event with which a leaderless period starts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Opening {
-    /// The leader stepped down.
-    SteppedDown,
-    /// The leader stopped or restarted.
-    Stopped,
-    /// A server said that it has no leader.
-    TimedOut,
-    /// A server started an election.
-    Election,
-    /// A server entered a term after the leader's.
-    NewTerm,
-}
-
-impl Opening {
-    /// True if a line shows that the leader itself left.
-    #[must_use]
-    pub const fn is_confirmed(self) -> bool {
-        matches!(self, Self::SteppedDown | Self::Stopped)
-    }
-}
-
-/// The leadership that is in force, or was last.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Current {
-    pub(crate) place: usize,
-    /// The leader; none if it has no line of its own.
-    pub(crate) server: Option<NodeId>,
-    pub(crate) term: Option<Term>,
 }
 
 /// The state that is needed to extend a list of leaderless periods.
@@ -218,7 +196,7 @@ impl Outages {
     }
 
     /// Ends the failures before the next period to reach a server that has written a line since.
-    pub(crate) fn see(&mut self, server: &str) {
+    pub(crate) fn note_alive(&mut self, server: &str) {
         end_failures(&mut self.recent, server, None);
     }
 
@@ -258,7 +236,7 @@ impl Outages {
                 self.recent =
                     open.findings.iter().filter(|finding| finding.is_failure()).cloned().collect();
             } else if new.term.is_none() && open.start.time.0 + OUTLIVES <= quote.time.0 {
-                open.named = Some(quote.time);
+                open.leader_seen_at = Some(quote.time);
             }
         } else if !is_same {
             let stops = |finding: &Finding| {
@@ -278,13 +256,8 @@ impl Outages {
     ) {
         let quote = Quote { line: report.line, time: now.time };
         self.highest_term = self.highest_term.max(now.state.term);
-        let is_leader = self.leader.is_some_and(|leader| leader.server == Some(now.server));
-        let opening = self.opening(report, peer, (old, now));
-        let ends_leadership = opening.is_some_and(Opening::is_confirmed);
+        let opening = opening(self.leader, report, peer, (old, now));
 
-        let is_quiet =
-            now.state.standing == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
-        let quiet = core::mem::replace(&mut self.quiet, is_quiet.then_some(now.time));
         // A follower that times out long after the last election has had a leader meanwhile.
         let is_timeout =
             matches!(opening, Some(Opening::TimedOut | Opening::Election)) && !now.starts;
@@ -292,53 +265,81 @@ impl Outages {
             self.recent = old.findings;
         }
 
-        let was_silent = core::mem::replace(&mut self.last, now.time).0 + LONG_SILENCE < now.time.0;
         if let Some(open) = open(outages) {
-            open.has_gap |=
-                !now.starts && quiet.is_some_and(|time| time.0 + LONGEST_TIMEOUT < now.time.0);
-            if was_silent && open.has_gap {
-                open.since = quote;
-            }
+            self.note_silence(open, now, quote);
             open.record_refusal(report, now, is_timeout);
-
-            // Following the winner of the election is its result, unless a line says who deposed the leader.
-            let is_deposed = |finding: &Finding| {
-                finding.server == Some(now.server)
-                    && matches!(finding.symptom, Symptom::HigherVote | Symptom::HigherTerm)
-            };
-            let is_result = opening == Some(Opening::SteppedDown)
-                && self.leader.and_then(|leader| leader.term).unwrap_or(old.term) < now.state.term
-                && !open.is_partial
-                && !open.findings.iter().any(is_deposed);
-
-            let is_unconfirmed = !open.opening.is_confirmed();
-            if ends_leadership && is_unconfirmed && is_leader && !is_result {
-                open.confirm(opening.unwrap_or(open.opening), now.server, quote);
-            } else if is_leader && is_unconfirmed && now.state.standing == RoleKind::Leader {
-                let misses =
-                    report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);
-                open.is_partial |= misses || open.start.time.0 + OUTLIVES <= now.time.0;
-            } else if let Some(leader) = self
-                .leader
-                .filter(|leader| (leader.term.is_none() || open.named.is_some()) && is_unconfirmed)
-            {
-                // A candidate that becomes a follower again has probably found its leader, if others still had it
-                // or if there are no terms to tell.
-                let is_later =
-                    leader.term.zip(report.own_term()).is_some_and(|(led, own)| led < own);
-                let gives_up = now.server == open.server
-                    && report.standing == Some(RoleKind::Follower)
-                    && !is_later
-                    && !open.is_total;
-                open.is_partial |= gives_up && open.named.is_some();
-                open.end = gives_up.then_some((quote, leader.place));
+            if !open.opening.is_confirmed() {
+                self.settle_doubt(open, opening, (report, peer), (old, now));
             }
         } else if let Some(opening) = opening {
             let last_end = outages.last().and_then(|last| last.end).map(|(end, _)| end.time);
             outages.push(self.begin(opening, now, quote, last_end));
         }
-
         self.note_elections(outages, report, (old, now));
+
+        let is_quiet =
+            now.state.standing == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
+        self.quiet = if is_quiet { Some(now.time) } else { None };
+        self.last = now.time;
+    }
+
+    /// Notes a silence before this line, during which the cluster may have had a leader.
+    fn note_silence(&self, open: &mut Outage, now: &Moment, quote: Quote) {
+        let was_following = self.quiet.is_some_and(|since| now.time.0 > since.0 + LONGEST_TIMEOUT);
+        if was_following && !now.starts {
+            open.has_gap = true;
+        }
+        if open.has_gap && now.time.0 > self.last.0 + LONG_SILENCE {
+            open.since = quote;
+        }
+    }
+
+    /// Updates a period whose leader has not been seen to leave: this line may confirm its loss, or show that it
+    /// still leads. `opening` is the event with which the line would have started a period.
+    fn settle_doubt(
+        &self,
+        open: &mut Outage,
+        opening: Option<Opening>,
+        (report, peer): (&Report, Option<NodeId>),
+        (old, now): (&State, &Moment),
+    ) {
+        let Some(leader) = self.leader else { return };
+        let quote = Quote { line: report.line, time: now.time };
+
+        if leader.server == Some(now.server) {
+            // Following the winner of the election is its result, unless a line says who deposed the leader.
+            let is_result = opening == Some(Opening::SteppedDown)
+                && now.state.term > leader.term.unwrap_or(old.term)
+                && !open.is_partial
+                && !open.shows_deposal_of(now.server);
+            if let Some(opening) = opening
+                && opening.is_confirmed()
+                && !is_result
+            {
+                open.confirm(opening, now.server, quote);
+                return;
+            }
+
+            if now.state.standing == RoleKind::Leader {
+                let misses_reporter =
+                    report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);
+                open.is_partial |= misses_reporter || now.time.0 >= open.start.time.0 + OUTLIVES;
+                return;
+            }
+        }
+
+        // A candidate that becomes a follower again has probably found its leader, if others still had it
+        // or if there are no terms to tell.
+        let is_still_named = open.leader_seen_at.is_some();
+        let is_in_later_term = leader.term.is_some() && report.own_term() > leader.term;
+        let gives_up = now.server == open.server
+            && report.standing == Some(RoleKind::Follower)
+            && !is_in_later_term
+            && !open.has_majority_campaigned;
+        if gives_up && (is_still_named || leader.term.is_none()) {
+            open.is_partial |= is_still_named;
+            open.end = Some((quote, leader.place));
+        }
     }
 
     /// Notes when servers start elections and stop doing so.
@@ -359,18 +360,18 @@ impl Outages {
                 || now.starts
                 || report.symptom == Some(Symptom::Stop)
             {
-                open.disturbed = now.time;
+                open.disturbed_at = now.time;
             }
             let is_new_term = Term(0) < old.term && old.term < now.state.term;
             if now.state.standing == RoleKind::Follower
                 && (is_new_term || is_campaigning(old.standing))
             {
-                open.followed = Some(now.time);
+                open.followed_at = Some(now.time);
             }
         }
     }
 
-    /// Starts a period, with the recent symptoms that still matter.
+    /// Creates a period that starts at `quote`, and moves the recent findings that are related to it there.
     fn begin(
         &mut self,
         opening: Opening,
@@ -379,9 +380,10 @@ impl Outages {
         last_end: Option<Time>,
     ) -> Outage {
         let mut findings = core::mem::take(&mut self.recent);
+        // The failed connections are collected first, because the filters drop those that are over.
         let disconnects = disconnects(&findings, now.time);
         findings.retain(|finding| !self.is_unrelated(finding, quote, last_end));
-        findings.retain_mut(|finding| finding.narrow(now.time));
+        findings.retain_mut(|finding| finding.trim_to_recent(now.time));
 
         Outage {
             start: quote,
@@ -396,12 +398,12 @@ impl Outages {
             elections: 0,
             findings,
             disconnects,
-            followed: None,
-            named: None,
+            followed_at: None,
+            leader_seen_at: None,
             last_election: None,
-            disturbed: now.time,
+            disturbed_at: now.time,
             candidates: NodeSet::EMPTY,
-            is_total: false,
+            has_majority_campaigned: false,
         }
     }
 
@@ -424,69 +426,6 @@ impl Outages {
         } else {
             // A higher term ends a leadership at once, so an older one was the winner's.
             is_old && matches!(symptom, Symptom::HigherVote | Symptom::HigherTerm)
-        }
-    }
-
-    /// Returns the way in which this line shows that the last leader no longer leads.
-    fn opening(
-        &self,
-        report: &Report,
-        peer: Option<NodeId>,
-        (old, now): (&State, &Moment),
-    ) -> Option<Opening> {
-        let new = &now.state;
-        let leader = self.leader;
-        let term = leader.and_then(|leader| leader.term);
-        let is_leader = leader.is_some_and(|leader| leader.server == Some(now.server));
-        // A positive result means that the line is from a term after the leader's.
-        let age = report.own_term().zip(term).map(|(own, term)| own.cmp(&term));
-
-        let resigns = matches!(report.symptom, Some(Symptom::LostQuorum | Symptom::LostLeadership));
-        if resigns && (is_leader || leader.is_none()) {
-            return Some(Opening::SteppedDown);
-        }
-        if is_leader {
-            let stops = report.starts
-                || report.symptom == Some(Symptom::Start)
-                || new.standing == RoleKind::Down
-                || report.symptom == Some(Symptom::Stop);
-            let has_left = old.standing == RoleKind::Leader || age.is_some_and(|age| age.is_gt());
-            let steps_down = has_left && new.standing != RoleKind::Leader;
-            if stops {
-                return Some(Opening::Stopped);
-            }
-            return steps_down.then_some(Opening::SteppedDown);
-        }
-
-        let times_out = match report.symptom {
-            Some(Symptom::LostLeader) => {
-                peer.is_none() || leader.is_none_or(|leader| leader.server == peer)
-            }
-            Some(Symptom::ElectionTimeout | Symptom::FewAnswers | Symptom::NoQuorum) => true,
-            Some(Symptom::NotMember) => leader.is_none(),
-            Some(_) | None => false,
-        };
-        let campaigns = match report.standing {
-            Some(RoleKind::PreCandidate) => age.is_none_or(|age| age.is_ge()),
-            Some(RoleKind::Candidate) => age.is_none_or(|age| age.is_gt()),
-            // The term is the one before or after the start of the election, and both are past the leader's.
-            None if report.basis == Basis::Begins => term.is_some() && term < report.term.term(),
-            Some(_) | None => report.basis == Basis::Asks && age.is_some_and(|age| age.is_gt()),
-        };
-
-        let is_asked = leader.is_none() && report.symptom == Some(Symptom::HigherVote);
-        let is_later =
-            is_asked || new.standing != RoleKind::Leader && age.is_some_and(|age| age.is_gt());
-        let asks = report.symptom.is_some_and(|symptom| {
-            matches!(symptom, Symptom::Asked | Symptom::ElectionLost) || symptom.is_denial()
-        }) && leader.is_none();
-
-        if campaigns || asks {
-            Some(Opening::Election)
-        } else if times_out {
-            Some(Opening::TimedOut)
-        } else {
-            is_later.then_some(Opening::NewTerm)
         }
     }
 }

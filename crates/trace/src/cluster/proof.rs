@@ -108,6 +108,35 @@ struct Source {
     leads: bool,
 }
 
+/// The line whose proof is being built.
+struct CurrentLine<'a> {
+    report: &'a Report,
+    event: &'a Event,
+    /// The server's state after the line.
+    now: &'a Moment,
+    /// The line as a source for later ones.
+    here: Source,
+    /// True if an omitted field keeps its value, in all terms.
+    is_complete: bool,
+}
+
+impl CurrentLine<'_> {
+    /// True if the line is in the documented format.
+    fn is_record(&self) -> bool {
+        self.report.origin == Origin::Record
+    }
+
+    fn states_term(&self) -> bool {
+        self.report.own_term().is_some_and(|term| term > Term(0))
+    }
+
+    /// True if the line is known to come after `source`. If the file and the timestamps disagree, their
+    /// order is unknown.
+    fn follows(&self, source: &Source) -> bool {
+        self.event.index > source.index && !self.event.is_set_back
+    }
+}
+
 /// The sources of one server's values.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sources {
@@ -188,81 +217,116 @@ impl Sources {
         (old, now): (&State, &Moment),
         is_complete: bool,
     ) -> Proof {
-        let new = &now.state;
-        let is_record = report.origin == Origin::Record;
-        let support = Support::certain(now.record);
-        let leads = new.standing == RoleKind::Leader;
-        let here = Source { support, index: event.index, time: event.time, term: new.term, leads };
-        // If the file and the timestamps disagree, the order of two lines is unknown.
-        let is_before = |source: &Source| source.index < event.index && !event.is_set_back;
+        let here = Source {
+            support: Support::certain(now.record),
+            index: event.index,
+            time: event.time,
+            term: now.state.term,
+            leads: now.state.standing == RoleKind::Leader,
+        };
+        let line = CurrentLine { report, event, now, here, is_complete };
 
-        if now.starts || new.standing == RoleKind::Down {
+        if now.starts || now.state.standing == RoleKind::Down {
             self.indexes = [None; 2];
             self.reports_starts |= now.starts;
             self.logs_starts |= report.starts;
         }
 
-        let term_proof = self.take_term(report, now, here, is_complete);
         let mut proof = Proof::default();
+        let term = self.take_term(report, now, here, is_complete);
         if !event.is_set_back {
-            proof.term = term_proof;
+            proof.term = term;
         }
+        proof.vote = self.prove_vote(&line, old);
+        self.prove_indexes(&line, &mut proof);
+        self.prove_log(&line, &mut proof);
+        proof
+    }
 
-        let term = self.term.filter(|source| source.term == new.term).map(|source| source.support);
-        let states_term = report.own_term().is_some_and(|term| Term(0) < term);
-        let carried = if is_record {
-            term.map(|support| support.assuming(!is_complete, Assumption::Unchanged))
-        } else {
-            None
-        };
+    /// The support for the term in which the line's vote was cast; none if it shows no vote.
+    fn prove_vote(&self, line: &CurrentLine<'_>, old: &State) -> Option<Support> {
+        let new = &line.now.state;
+        let states_vote = line.report.vote.is_some();
+
         // "To begin an election, a follower … votes for itself" (§5.2).
-        let is_candidacy = report.basis == Basis::State
+        let is_candidacy = line.report.basis == Basis::State
             && new.standing == RoleKind::Candidate
             && (old.standing, old.term) != (new.standing, new.term);
-        if report.vote.is_some() || is_candidacy {
-            let vote = if is_record && report.vote.is_some() { term } else { carried };
-            proof.vote = if states_term || is_complete { Some(support) } else { vote };
+        if !states_vote && !is_candidacy {
+            return None;
+        }
+        if line.states_term() || line.is_complete {
+            return Some(line.here.support);
         }
 
+        // Only the documented format carries a term over from an earlier line.
+        let earlier = self.term?;
+        if !line.is_record() || earlier.term != new.term {
+            return None;
+        }
+        Some(earlier.support.assuming(!states_vote, Assumption::Unchanged))
+    }
+
+    /// Finds the previous sources of the commit index and the applied index, if the line states those.
+    fn prove_indexes(&mut self, line: &CurrentLine<'_>, proof: &mut Proof) {
         // In a sentence, an index is often that of a message.
-        let is_own = report.origin != Origin::General;
-        let stated =
-            [report.commit, report.applied].map(|number| is_own && number.index().is_some());
-        for ((source, proof), _) in self
-            .indexes
-            .iter_mut()
-            .zip(&mut proof.indexes)
-            .zip(stated)
-            .filter(|(_, is_stated)| *is_stated)
-        {
-            let is_up = |earlier: &Source| {
-                is_complete
-                    || self.reports_starts
-                    || event.time - earlier.time < RESTART
-                    || earlier.leads && leads && earlier.term == new.term
-            };
-            // A restarted server may print its state before it prints that it has started.
-            let is_fresh = !is_complete && new.commit.0 == 0 && new.standing == RoleKind::Follower;
-            let before = source.filter(is_before);
-            *proof = before.map(|earlier| {
-                earlier.support.assuming(is_fresh || !is_up(&earlier), Assumption::NoRestart)
-            });
-            *source = if now.starts { None } else { Some(here) };
+        if line.report.origin == Origin::General {
+            return;
         }
 
-        if report.log.is_some() {
-            let led = |earlier: &Source| is_complete || earlier.leads && earlier.term == new.term;
-            let before = self.log.replace(here).filter(is_before).filter(led);
-            let is_stated = is_record || states_term;
-            proof.leader_log =
-                before.map(|earlier| earlier.support.assuming(!is_stated, Assumption::Unchanged));
-            proof.log = Some(support);
-        } else if let Some(log) = self.log {
-            let is_current = is_complete || log.term == new.term;
-            let support = log.support.assuming(!is_current || !is_record, Assumption::Unchanged);
-            proof.log = (is_record || is_current).then_some(support);
+        for (place, number) in [line.report.commit, line.report.applied].into_iter().enumerate() {
+            if number.index().is_none() {
+                continue;
+            }
+            if let Some(earlier) = self.indexes[place]
+                && line.follows(&earlier)
+            {
+                let is_uncertain = self.may_have_restarted(&earlier, line);
+                proof.indexes[place] =
+                    Some(earlier.support.assuming(is_uncertain, Assumption::NoRestart));
+            }
+            self.indexes[place] = if line.now.starts { None } else { Some(line.here) };
         }
-        proof
+    }
+
+    /// True if the server may have restarted between the two lines without reporting it.
+    fn may_have_restarted(&self, earlier: &Source, line: &CurrentLine<'_>) -> bool {
+        if line.is_complete {
+            return false;
+        }
+
+        // A restarted server may print its state before it prints that it has started.
+        let new = &line.now.state;
+        if new.commit.0 == 0 && new.standing == RoleKind::Follower {
+            return true;
+        }
+
+        let is_too_soon = line.event.time - earlier.time < RESTART;
+        let still_leads = earlier.leads && line.here.leads && earlier.term == new.term;
+        !self.reports_starts && !is_too_soon && !still_leads
+    }
+
+    /// Finds the source of the server's log, and that of the log which it had earlier as a leader.
+    fn prove_log(&mut self, line: &CurrentLine<'_>, proof: &mut Proof) {
+        let term = line.now.state.term;
+
+        if line.report.log.is_some() {
+            if let Some(earlier) = self.log.replace(line.here)
+                && line.follows(&earlier)
+                && (line.is_complete || (earlier.leads && earlier.term == term))
+            {
+                let is_stated = line.is_record() || line.states_term();
+                proof.leader_log =
+                    Some(earlier.support.assuming(!is_stated, Assumption::Unchanged));
+            }
+            proof.log = Some(line.here.support);
+        } else if let Some(earlier) = self.log {
+            let is_current = line.is_complete || earlier.term == term;
+            if is_current || line.is_record() {
+                let is_certain = is_current && line.is_record();
+                proof.log = Some(earlier.support.assuming(!is_certain, Assumption::Unchanged));
+            }
+        }
     }
 
     /// Notes the term of a line, and returns the one before it.

@@ -136,31 +136,48 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
 /// Marks a run's first election as a weak boundary if its winner takes part in it again, after a pause or a fall of its
 /// clock, and reports no restart. Two runs that have no line for their start look like this.
 pub(crate) fn mark_repeated_election(events: &mut [Event], reports: &[Report]) {
-    let report = |event: &Event| &reports[event.place as usize];
-    let is_first =
-        |report: &Report| report.own_term().is_some_and(|term| term <= first_term(report));
     let (events, _) = events.split_at_mut(events.len().min(LOOKAHEAD));
-    let leads = |event: &Event| report(event).standing == Some(RoleKind::Leader);
-    let elections =
-        || events.iter().filter(|event| is_election(report(event)) && is_first(report(event)));
 
-    let is_repeated = |win: &Event| {
-        let own =
-            events.iter().filter(|event| event.server == win.server && win.index < event.index);
-        own.take_while(|event| Restart::of(report(event)) != Some(Restart::Stated)).any(|event| {
-            let is_after_break =
-                event.is_set_back || !(0..PAUSE).contains(&(event.time - win.time));
-            let votes =
-                is_election(report(event)) && !leads(event) && report(event).basis == Basis::Event;
-            is_after_break && votes && report(event).own_term() == report(win).own_term()
-        })
-    };
+    let wins = events.iter().filter(|event| {
+        let report = &reports[event.place as usize];
+        is_first_election(report) && report.standing == Some(RoleKind::Leader)
+    });
+    if !wins.take(MAX_LEADERS).any(|win| is_contested_again(win, events, reports)) {
+        return;
+    }
 
-    if elections().filter(|event| leads(event)).take(MAX_LEADERS).any(is_repeated) {
-        for event in events {
-            event.is_boundary |= is_election(report(event)) && is_first(report(event));
+    for event in events {
+        event.is_boundary |= is_first_election(&reports[event.place as usize]);
+    }
+}
+
+/// True if the line belongs to an election in a new cluster's first term.
+fn is_first_election(report: &Report) -> bool {
+    is_election(report) && report.own_term().is_some_and(|term| term <= first_term(report))
+}
+
+/// True if the winner later votes or campaigns in the term that it has won, before it reports a restart.
+fn is_contested_again(win: &Event, events: &[Event], reports: &[Report]) -> bool {
+    let won_term = reports[win.place as usize].own_term();
+
+    for event in events {
+        if event.server != win.server || event.index <= win.index {
+            continue;
+        }
+        let report = &reports[event.place as usize];
+        if Restart::of(report) == Some(Restart::Stated) {
+            return false;
+        }
+
+        let is_after_break = event.is_set_back || !(0..PAUSE).contains(&(event.time - win.time));
+        let takes_part = is_election(report)
+            && report.standing != Some(RoleKind::Leader)
+            && report.basis == Basis::Event;
+        if is_after_break && takes_part && report.own_term() == won_term {
+            return true;
         }
     }
+    false
 }
 
 /// True if the line is about a candidacy, a vote or a victory.

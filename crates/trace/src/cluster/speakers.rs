@@ -329,7 +329,7 @@ impl Speakers {
 
         let speaking: Vec<Slot> =
             servers.iter().filter(|(_, has_lines)| **has_lines).map(|(name, _)| *name).collect();
-        if Limit::Servers.most() < speaking.len() {
+        if speaking.len() > Limit::Servers.most() {
             return Err(Limit::Servers);
         }
 

@@ -1,4 +1,4 @@
-//! The state of a cluster at the end of its log, by all witnesses.
+//! The state of a cluster at the end of its log, judged from the lines of all servers.
 //!
 //! `Followed`: over two election rounds or more, a server or a majority refuses a candidate because
 //! it has a leader, no other server times out afterwards, and the candidate does not return.
@@ -13,12 +13,14 @@
 
 use crate::cluster::elections::is_campaigning;
 use crate::cluster::findings::Finding;
-use crate::cluster::outage::{LONGEST_TIMEOUT, Opening, Outage};
+use crate::cluster::opening::Opening;
+use crate::cluster::outage::{LONGEST_TIMEOUT, Outage};
 use crate::cluster::state::Moment;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
+use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{RoleKind, Span};
+use sim::{RoleKind, Span, Time};
 
 /// The state of a cluster at the end of its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,33 +60,46 @@ impl Trace {
     ///
     /// Followers of a dead leader also refuse the first candidate, but time out themselves before its second round.
     pub(crate) fn lasting_refusal(&self) -> Option<&Finding> {
-        let refusals = || self.symptoms.iter().filter(|finding| finding.symptom.shows_leader());
-        let is_repeated = |finding: &&Finding| {
-            finding
-                .window
-                .front()
-                .is_some_and(|first| first.time.0 + SHORTEST_TIMEOUT <= finding.last.time.0)
-        };
-        let lasting = refusals().filter(is_repeated).filter(|finding| !self.has_returned(finding));
-        let refusal = lasting.max_by_key(|finding| finding.last.time)?;
-        let time = refusal.last.time;
+        let refusal = self
+            .refusals()
+            .filter(|refusal| spans_two_rounds(refusal) && !self.has_returned(refusal))
+            .max_by_key(|refusal| refusal.last.time)?;
 
-        let is_refused = |name: &str| refusals().any(|finding| finding.refused() == Some(name));
-        let contradicts = |finding: &Finding| {
+        if self.may_have_lost_leader_after(refusal.last.time) { None } else { Some(refusal) }
+    }
+
+    /// The votes that were refused because the voter has a leader.
+    fn refusals(&self) -> impl Iterator<Item = &Finding> {
+        self.symptoms.iter().filter(|finding| finding.symptom.shows_leader())
+    }
+
+    /// True if this server is the candidate of a refusal.
+    fn was_refused(&self, name: &str) -> bool {
+        self.refusals().any(|refusal| refusal.refused() == Some(name))
+    }
+
+    /// True if the leader that a refusal showed at this time may be gone at the end of the log.
+    /// The lines of refused candidates do not count, because those are cut off from the leader.
+    fn may_have_lost_leader_after(&self, time: Time) -> bool {
+        let is_long_ago = self.end().0 > time.0 + LONGEST_TIMEOUT;
+
+        let last_win = self.leaders.last().and_then(|leader| self.moment(leader.record));
+        let has_new_leader = last_win.is_some_and(|win| win.time > time);
+
+        let is_loss_reported = self.symptoms.iter().any(|finding| {
             matches!(finding.symptom, Symptom::LostLeader | Symptom::LostQuorum | Symptom::Stop)
-                && time < finding.last.time
-                && !finding.reporter.as_deref().is_some_and(is_refused)
-        };
-        let campaigns =
-            |moment: &Moment| time < moment.time && is_campaigning(moment.state.standing);
-        let mut others = self.names.iter().filter(|(_, name)| !is_refused(name));
+                && finding.last.time > time
+                && !finding.reporter.as_deref().is_some_and(|name| self.was_refused(name))
+        });
 
-        let elected = self.leaders.last().and_then(|leader| self.moment(leader.record));
-        let is_outdated = time.0 + LONGEST_TIMEOUT < self.end().0
-            || elected.is_some_and(|moment| time < moment.time)
-            || self.symptoms.iter().any(contradicts)
-            || others.any(|(id, _)| self.life(*id).last().is_some_and(campaigns));
-        (!is_outdated).then_some(refusal)
+        let has_other_candidate = self
+            .names
+            .iter()
+            .filter(|(_, name)| !self.was_refused(name))
+            .filter_map(|(server, _)| self.life(*server).last())
+            .any(|last| last.time > time && is_campaigning(last.state.standing));
+
+        is_long_ago || has_new_leader || is_loss_reported || has_other_candidate
     }
 
     /// True if the candidate of a refusal has become a follower since, or the leader has reached it.
@@ -105,6 +120,7 @@ impl Trace {
             })
     }
 
+    /// The status that follows from the servers' roles and the last leaderless period.
     fn status_by_roles(&self) -> Status {
         // Without an example, the reader may not know how this program words a leader.
         if self.has_prose && self.leaders.is_empty() {
@@ -116,56 +132,79 @@ impl Trace {
             return self.leader.map_or(Status::Unknown, Status::Leader);
         };
 
-        let last_lines = || self.names.iter().filter_map(|(server, _)| self.life(*server).last());
-        // If the leader had failed, the other followers would have timed out too, unless they have failed as well.
-        let has_failed = |server: NodeId| {
-            let is_failure =
-                |finding: &Finding| finding.symptom.is_fault() || finding.symptom == Symptom::Stop;
-            open.findings
-                .iter()
-                .any(|finding| finding.server == Some(server) && is_failure(finding))
-        };
-        let is_alone = open.previous.is_some()
-            && matches!(open.opening, Opening::Election | Opening::TimedOut)
-            && last_lines()
-                .filter(|moment| moment.server != open.server && !has_failed(moment.server))
-                .count()
-                > 1
-            && last_lines()
-                .all(|moment| moment.server == open.server || moment.time < open.start.time)
-            && !lacks_majority(open, self.names.len());
-
-        let since = open.named.unwrap_or(open.start.time);
-        // The lines that follow a refusal still belong to the refused election.
-        let is_refused = open.last_election.is_some_and(|time| time < since)
-            && open.findings.iter().any(|finding| finding.symptom == Symptom::DeniedLeader);
-        let campaigns = |moment: &Moment| {
-            since <= moment.time && is_campaigning(moment.state.standing) && !is_refused
-        };
-
-        // One timeout may have been followed by a heartbeat, which no product logs.
-        let is_stuck = |finding: &Finding| {
-            let repeats = [
-                Symptom::LostLeader,
-                Symptom::ElectionLost,
-                Symptom::ElectionTimeout,
-                Symptom::Asked,
-            ];
-            let lasts =
-                [Symptom::LostQuorum, Symptom::NotMember, Symptom::FewAnswers, Symptom::NoQuorum];
-            let is_repeated = finding.count > 1 && finding.last != open.since;
-            lasts.contains(&finding.symptom) || repeats.contains(&finding.symptom) && is_repeated
-        };
-
-        let is_current = |time| open.followed.max(open.named).is_none_or(|seen| seen < time);
-        let has_no_leader = last_lines().any(campaigns)
-            || open.elections > 1 && open.last_election.is_some_and(is_current)
-            || open
-                .findings
-                .iter()
-                .any(|finding| is_current(finding.last.time) && is_stuck(finding));
-        if has_no_leader && !is_alone { Status::NoLeader } else { Status::Unknown }
+        let lacks_leader = self.is_still_campaigning(open) || keeps_failing(open);
+        if lacks_leader && !self.is_lone_timeout(open) { Status::NoLeader } else { Status::Unknown }
     }
+
+    /// The last state of each server.
+    fn last_moments(&self) -> impl Iterator<Item = &Moment> {
+        self.names.iter().filter_map(|(server, _)| self.life(*server).last())
+    }
+
+    /// True if a server's last line shows it campaigning in this period, and no voter has refused it for a leader.
+    fn is_still_campaigning(&self, outage: &Outage) -> bool {
+        let since = outage.leader_seen_at.unwrap_or(outage.start.time);
+
+        // The lines that follow a refusal still belong to the refused election.
+        let is_refused = outage.last_election.is_some_and(|time| time < since)
+            && outage.findings.iter().any(|finding| finding.symptom == Symptom::DeniedLeader);
+        if is_refused {
+            return false;
+        }
+
+        self.last_moments().any(|last| last.time >= since && is_campaigning(last.state.standing))
+    }
+
+    /// True if only the server that opened the period misses the leader. If the leader had failed, the other
+    /// followers would have timed out too, unless they have failed as well.
+    fn is_lone_timeout(&self, outage: &Outage) -> bool {
+        let is_timeout = matches!(outage.opening, Opening::Election | Opening::TimedOut);
+        if outage.previous.is_none() || !is_timeout || lacks_majority(outage, self.names.len()) {
+            return false;
+        }
+
+        let others: Vec<&Moment> =
+            self.last_moments().filter(|last| last.server != outage.server).collect();
+        let working = others.iter().filter(|last| !has_failed(outage, last.server)).count();
+        let are_silent = others.iter().all(|last| last.time < outage.start.time);
+        working > 1 && are_silent
+    }
+}
+
+/// True if the refusals are too far apart to belong to one round of an election.
+fn spans_two_rounds(refusal: &Finding) -> bool {
+    let Some(first) = refusal.window.front() else { return false };
+    refusal.last.time.0 >= first.time.0 + SHORTEST_TIMEOUT
+}
+
+/// True if the server reported a fault or a shutdown around this period.
+fn has_failed(outage: &Outage, server: NodeId) -> bool {
+    let mut own = outage.findings.iter().filter(|finding| finding.server == Some(server));
+    own.any(|finding| finding.symptom.is_fault() || finding.symptom == Symptom::Stop)
+}
+
+/// True if repeated elections or symptoms continue after the last sign of a leader.
+fn keeps_failing(outage: &Outage) -> bool {
+    // A missing time is less than any other, so everything is later if there was no such sign.
+    let last_sign = outage.followed_at.max(outage.leader_seen_at);
+    if outage.elections > 1 && outage.last_election > last_sign {
+        return true;
+    }
+
+    let mut later = outage.findings.iter().filter(|finding| Some(finding.last.time) > last_sign);
+    later.any(|finding| shows_no_leader(finding, outage))
+}
+
+/// True if the symptom shows that its server stays without a leader.
+fn shows_no_leader(finding: &Finding, outage: &Outage) -> bool {
+    const LASTING: [Symptom; 4] =
+        [Symptom::LostQuorum, Symptom::NotMember, Symptom::FewAnswers, Symptom::NoQuorum];
+    // One of these may have been followed by a heartbeat, which no product logs.
+    const MOMENTARY: [Symptom; 4] =
+        [Symptom::LostLeader, Symptom::ElectionLost, Symptom::ElectionTimeout, Symptom::Asked];
+
+    let is_repeated = finding.count > 1 && finding.last != outage.since;
+    LASTING.contains(&finding.symptom) || (MOMENTARY.contains(&finding.symptom) && is_repeated)
 }
 
 /// True if the server that opened the period reaches no majority of this many servers.

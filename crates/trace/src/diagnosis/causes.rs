@@ -6,7 +6,8 @@
 use super::notable::{RECENT, current, findings};
 use crate::cluster::findings::Finding;
 use crate::cluster::gone::ends_its_log;
-use crate::cluster::outage::{Opening, Outage};
+use crate::cluster::opening::Opening;
+use crate::cluster::outage::Outage;
 use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;

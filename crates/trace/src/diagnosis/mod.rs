@@ -13,7 +13,8 @@ pub use notable::{findings, symptoms};
 pub use servers::{ServerRow, member_names, servers};
 
 use crate::cluster::findings::{Finding, Quote};
-use crate::cluster::outage::{Opening, Outage};
+use crate::cluster::opening::Opening;
+use crate::cluster::outage::Outage;
 use crate::cluster::trace::Trace;
 use alloc::vec::Vec;
 use sim::Span;

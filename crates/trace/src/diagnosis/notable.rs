@@ -2,7 +2,8 @@
 
 use crate::cluster::findings::Finding;
 use crate::cluster::leaders::Leadership;
-use crate::cluster::outage::{Opening, Outage};
+use crate::cluster::opening::Opening;
+use crate::cluster::outage::Outage;
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
 use alloc::vec::Vec;

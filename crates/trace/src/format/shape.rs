@@ -23,7 +23,7 @@ impl Shape {
     }
 }
 
-/// How to read the lines of one shape.
+/// The reader for the lines of one shape.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Reading {
     /// The place of the pattern that its sentence fits.

@@ -21,7 +21,7 @@ pub(crate) struct Message {
     delivery: Delivery,
 }
 
-/// What the line says about the message's delivery.
+/// The message's delivery, as the line reports it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Delivery {
     /// Sent; another line may report the arrival.

@@ -56,7 +56,7 @@ pub(crate) struct Reader {
     pub(crate) guessed: Vec<Pattern>,
     /// The formats of known programs, loaded at the first free-form line.
     pub(crate) formats: Option<Formats>,
-    /// How to read the recent shapes of lines.
+    /// The readers for the recent shapes of lines.
     readings: ReadingCache,
     /// The unit that a line of the file names.
     pub(crate) unit: Option<Unit>,
@@ -383,6 +383,11 @@ impl Reader {
         self.build_report(line, &values, basis, writer(text))
     }
 
+    /// The slot of a server's name; none if the name stands for no server, such as `null`.
+    fn server_slot(&mut self, name: &str) -> Option<Slot> {
+        if Names::is_nobody(name) { None } else { Some(self.names.slot(name)) }
+    }
+
     /// Builds and adds the report about one server. `writer` is the host or container that wrote the line.
     fn build_report(
         &mut self,
@@ -391,18 +396,18 @@ impl Reader {
         basis: Basis,
         writer: Option<&str>,
     ) -> Result<(), Unread> {
-        let is_name = |name: &&str| !Names::is_nobody(name);
-        let server = values.get(Field::Server).map(Value::text).filter(is_name);
-        let writer = writer.filter(|name| is_name(name) && !values.is_group(name));
+        let server =
+            values.get(Field::Server).map(Value::text).filter(|name| !Names::is_nobody(name));
+        let writer = writer.filter(|name| !Names::is_nobody(name) && !values.is_group(name));
         let is_word = server.is_none() && values.possible_server.is_some();
         let server = server.or(values.possible_server.map(Value::text));
+
         let is_record =
             basis == Basis::State && values.message_text.is_none() && values.symptom.is_none();
         if server.is_none() && writer.is_none() && is_record {
             return Err(Unread::NoServer);
         }
 
-        let numbered = |field| Number::of(values.get(field).and_then(Value::number));
         let stamp = match values.get(Field::Time) {
             Some(value) => {
                 Written::read(value.text()).map(|time| time.counted_in(values.time_unit))
@@ -410,19 +415,19 @@ impl Reader {
             None => Date::of_line(line.text),
         };
 
-        let mut slot = |name: Option<&str>| name.map(|name| self.names.slot(name));
-        let server = slot(server);
-        let writer = slot(writer);
-        let vote = values.get(Field::Vote).map(|vote| slot(Some(vote.text()).filter(is_name)));
-        let leader = slot(values.leader.map(Value::text).filter(is_name));
-        let peer = slot(values.peer.filter(is_name));
-        let group = slot(values.group.map(|(_, group)| group.text()));
+        let server = server.map(|name| self.names.slot(name));
+        let writer = writer.map(|name| self.names.slot(name));
+        let vote = values.get(Field::Vote).map(|vote| self.server_slot(vote.text()));
+        let leader = values.leader.and_then(|leader| self.server_slot(leader.text()));
+        let peer = values.peer.and_then(|peer| self.server_slot(peer));
+        let group = values.group.map(|(_, group)| self.names.slot(group.text()));
         if let Some(writer) = writer
             && line.text.contains(" | ")
         {
             self.parts.add_prefix(writer);
         }
 
+        // A line inherits the values that it omits from the line above.
         let above = self.above(line.text, stamp);
         let stamp = stamp.or(above.stamp).or_else(|| Date::of_line(first_of_two(line)));
         let group = group.or(above.group);
@@ -431,7 +436,7 @@ impl Reader {
         } else {
             None
         };
-        let (term, term_of) = above.term_of(numbered(Field::Term), server);
+        let (term, term_of) = above.term_of(number(values, Field::Term), server);
 
         let report = Report {
             line: line.number,
@@ -444,15 +449,15 @@ impl Reader {
             writer,
             standing: standing(values),
             term,
-            inherits_term: numbered(Field::Term).term().is_none(),
+            inherits_term: number(values, Field::Term).term().is_none(),
             vote,
-            commit: numbered(Field::Commit),
-            applied: numbered(Field::Applied),
+            commit: number(values, Field::Commit),
+            applied: number(values, Field::Applied),
             log: values
                 .get(Field::Log)
                 .filter(|value| value.0.starts_with('[') || value.number().is_some())
                 .map(|value| place_in(line, value)),
-            from: numbered(Field::From),
+            from: number(values, Field::From),
             starts: values.get(Field::Start).is_some_and(Value::is_true),
             leader,
             basis,
@@ -565,4 +570,8 @@ fn standing(values: &Values<'_>) -> Option<RoleKind> {
 fn counted(number: u64) -> Option<RoleKind> {
     let roles = [RoleKind::Follower, RoleKind::Candidate, RoleKind::Leader, RoleKind::PreCandidate];
     roles.get(usize::try_from(number).ok()?).copied()
+}
+
+fn number(values: &Values<'_>, field: Field) -> Number {
+    Number::of(values.get(field).and_then(Value::number))
 }

@@ -174,15 +174,15 @@ fn by_number(all: &[(&str, bool)]) -> Option<Vec<Option<NodeId>>> {
     Some(numbers.iter().map(|(number, _)| id(*number)).collect())
 }
 
-/// Numbers the servers in alphabetical order.
+/// Numbers the servers that have lines of their own, in alphabetical order.
 fn in_order(all: &[(&str, bool)]) -> Vec<Option<NodeId>> {
-    let with_lines = || all.iter().filter(|(_, has_lines)| *has_lines);
-    let place = |name: &str| 1 + with_lines().filter(|(other, _)| *other < name).count();
-    let id = |(name, has_lines): &(&str, bool)| {
-        let number = has_lines.then(|| u8::try_from(place(name)).ok())??;
-        NodeId::new(number)
-    };
-    all.iter().map(id).collect()
+    let mut ids = Vec::new();
+    for &(name, has_lines) in all {
+        let earlier = all.iter().filter(|(other, has_lines)| *has_lines && *other < name).count();
+        let id = u8::try_from(earlier + 1).ok().and_then(NodeId::new);
+        ids.push(if has_lines { id } else { None });
+    }
+    ids
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@ pub(crate) struct Parts {
     cursors: Vec<Cursor>,
     /// The file that is being read.
     source: usize,
-    /// How each name is used, indexed by its slot.
+    /// The use of each name, indexed by its slot.
     kinds: Vec<Kinds>,
     /// The name of each test. Test 0 is for lines before any heading.
     tests: Vec<Option<Slot>>,

@@ -93,20 +93,19 @@ impl<'a> Servers<'a> {
             fields.iter().find(|(key, _)| *key == "attr").and_then(|(_, value)| value.members());
         fields.extend(nested.into_iter().flatten());
 
-        let find = |names: &[&str]| {
-            names.iter().find_map(|name| Some(fields.iter().find(|(key, _)| key == name)?.1))
+        let peer = first_field(&fields, peer_fields(symptom)).map(member);
+        let last_leader_id = first_field(&fields, &["last-leader-id"]).map(Value::text);
+        let last_leader_address = first_field(&fields, &["last-leader-addr"]).map(Value::text);
+        let id_and_address = match peer {
+            Some((Some(id), address)) => Some((id, address)),
+            Some((None, _)) | None => member_in(line).or_else(|| voter_host(line)),
         };
-        let peer = find(peer_fields(symptom)).map(member);
-        let tied = |id: &str, address: &str| Some((find(&[id])?.text(), find(&[address])?.text()));
+
         Self {
-            own: find(&OWN).map(Value::text),
+            own: first_field(&fields, &OWN).map(Value::text),
             peer: peer.map(|(_, address)| address),
-            leader: find(&["leader"]).map(Value::text),
-            member: peer
-                .and_then(|(id, address)| Some((id?, address)))
-                .or_else(|| member_in(line))
-                .or_else(|| voter_host(line))
-                .or_else(|| tied("last-leader-id", "last-leader-addr")),
+            leader: first_field(&fields, &["leader"]).map(Value::text),
+            member: id_and_address.or(last_leader_id.zip(last_leader_address)),
         }
     }
 }
@@ -129,4 +128,10 @@ fn member(peer: Value<'_>) -> (Option<&str>, &str) {
     let id = field("ID");
     let text = field("Address").unwrap_or(peer.text());
     (id, text.trim_end_matches('}').rsplit(' ').next().unwrap_or(text))
+}
+
+/// The value of the first of these names that is among the fields.
+fn first_field<'a>(fields: &[(&str, Value<'a>)], names: &[&str]) -> Option<Value<'a>> {
+    let (_, value) = names.iter().find_map(|name| fields.iter().find(|(key, _)| key == name))?;
+    Some(*value)
 }

@@ -26,6 +26,8 @@ type Day = (u64, u64, Option<u64>);
 impl Date {
     /// The most words up to the time of day.
     const MAX_WORDS: usize = 7;
+    /// The number of further words that are searched for a zone, a year or a thread.
+    const MAX_SUFFIX_WORDS: usize = 3;
 
     /// The timestamp among the first words of a line.
     pub(crate) fn of_line(line: &str) -> Option<Written> {
@@ -40,45 +42,22 @@ impl Date {
         text.contains(':') && Self::of_line(text).is_some()
     }
 
-    /// The byte range of a line's timestamp.
+    /// The byte range of a line's timestamp; `0..0` if it has none.
     pub(crate) fn range(line: &str) -> Range<usize> {
-        let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS + 3).collect();
-        let is_clock = |word: &str| {
-            let points = word.bytes().filter(|byte| *byte == b'.').count();
-            word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') && points < 2
-        };
-        if let Some(first) = words.first().filter(|first| is_clock(first) && first.len() >= 6) {
-            let begins = first.as_ptr() as usize - line.as_ptr() as usize;
-            return begins..begins + first.len();
+        let words: Vec<&str> =
+            line.split_whitespace().take(Self::MAX_WORDS + Self::MAX_SUFFIX_WORDS).collect();
+        if let Some(first) = words.first()
+            && is_plain_time(first)
+        {
+            let start = offset_in(line, first);
+            return start..start + first.len();
         }
 
-        let place = |word: &str| word.as_ptr() as usize - line.as_ptr() as usize;
-        // Another cell of a table may follow in the same word.
-        let end = |word: &str| {
-            let ends = |(at, character): &(usize, char)| {
-                let digit = word.as_bytes().get(at + 1).is_some_and(u8::is_ascii_digit);
-                let is_next_field =
-                    *character == '[' && word[..*at].ends_with(']') && has_digit(&word[..*at]);
-                *at > 0
-                    && (matches!(character, '"' | ';' | '|')
-                        || *character == ',' && !digit
-                        || is_next_field)
-            };
-            place(word) + word.char_indices().find(ends).map_or(word.len(), |(at, _)| at)
-        };
-
-        // `[WARN][2026-01-02`.
-        let start = |word: &str| {
-            let prefix =
-                word.split(|character: char| character.is_ascii_digit()).next().unwrap_or_default();
-            place(word) + prefix.rfind("][").map_or(0, |at| at + 1)
-        };
-
-        match words.get(Self::place(&words)) {
-            Some([first, .., last]) => start(first)..end(last),
-            Some([one]) => start(one)..end(one).max(start(one)),
-            Some([]) | None => 0..0,
-        }
+        let stamp = words.get(Self::word_range(&words)).unwrap_or_default();
+        let (Some(first), Some(last)) = (stamp.first(), stamp.last()) else { return 0..0 };
+        let start = offset_in(line, first) + start_of_stamp(first);
+        let end = offset_in(line, last) + end_of_stamp(last);
+        start..end.max(start)
     }
 
     /// The first time of day in these words, with the words before it that say its day.
@@ -105,61 +84,110 @@ impl Date {
 
     /// Completes the time of day at this position with a day from the same word (`own`), or from those before it.
     fn with_day(words: &[&str], place: usize, own: &str, time: Stamp) -> Self {
-        let before = |back: usize| place.checked_sub(back).map_or("", |place| words[place]);
-        let one = before(1);
-        let two = before(2);
-        let in_two = || month(two).zip(number(one)).or_else(|| month(one).zip(number(two)));
+        let previous = place.checked_sub(1).map_or("", |place| words[place]);
+        let second_previous = place.checked_sub(2).map_or("", |place| words[place]);
 
-        // `back` is the number of earlier words that belong to the date.
-        let (back, day, is_of_glog) = if let Some(day) = in_word(own) {
+        let (earlier_words, day, is_of_glog) = if let Some(day) = in_word(own) {
             (0, Some(day), false)
-        } else if let Some(day) = in_word(one) {
+        } else if let Some(day) = in_word(previous) {
             (1, Some(day), false)
-        } else if let Some(day) = of_glog(one) {
+        } else if let Some(day) = of_glog(previous) {
             (1, Some(day), true)
-        } else if let Some((month, day)) = in_two() {
-            (2, Some((month, day, None)), false)
+        } else if let Some(day) = in_two_words(second_previous, previous) {
+            (2, Some(day), false)
         } else {
             (0, None, false)
         };
 
-        let date = |(month, day, year): Day| {
-            let stamp = time.on(days(year.unwrap_or(SOME_YEAR), month, day)?);
-            Some(year.map_or(Written::Again(stamp, Cycle::Year), |_| Written::Seconds(stamp)))
-        };
+        let dated = day.and_then(|day| on_day(time, day));
         Self {
-            words: place - back..place + 1,
-            time: day.and_then(date).unwrap_or(Written::Again(time, Cycle::Day)),
+            words: place - earlier_words..place + 1,
+            time: dated.unwrap_or(Written::Again(time, Cycle::Day)),
             has_year: day.is_none_or(|(_, _, year)| year.is_some()),
             is_of_glog,
         }
     }
 
     /// The range of the words of a line's timestamp, including a zone or a thread after it.
-    pub(crate) fn place(line: &[&str]) -> Range<usize> {
+    pub(crate) fn word_range(line: &[&str]) -> Range<usize> {
         let Some(date) = Self::find(line.get(..Self::MAX_WORDS).unwrap_or(line)) else {
             return 0..0;
         };
 
-        let at = |place: usize| line.get(place).copied().unwrap_or_default();
-        let is_number = |word: &str| word.bytes().all(|digit| digit.is_ascii_digit());
-        let is_year = |place: &usize| at(*place).len() == 4 && is_number(at(*place));
         let end = date.words.end;
-        let zone = at(end).strip_prefix(['+', '-']).map(|zone| zone.trim_end_matches(']'));
+        let next = line.get(end).copied().unwrap_or_default();
+        let second_next = line.get(end + 1).copied().unwrap_or_default();
 
-        let more = if date.is_of_glog {
+        let later_words = if date.is_of_glog {
             // The number of a thread.
-            usize::from(is_number(at(end)))
-        } else if ["AM", "PM"].iter().any(|half| at(end).eq_ignore_ascii_case(half)) {
+            usize::from(has_only_digits(next))
+        } else if ["AM", "PM"].iter().any(|half| next.eq_ignore_ascii_case(half)) {
             1
         } else if date.has_year {
-            usize::from(zone.is_some_and(|zone| zone.len() == 4 && is_number(zone)))
+            // `+0100`.
+            let zone = next.strip_prefix(['+', '-']).unwrap_or_default();
+            usize::from(is_four_digits(zone.trim_end_matches(']')))
         } else {
             // `2026` or `UTC 2026`.
-            [end, end + 1].iter().position(is_year).map_or(0, |place| place + 1)
+            [next, second_next].into_iter().position(is_four_digits).map_or(0, |place| place + 1)
         };
-        date.words.start..end + more
+        date.words.start..end + later_words
     }
+}
+
+fn has_only_digits(word: &str) -> bool {
+    word.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn is_four_digits(word: &str) -> bool {
+    word.len() == 4 && has_only_digits(word)
+}
+
+/// True if the word is a number that is long enough for a timestamp, such as `1767312000.25`.
+fn is_plain_time(word: &str) -> bool {
+    let (whole, fraction) = word.split_once('.').unwrap_or((word, ""));
+    word.len() >= 6 && has_only_digits(whole) && has_only_digits(fraction)
+}
+
+/// The byte offset of `word`, which must be a slice of `line`.
+fn offset_in(line: &str, word: &str) -> usize {
+    word.as_ptr() as usize - line.as_ptr() as usize
+}
+
+/// The offset of a timestamp in its first word, which may start with other fields: `[WARN][2026-01-02`.
+fn start_of_stamp(word: &str) -> usize {
+    let prefix = word.split(|character: char| character.is_ascii_digit()).next();
+    prefix.unwrap_or_default().rfind("][").map_or(0, |at| at + 1)
+}
+
+/// The end of a timestamp in its last word, which may continue with another field or table cell.
+fn end_of_stamp(word: &str) -> usize {
+    for (at, character) in word.char_indices().skip(1) {
+        let starts_next_field = match character {
+            '"' | ';' | '|' => true,
+            // A comma before a digit is a decimal comma.
+            ',' => !word.as_bytes().get(at + 1).is_some_and(u8::is_ascii_digit),
+            '[' => word[..at].ends_with(']') && has_digit(&word[..at]),
+            _ => false,
+        };
+        if starts_next_field {
+            return at;
+        }
+    }
+    word.len()
+}
+
+/// The timestamp for a time on this day; none if the day does not exist.
+fn on_day(time: Stamp, (month, day, year): Day) -> Option<Written> {
+    let stamp = time.on(days(year.unwrap_or(SOME_YEAR), month, day)?);
+    Some(if year.is_some() { Written::Seconds(stamp) } else { Written::Again(stamp, Cycle::Year) })
+}
+
+/// The day of `Jan 2` or `2 Jan`.
+fn in_two_words(first: &str, second: &str) -> Option<Day> {
+    let month_first = month(first).zip(number(second));
+    let (month, day) = month_first.or_else(|| month(second).zip(number(first)))?;
+    Some((month, day, None))
 }
 
 /// The day of `02-Jan-2026`, `02/Jan/2026`, `1/2/2026` or `02.01.2026`.

@@ -15,76 +15,91 @@ pub(crate) enum Heading<'a> {
 
 /// Parses a line as a heading.
 pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
-    // Nearly all lines end here.
+    // Nearly all lines end at one of these two cheap tests.
     if line.starts_with('{') {
         return None;
     }
-
-    let first = line.bytes().next().unwrap_or_default();
-    let begins = matches!(
-        first,
-        b'=' | b'-' | b'#' | b'T' | b't' | b'[' | b' ' | b'\t' | b'*' | b'~' | b'o' | b'n'
-    ) || matches!(first, b'P' | b'F' | b'.' | 0x80..)
-        || first.is_ascii_digit() && line.split(' ').next().is_some_and(is_count);
-    if !begins && !line.contains(".py::") {
+    if !starts_like_heading(line) && !line.contains(".py::") {
         return junit(line).map(Heading::Test);
     }
 
     let line = line.trim();
-    let named = |name: &str| !name.is_empty() && name.len() < LONGEST;
-    let between = |begin: &str, end: &str| {
-        let name = line.strip_prefix(begin)?.strip_suffix(end)?.trim();
-        named(name).then_some(name)
-    };
-
     if let Some(name) = path(line) {
         return Some(Heading::File(name));
     }
     if let Some(rest) = line.strip_prefix("=== ") {
-        let (verb, name) = rest.split_once(' ').unwrap_or((rest, ""));
-        return match verb {
-            "RUN" => Some(Heading::Test(name.trim())),
-            "CONT" | "NAME" => Some(Heading::Again(name.trim())),
-            _ => between("=== ", " ===").map(part),
-        };
+        return after_equals_signs(rest);
+    }
+    if let Some(name) = ended_test(line) {
+        return Some(Heading::End(name));
+    }
+    test(line).or_else(|| markdown_title(line)).or_else(|| banner(line))
+}
+
+/// True if some heading starts with the first character of this line.
+fn starts_like_heading(line: &str) -> bool {
+    match line.bytes().next().unwrap_or_default() {
+        b'=' | b'-' | b'#' | b'[' | b' ' | b'\t' | b'*' | b'~' | b'.' => true,
+        b'T' | b't' | b'o' | b'n' | b'P' | b'F' | 0x80.. => true,
+        b'0'..=b'9' => line.split(' ').next().is_some_and(is_count),
+        _ => false,
+    }
+}
+
+/// Parses the text after `=== `: a Go test's `RUN TestElection`, or `node 2 ===`.
+fn after_equals_signs(text: &str) -> Option<Heading<'_>> {
+    let (verb, name) = text.split_once(' ').unwrap_or((text, ""));
+    match verb {
+        "RUN" => Some(Heading::Test(name.trim())),
+        "CONT" | "NAME" => Some(Heading::Again(name.trim())),
+        _ => part(text.strip_suffix(" ===")?.trim()),
+    }
+}
+
+/// The name of the test whose result the line reports. It is empty if the line has none.
+fn ended_test(line: &str) -> Option<&str> {
+    let is_go_result =
+        ["--- PASS", "--- FAIL", "--- SKIP"].iter().any(|begin| line.starts_with(begin));
+    if is_go_result && let Some((_, name)) = line.split_once(": ") {
+        return Some(name.split(' ').next().unwrap_or(name));
     }
 
-    let is_result =
-        ["--- PASS", "--- FAIL", "--- SKIP"].iter().any(|begin| line.starts_with(begin));
-    if is_result && let Some((_, name)) = line.split_once(": ") {
-        return Some(Heading::End(name.split(' ').next().unwrap_or(name)));
-    }
-    // `  ... Passed --  3.1  3  62`, as courses print it, and what stands behind a test's output.
+    // Courses print `  ... Passed --  3.1  3  62`. The other forms follow a test's output.
     if line.starts_with("... Passed")
         || line.starts_with("test result: ")
         || ["PASSED", "FAILED", "PASS", "FAIL", "ok"].contains(&line)
     {
-        return Some(Heading::End(""));
+        return Some("");
     }
 
-    // Mocha, Jest and TAP name a test behind its lines.
-    let ended = line.strip_prefix(['✔', '✓', '✖', '✗', '×', '√']);
-    if let Some(name) = ended.or(line.strip_prefix("ok ")).or(line.strip_prefix("not ok ")) {
-        let name = name.trim().rsplit_once(" (").map_or(name, |(name, _)| name);
-        return Some(Heading::End(name.trim()));
-    }
-    if let Some(test) = test(line) {
-        return Some(test);
+    // Mocha, Jest and TAP name a test after its output.
+    let after_tick = line.strip_prefix(['✔', '✓', '✖', '✗', '×', '√']);
+    let name = after_tick.or(line.strip_prefix("ok ")).or(line.strip_prefix("not ok "))?;
+    let without_duration = name.trim().rsplit_once(" (").map_or(name, |(name, _)| name);
+    Some(without_duration.trim())
+}
+
+/// Parses `### member b`.
+fn markdown_title(line: &str) -> Option<Heading<'_>> {
+    let text = line.strip_prefix('#')?.trim_start_matches('#');
+    if !text.starts_with(' ') {
+        return None;
     }
 
-    let hashes = line.trim_start_matches('#');
-    let is_title = hashes.len() < line.len() && hashes.starts_with(' ') && named(hashes.trim());
-    let marked = || {
-        let name = line.trim_matches(['=', '-', '*', '~', '#']);
-        let is_marked =
-            line.len() - name.len() >= 6 && name.starts_with(' ') && name.ends_with(' ');
-        (is_marked && named(name.trim())).then(|| part(name.trim()))
-    };
     // A comment in a script or a configuration file is a sentence, and names nothing.
-    let is_name = |heading: &Heading<'_>| {
-        matches!(heading, Heading::Test(_)) || hashes.split(' ').count() <= 5
-    };
-    is_title.then(|| part(hashes.trim())).filter(is_name).or_else(marked)
+    let heading = part(text.trim())?;
+    let is_sentence = text.split(' ').count() > 5 && !matches!(heading, Heading::Test(_));
+    if is_sentence { None } else { Some(heading) }
+}
+
+/// Parses a name between at least six marks: `----- node 2 -----`.
+fn banner(line: &str) -> Option<Heading<'_>> {
+    let name = line.trim_matches(['=', '-', '*', '~', '#']);
+    let marks = line.len() - name.len();
+    if marks < 6 || !name.starts_with(' ') || !name.ends_with(' ') {
+        return None;
+    }
+    part(name.trim())
 }
 
 /// The heading of a test, as frameworks and courses print it.
@@ -141,20 +156,25 @@ fn test(line: &str) -> Option<Heading<'_>> {
     None
 }
 
-/// The part that a heading between lines names: a test, or a server or a file.
-fn part(name: &str) -> Heading<'_> {
-    let is_test = |word: &str| {
-        ["test", "scenario", "case", "example", "experiment", "run"].iter().any(|known| {
-            // `TestVote` and `run2` count, but `runtime` does not.
-            word.split_at_checked(known.len()).is_some_and(|(start, rest)| {
-                let rest = rest.strip_prefix("ing").or(rest.strip_prefix("ning")).unwrap_or(rest);
-                start.eq_ignore_ascii_case(known)
-                    && (rest == "s"
-                        || !rest.starts_with(|letter: char| letter.is_ascii_lowercase()))
-            })
-        })
-    };
-    if name.split([' ', ':', '_']).any(is_test) { Heading::Test(name) } else { Heading::File(name) }
+/// The heading with this name: a test, or else a server or a file. None if the name is empty or too long.
+fn part(name: &str) -> Option<Heading<'_>> {
+    if name.is_empty() || name.len() >= LONGEST {
+        return None;
+    }
+
+    let is_test = name.split([' ', ':', '_']).any(is_word_for_test);
+    Some(if is_test { Heading::Test(name) } else { Heading::File(name) })
+}
+
+/// True for `TestVote`, `running` and `run2`, but not for `runtime`.
+fn is_word_for_test(word: &str) -> bool {
+    ["test", "scenario", "case", "example", "experiment", "run"].iter().any(|known| {
+        let Some((start, rest)) = word.split_at_checked(known.len()) else { return false };
+        let rest = rest.strip_prefix("ing").or(rest.strip_prefix("ning")).unwrap_or(rest);
+        let is_longer_word =
+            rest != "s" && rest.starts_with(|letter: char| letter.is_ascii_lowercase());
+        start.eq_ignore_ascii_case(known) && !is_longer_word
+    })
 }
 
 /// True if the word counts tests: `2/5`.

@@ -9,4 +9,5 @@ pub(crate) mod path;
 pub(crate) mod plain;
 pub(crate) mod scan;
 pub(crate) mod stamp;
+mod table;
 pub(crate) mod words;

@@ -3,9 +3,9 @@
 //!
 //! Invariant: the text has as many lines afterwards, so that the number of a line stays its own.
 
-use crate::text::field::{Field, Key};
 use crate::text::scan::{Value, end_of, unescaped};
 use crate::text::stamp::unix_date;
+use crate::text::table::{SOURCES, Table};
 use alloc::borrow::Cow;
 use alloc::borrow::ToOwned;
 use alloc::string::String;
@@ -61,7 +61,7 @@ impl Decoder {
                 each_line(&text, |line| unwrapped(line, pieces).unwrap_or(line.into())).into()
             }
             Wrapper::Cri => each_line(&text, |line| joined_cri(line, pieces)).into(),
-            Wrapper::Table(table) => table.rows(&text).into(),
+            Wrapper::Table(table) => each_line(&text, |line| table.rewrite(line)).into(),
         }
     }
 }
@@ -71,7 +71,7 @@ impl Wrapper {
         let first = || text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES);
         if is_broken_up(text) {
             Self::Indented
-        } else if let Some(table) = Table::of(text) {
+        } else if let Some(table) = Table::of(text, SAMPLE_LINES) {
             Self::Table(table)
         } else if first().any(|line| unwrapped(line, &mut String::new()).is_some()) {
             Self::Json
@@ -99,10 +99,8 @@ fn joined_cri(line: &str, pieces: &mut String) -> String {
 
 /// The size at which Docker splits a line, less a margin.
 const PIECE: usize = 16_000;
-/// The first lines that decide which kind of file it is.
+/// The number of first lines that decide which kind of file it is.
 const SAMPLE_LINES: usize = 20;
-/// The names of what wrote a line.
-const SOURCES: [&str; 6] = ["pod", "container", "container_name", "instance", "host", "hostname"];
 /// The most lines that one object may have.
 const MAX_LINES: usize = 400;
 
@@ -248,134 +246,6 @@ fn prefixed(source: Option<&str>, time: Option<&str>, text: &str) -> String {
         line.push(' ');
     }
     line + text
-}
-
-/// A table with a name for each column, as viewers of logs and spreadsheets export it.
-#[derive(Clone, Debug)]
-struct Table {
-    separator: char,
-    names: Vec<String>,
-    /// The number of lines above the names that are still to be skipped.
-    header: usize,
-}
-
-impl Table {
-    /// Recognizes a table by the known column names in one of its first lines.
-    fn of(text: &str) -> Option<Self> {
-        let lines = || {
-            (0..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()).take(SAMPLE_LINES)
-        };
-        lines().enumerate().find_map(|(place, (number, line))| {
-            let table = |separator: char| {
-                let names = cells(line, separator)
-                    .into_iter()
-                    .map(|(name, _)| name.trim().into())
-                    .collect();
-                Self { separator, names, header: number }
-            };
-
-            let is_table = |table: &Self| {
-                let known = |name: &&String| is_message(name) || Key::named(name).is_some();
-                let is_name = |name: &String| name.len() < 40 && !name.contains(['=', '{', '[']);
-                // Titles may stand above the names, but a row follows them.
-                let count = |(_, next): (usize, &str)| cells(next, table.separator).len();
-                let has_rows = lines()
-                    .skip(place + 1)
-                    .take(3)
-                    .map(count)
-                    .any(|count| count == table.names.len());
-                table.names.len() > 1
-                    && table.names.iter().all(is_name)
-                    && table.names.iter().filter(known).count() >= 2
-                    && has_rows
-            };
-
-            let has_digit = line.bytes().any(|byte| byte.is_ascii_digit());
-            if has_digit { None } else { [',', ';', '\t'].into_iter().map(table).find(is_table) }
-        })
-    }
-
-    /// Each row as an object, or as its message with the time and the writer before it.
-    fn rows(&mut self, text: &str) -> String {
-        let mut number = 0;
-        let header = core::mem::take(&mut self.header);
-        each_line(text, |line| {
-            number += 1;
-            if number <= header || line.is_empty() {
-                return String::new();
-            }
-
-            let cells = cells(line, self.separator);
-            if cells.iter().zip(&self.names).all(|((cell, _), name)| cell.trim() == name) {
-                return String::new();
-            }
-
-            let cell = |is_wanted: &dyn Fn(&str) -> bool| {
-                let (_, (cell, _)) =
-                    self.names.iter().zip(&cells).find(|(name, _)| is_wanted(name))?;
-                Some(cell.trim().replace("\"\"", "\""))
-            };
-            let Some(message) = cell(&is_message) else {
-                let members =
-                    self.names.iter().zip(&cells).filter(|(_, (cell, _))| !cell.trim().is_empty());
-                let members = members.map(|(name, (cell, _))| {
-                    alloc::format!("\"{name}\":\"{}\"", cell.trim().replace('"', "'"))
-                });
-                return alloc::format!("{{{}}}", members.collect::<Vec<_>>().join(","));
-            };
-
-            let is_source = |name: &str| {
-                SOURCES.iter().any(|known| name.eq_ignore_ascii_case(known))
-                    || Field::named(name) == Some(Field::Server)
-            };
-            let is_time = |name: &str| Field::named(name) == Some(Field::Time);
-            let source = cell(&is_source).map(|source| source + " | ").unwrap_or_default();
-            let time = cell(&is_time).map(|time| time + " ").unwrap_or_default();
-            source + &time + &message
-        })
-    }
-}
-
-fn is_message(name: &str) -> bool {
-    ["message", "msg", "line", "log", "body", "content", "text", "_raw", "@message"]
-        .iter()
-        .any(|known| name.eq_ignore_ascii_case(known))
-}
-
-/// The cells of a row, each with true if it was in quotes.
-fn cells(line: &str, separator: char) -> Vec<(&str, bool)> {
-    let mut cells = Vec::new();
-    let mut rest = line;
-    loop {
-        let (cell, after) = match rest.strip_prefix('"') {
-            Some(inner) => {
-                let bytes = inner.as_bytes();
-                let mut end = 0;
-                while end < bytes.len() {
-                    match (bytes[end], bytes.get(end + 1)) {
-                        (b'"', Some(b'"')) => end += 2,
-                        (b'"', _) => break,
-                        _ => end += 1,
-                    }
-                }
-                let after = inner.get(end + 1..).unwrap_or_default();
-                (
-                    (&inner[..end.min(inner.len())], true),
-                    after.find(separator).map(|at| &after[at..]),
-                )
-            }
-            None => match rest.find(separator) {
-                Some(at) => ((&rest[..at], false), Some(&rest[at..])),
-                None => ((rest, false), None),
-            },
-        };
-
-        cells.push(cell);
-        match after {
-            Some(more) => rest = &more[separator.len_utf8()..],
-            None => return cells,
-        }
-    }
 }
 
 #[cfg(test)]
