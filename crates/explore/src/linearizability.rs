@@ -131,31 +131,34 @@ fn log_explains(operations: &[Operation]) -> bool {
     true
 }
 
-/// Searches for an order (Wing and Gong 1993), and remembers the states that led nowhere (Lowe
-/// 2017). None if it is given up.
-fn search(operations: &[Operation], steps: usize) -> Option<bool> {
-    let mut seen: BTreeSet<(Vec<usize>, Value)> = BTreeSet::new();
-    let mut open: Vec<(Vec<usize>, Value)> = alloc::vec![((0..operations.len()).collect(), None)];
-    for _ in 0..steps {
-        let Some((rest, value)) = open.pop() else { return Some(false) };
-        let left = || rest.iter().filter_map(|place| operations.get(*place));
-        let Some(first_end) = left().filter_map(|operation| operation.end).min() else {
+/// Searches depth first for an order that explains all answers (Wing and Gong 1993), and skips visited
+/// states (Lowe 2017). Returns whether there is one, or none after `max_steps` states.
+fn search(operations: &[Operation], max_steps: usize) -> Option<bool> {
+    // A state has the indexes of the operations that are not ordered yet, and the value so far.
+    let mut visited: BTreeSet<(Vec<usize>, Value)> = BTreeSet::new();
+    let mut stack: Vec<(Vec<usize>, Value)> = alloc::vec![((0..operations.len()).collect(), None)];
+
+    for _ in 0..max_steps {
+        let Some((remaining, value)) = stack.pop() else { return Some(false) };
+        let answers = remaining.iter().filter_map(|index| operations[*index].end);
+        let Some(earliest_answer) = answers.min() else {
+            // Only unanswered operations remain, and those need never take effect.
             return Some(true);
         };
 
-        // Only what began before the first answer can be next.
-        for (at, place) in rest.iter().enumerate() {
-            let Some(operation) =
-                operations.get(*place).filter(|operation| operation.begin <= first_end)
-            else {
+        for (at, index) in remaining.iter().enumerate() {
+            // An operation cannot precede one that was answered before it began.
+            let operation = &operations[*index];
+            if operation.begin > earliest_answer {
                 continue;
-            };
-            let Some(next) = operation.apply(&value) else { continue };
-            let mut rest = rest.clone();
-            rest.remove(at);
-            let state = (rest, next);
-            if seen.insert(state.clone()) {
-                open.push(state);
+            }
+            let Some(next_value) = operation.apply(&value) else { continue };
+
+            let mut others = remaining.clone();
+            others.remove(at);
+            let state = (others, next_value);
+            if visited.insert(state.clone()) {
+                stack.push(state);
             }
         }
     }
@@ -260,43 +263,49 @@ fn by_key(world: &World) -> Result<Vec<Vec<Operation>>, SeveralKeys> {
     Ok(keys.iter().map(history).collect())
 }
 
-/// The number of no request, for the writes in the initial logs.
+/// The place of the write at this index. Indexes are doubled, so that a read fits between two entries.
+const fn place_of_write(index: raft::Index) -> u64 {
+    2 * index.0
+}
+
+/// The request number of the writes in the initial logs, which no client sent.
 const NO_REQUEST: u64 = 0;
 
-/// The writes to this key in the initial logs. The last that was committed at the start has ended before any
-/// request; the later ones are writes without an answer.
+/// The puts to `key` in the initial logs that are committed by now. The last one that was committed at the
+/// start gives the initial value; the later ones are writes without an answer.
 fn initial_writes(world: &World, key: &str) -> Vec<Operation> {
     let settings = world.settings();
-    let rows = settings.start.rows(settings.servers);
-    let committed_at_start = rows.iter().map(|row| u64::from(row.commit_index)).max().unwrap_or(0);
+    let servers = settings.start.rows(settings.servers);
+    let initial_commit_index =
+        servers.iter().map(|server| u64::from(server.commit_index)).max().unwrap_or(0);
     let mut commands = sim::internal::initial_commands(settings);
     commands.sort_by_key(|(position, _)| position.index);
 
     let mut writes = Vec::new();
     for (position, command) in commands {
-        let Command::Put { key: written, value } = command else { continue };
-        let is_committed = sim::internal::is_committed(world, position);
-        if written != key || !is_committed {
+        let Command::Put { key: put_key, value } = command else { continue };
+        if put_key != key || !sim::internal::is_committed(world, position) {
             continue;
         }
 
-        let has_ended = position.index.0 <= committed_at_start;
-        if has_ended {
+        let was_committed_at_start = position.index.0 <= initial_commit_index;
+        if was_committed_at_start {
+            // This put overwrote the earlier ones before any request.
             writes.clear();
         }
         writes.push(Operation {
             request: NO_REQUEST,
             begin: Time::ZERO,
-            end: has_ended.then_some(Time::ZERO),
+            end: if was_committed_at_start { Some(Time::ZERO) } else { None },
             effect: Effect::Put(value),
             answer: None,
-            place: Some(2 * position.index.0),
+            place: Some(place_of_write(position.index)),
         });
     }
     writes
 }
 
-/// The request is about several keys at once, and one key's history does not tell.
+/// A request covers several keys at once, so the keys cannot be checked one by one.
 struct SeveralKeys;
 
 /// The request as an operation on its key; none if it has no effect and promises nothing.
@@ -326,15 +335,14 @@ fn operation(
         return Err(SeveralKeys);
     }
 
-    // Positions are doubled, so that a read fits between two entries.
     let (asked, ended) = status.records;
     let (end, response, place) = match &status.life {
         RequestStatus::Settled { outcome, .. } => match outcome {
             Outcome::Acknowledged { index, response } => {
-                (Some(Time(ended)), Some(response), 2 * index.0)
+                (Some(Time(ended)), Some(response), place_of_write(*index))
             }
             Outcome::Read { as_of, response, .. } => {
-                (Some(Time(ended)), Some(response), 2 * as_of.0 + 1)
+                (Some(Time(ended)), Some(response), place_of_write(*as_of) + 1)
             }
             Outcome::Failed { .. } | Outcome::Refused => return Ok(None),
             Outcome::Unknown | Outcome::Closed(_) => (None, None, 0),

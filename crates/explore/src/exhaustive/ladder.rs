@@ -85,6 +85,11 @@ const FAULTS: [Bound; 5] = [Crashes, Commands, Heartbeats, Duplicates, Stalls];
 const FIRST_MAX_STATES: usize = 20_000;
 const GROWTH: usize = 6;
 
+/// Ever larger bounds, from `first` until no bound can be raised.
+fn growing(first: Bounds, settings: &Settings) -> impl Iterator<Item = Bounds> {
+    successors(Some(first), |bounds| Some(raised(*bounds, settings)).filter(|next| next != bounds))
+}
+
 /// The bounds that a search has tried.
 #[derive(Clone, Debug)]
 pub(super) struct Ladder {
@@ -105,29 +110,35 @@ impl Ladder {
 
     /// The next bounds, which none of `finished` includes; none if no bound can be raised.
     pub(super) fn next(&mut self, finished: &[Bounds], settings: &Settings) -> Option<Bounds> {
-        let first = raised(Bounds::default(), settings);
-        let chain = || {
-            successors(Some(first), |bounds| {
-                Some(raised(*bounds, settings)).filter(|next| next != bounds)
-            })
-        };
-        let is_open = |bounds: &Bounds| !finished.iter().any(|done| done.includes(*bounds));
-        let is_smaller =
-            |bounds: &Bounds| !self.abandoned.iter().any(|large| bounds.includes(*large));
+        let smallest = raised(Bounds::default(), settings);
+        let single_faults = [smallest]
+            .into_iter()
+            .chain(FAULTS.map(|fault| smallest.with(fault, 1)))
+            .filter(|bounds| self.may_fit(*bounds));
 
-        let singles = [first].into_iter().chain(FAULTS.map(|fault| first.with(fault, 1)));
         // A short counterexample is found early even within bounds that are too large to finish.
-        let of_rules = chain().skip(1).take(disabled(settings).map(<[_]>::len).sum());
-        let next = (singles.filter(is_smaller))
-            .chain(of_rules.filter(|bounds| !self.abandoned.contains(bounds)))
-            .chain(chain().take_while(is_smaller))
-            .find(is_open);
+        let for_disabled_rules = growing(smallest, settings)
+            .skip(1)
+            .take(disabled(settings).map(<[_]>::len).sum())
+            .filter(|bounds| !self.abandoned.contains(bounds));
+        let larger = growing(smallest, settings).take_while(|bounds| self.may_fit(*bounds));
+
+        let next = single_faults
+            .chain(for_disabled_rules)
+            .chain(larger)
+            .find(|bounds| !finished.iter().any(|done| done.includes(*bounds)));
         if next.is_some() || self.abandoned.is_empty() {
             return next;
         }
 
+        // The next round tries the abandoned bounds again, with a higher limit.
         *self = Self { max_states: self.max_states.saturating_mul(GROWTH), ..Self::new() };
         self.next(finished, settings)
+    }
+
+    /// True if these bounds include none that were abandoned as too large.
+    fn may_fit(&self, bounds: Bounds) -> bool {
+        !self.abandoned.iter().any(|large| bounds.includes(*large))
     }
 }
 

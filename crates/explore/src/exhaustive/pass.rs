@@ -60,7 +60,9 @@ impl Pass {
 
     /// Expands at most this many states.
     pub fn advance(&mut self, max: usize) -> Status {
-        let (mut old, mut new, mut steps) = (State::default(), State::default(), Vec::new());
+        let mut old = State::default();
+        let mut new = State::default();
+        let mut steps = Vec::new();
         for _ in 0..max {
             if self.done == self.store.end() {
                 return Status::Exhausted;

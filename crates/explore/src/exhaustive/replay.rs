@@ -6,11 +6,11 @@ use crate::exhaustive::model::{Model, Step};
 use crate::exhaustive::start::Start;
 use crate::table::witness::{Driver, is_disk_blocked};
 use alloc::vec::Vec;
-use raft::{Entry, Index, LogPosition, Message, NodeId, NodeSet};
+use raft::{Entry, Index, LogPosition, Message, NodeId, NodeSet, Term};
 use sim::internal::Monitor;
 use sim::{
-    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Property, RoleKind, Run,
-    Script, ServerAct, Target, Time, Violation, World,
+    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, RoleKind, Run, Script,
+    ServerAct, Target, Time, Violation, World,
 };
 
 /// A run that reaches a goal.
@@ -35,7 +35,7 @@ pub(super) fn replay(
         recovery.iter().try_for_each(|act| driver.step(act.clone()))?;
         for step in path {
             // Without a stall, a violation can come before the end of the path.
-            if reached(start, goal, &driver.world).flatten().is_none() {
+            if wanted_violation(start, goal, &driver.world).is_none() {
                 perform_step(&mut driver, model, *step)?;
             }
         }
@@ -43,7 +43,7 @@ pub(super) fn replay(
         if let Goal::Loss(entry) = goal {
             drop_copies(&mut driver, entry)?;
         }
-        reached(start, goal, &driver.world).map(|_| driver.witness)
+        if is_reached(start, goal, &driver.world) { Some(driver.witness) } else { None }
     };
 
     let mut stalled = start.stalled;
@@ -70,7 +70,12 @@ pub(super) fn replay(
     let mut run = Run::new(&witness.script);
     let end = witness.script.acts.last()?.at;
     while run.step(&witness.script, end).is_some() {}
-    Some(Example { violation: reached(start, goal, run.world())?, script: witness.script, end })
+    if !is_reached(start, goal, run.world()) {
+        return None;
+    }
+
+    let violation = wanted_violation(start, goal, run.world());
+    Some(Example { violation, script: witness.script, end })
 }
 
 /// Drops the messages in flight that would bring a lost entry back.
@@ -120,34 +125,34 @@ fn find(world: &World, message: &Message) -> Option<MessageId> {
     Some(if is_oldest { MessageId { number: 0, ..found } } else { found })
 }
 
-/// None if the goal is not reached; otherwise the violation, if the goal is one.
-fn reached(start: &Start, goal: Goal, world: &World) -> Option<Option<Violation>> {
+fn is_reached(start: &Start, goal: Goal, world: &World) -> bool {
     match goal {
-        Goal::Violation(property) => {
-            let mut violations = world
-                .broken()
-                .iter()
-                .map(|(_, violation)| *violation)
-                .skip(start.origin.world.broken().len());
-            let counts = |found: Property| {
-                property.map_or(Monitor::PROPERTIES.contains(&found), |wanted| wanted == found)
-            };
-            violations.find(|violation| counts(violation.property)).map(Some)
-        }
+        Goal::Violation(_) => wanted_violation(start, goal, world).is_some(),
         Goal::Loss(entry) => {
             let up =
                 world.servers().iter().filter(|server| !start.down.contains(server.node().id()));
             let mut logs =
                 up.flat_map(|server| [server.node().log(), &server.disk().durable().log]);
-            (!logs.any(|log| log.holds(entry.index, entry.term))).then_some(None)
+            !logs.any(|log| log.holds(entry.index, entry.term))
         }
-        Goal::Election(id) => {
-            let led = |world: &World| {
-                let server =
-                    world.server(id).filter(|server| server.standing() == RoleKind::Leader)?;
-                Some(server.node().current_term())
-            };
-            (led(&start.origin.world) < led(world)).then_some(None)
-        }
+        // A server that leads at the start must win a later term.
+        Goal::Election(id) => led_term(world, id) > led_term(&start.origin.world, id),
     }
+}
+
+/// The first violation since the start that the goal asks for.
+fn wanted_violation(start: &Start, goal: Goal, world: &World) -> Option<Violation> {
+    let Goal::Violation(wanted) = goal else { return None };
+
+    let since_start = world.broken().iter().skip(start.origin.world.broken().len());
+    since_start.map(|(_, violation)| *violation).find(|violation| match wanted {
+        Some(property) => violation.property == property,
+        None => Monitor::PROPERTIES.contains(&violation.property),
+    })
+}
+
+/// The term that this server leads, if it is a leader.
+fn led_term(world: &World, id: NodeId) -> Option<Term> {
+    let leader = world.server(id).filter(|server| server.standing() == RoleKind::Leader)?;
+    Some(leader.node().current_term())
 }

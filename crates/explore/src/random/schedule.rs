@@ -11,8 +11,8 @@ use alloc::vec::Vec;
 use raft::NodeId;
 use sim::internal::broadcast_time;
 use sim::{
-    ClientAct, InFlight, LinkAct, LinkSelector, MessageAct, MessageKind, RoleKind, Server,
-    ServerAct, Settings, Several, Span, SpanRange, Target, World,
+    ClientAct, LinkAct, LinkSelector, MessageAct, MessageId, MessageKind, RoleKind, Server,
+    ServerAct, Settings, Several, Span, SpanRange, Target, Time, World,
 };
 
 /// The delay of a held message, in round trips: longer than a schedule.
@@ -178,28 +178,13 @@ impl<'a> Schedule<'a> {
         }
 
         let since = self.attempt.run.world().now();
-        let is_wanted = |flight: &&InFlight| {
-            since <= flight.sent_at && MessageKind::from(&flight.message.body) == kind
-        };
-        let first = |world: &World| {
-            world
-                .messages()
-                .filter(is_wanted)
-                .map(|flight| flight.id)
-                .find(|id| world.connects(id.from, id.to))
-        };
-        self.wait(|world| first(world).is_some());
+        self.wait(|world| arriving(world, kind, since).next().is_some());
         // Other servers answer in the same microsecond.
         self.attempt.play(self.attempt.run.world().now());
 
         let world = self.attempt.run.world();
-        let arriving = world
-            .messages()
-            .filter(is_wanted)
-            .map(|flight| flight.id)
-            .filter(|id| world.connects(id.from, id.to));
-        let chosen: Vec<_> =
-            arriving.take(if self.rng.once_in(2) { 1 } else { world.all().len() }).collect();
+        let count = if self.rng.once_in(2) { 1 } else { world.all().len() };
+        let chosen: Vec<MessageId> = arriving(world, kind, since).take(count).collect();
 
         let delay = Span(HELD * broadcast_time(world).0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
@@ -256,4 +241,15 @@ impl<'a> Schedule<'a> {
         }
         true
     }
+}
+
+/// The messages of this kind that were sent since this time, over a working link.
+fn arriving(world: &World, kind: MessageKind, since: Time) -> impl Iterator<Item = MessageId> {
+    world
+        .messages()
+        .filter(move |flight| {
+            flight.sent_at >= since && MessageKind::from(&flight.message.body) == kind
+        })
+        .map(|flight| flight.id)
+        .filter(|id| world.connects(id.from, id.to))
 }

@@ -1,6 +1,6 @@
 //! Themes: settings and actions that matter for a group of rules.
 
-use crate::faults::{Mix, Share};
+use crate::faults::{Fault, Mix, Share};
 use crate::random::action::ActionKind;
 use crate::random::rng::Rng;
 use raft::{Rule, RuleSet};
@@ -81,27 +81,30 @@ impl Theme {
 
     /// Draws a kind of action by weight: one of this theme, or one that the mix wants often.
     pub(crate) fn action_kind(self, mix: Mix, rng: &mut Rng) -> Option<ActionKind> {
-        let matters = |kind: ActionKind| {
-            let mut faults = self.action_kinds().iter().map(|(kind, _)| kind.fault());
-            faults.any(|fault| fault == kind.fault())
-        };
-        let is_often =
-            |kind: ActionKind| kind.fault().is_some_and(|fault| mix.share(fault) == Share::Often);
-        let others = Self::ALL.iter().flat_map(|theme| theme.action_kinds());
-        let others = others.filter(|(kind, _)| is_often(*kind) && !matters(*kind));
-
-        let kinds = self.action_kinds().iter().chain(others).map(|(kind, usual)| {
-            (*kind, kind.fault().map_or(usize::from(*usual), |fault| mix.share(fault).of(*usual)))
+        let of_all_themes = Self::ALL.iter().flat_map(|theme| theme.action_kinds());
+        let wanted_by_mix = of_all_themes.filter(|(kind, _)| {
+            kind.fault().is_some_and(|fault| mix.share(fault) == Share::Often && !self.has(fault))
         });
 
-        let mut place = rng.below(kinds.clone().map(|(_, weight)| weight).sum());
-        for (kind, weight) in kinds {
-            match place.checked_sub(weight) {
-                Some(rest) => place = rest,
-                None => return Some(kind),
+        let kinds = self.action_kinds().iter().chain(wanted_by_mix);
+        let weighted = kinds.map(|&(kind, usual_weight)| match kind.fault() {
+            Some(fault) => (kind, mix.share(fault).of(usual_weight)),
+            None => (kind, usize::from(usual_weight)),
+        });
+
+        let mut drawn = rng.below(weighted.clone().map(|(_, weight)| weight).sum());
+        for (kind, weight) in weighted {
+            if drawn < weight {
+                return Some(kind);
             }
+            drawn -= weight;
         }
         None
+    }
+
+    /// True if this theme has an action with this kind of fault.
+    fn has(self, fault: Fault) -> bool {
+        self.action_kinds().iter().any(|(kind, _)| kind.fault() == Some(fault))
     }
 
     /// True if the cluster may stop making progress without its rules.

@@ -1,4 +1,4 @@
-//! How each action contributes to a failure: the first event of the causal chain that needs the action.
+//! Each action's part in a failure: the first event of the causal chain that needs the action.
 
 use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use crate::shrink::influence::Influence;
@@ -34,47 +34,64 @@ const MAX_PLAYED: u64 = 600_000;
 /// servers never agree.
 #[must_use]
 pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Effect> {
-    let whole = Played::of(script, at);
-    let influence = Influence::of(script, at);
-    let causal_chain = property.and_then(|property| path_to(script, property, at));
-
-    let mut played = 0;
-    let mut effect = |act: usize| {
-        if played > MAX_PLAYED {
-            return Effect::Nothing;
-        }
-
-        let other = Played::of(&without(script, act, act + 1), at);
-        played += other.records;
-        let begin = script.acts.get(act).map_or(Time::ZERO, |timed| timed.at);
-        let is_new = |decision: &&Decision| begin <= decision.at && !other.makes(decision);
-        let follows = |decision: &&Decision| influence.may_cause(act, decision.record);
-
-        let missing = match &causal_chain {
-            Some(causal_chain) => causal_chain.iter().filter(is_new).find(follows),
-            None => whole.first_not_in(&other, follows),
-        };
-
-        match missing {
-            Some(first) => {
-                let beside =
-                    |decision: &&Decision| decision.record == first.record && is_new(decision);
-                let mut rules: Vec<Fired> =
-                    whole.made.iter().filter(beside).map(|made| made.fired).collect();
-                if rules.is_empty() {
-                    rules.push(first.fired);
-                }
-                let directly = influence.is_decision(act);
-                Effect::LeadsTo { at: first.at, server: first.server, rules, directly }
-            }
-            None if property.is_none_or(|wanted| other.broken.contains(&wanted)) => Effect::Nothing,
-            None => Effect::Decides,
-        }
+    let failure = FailedRun {
+        script,
+        property,
+        whole: Played::of(script, at),
+        influence: Influence::of(script, at),
+        causal_chain: property.and_then(|property| path_to(script, property, at)),
     };
 
-    let mut effects: Vec<Effect> = (0..script.acts.len()).rev().map(&mut effect).collect();
-    effects.reverse();
+    let mut effects = alloc::vec![Effect::Nothing; script.acts.len()];
+    let mut played = 0;
+    for (action, effect) in effects.iter_mut().enumerate().rev() {
+        if played > MAX_PLAYED {
+            break;
+        }
+
+        let without_action = Played::of(&without(script, action, action + 1), at);
+        played += without_action.records;
+        *effect = failure.effect_of(action, &without_action);
+    }
     effects
+}
+
+/// A run that fails, against which the runs without one of its actions are compared.
+struct FailedRun<'a> {
+    script: &'a Script,
+    property: Option<Property>,
+    whole: Played,
+    influence: Influence,
+    /// The decisions that led to the violation, if a property was violated.
+    causal_chain: Option<Vec<Decision>>,
+}
+
+impl FailedRun<'_> {
+    /// The contribution of the action at this position. `other` is the run without it.
+    fn effect_of(&self, action: usize, other: &Played) -> Effect {
+        let begin = self.script.acts[action].at;
+        let needs_action = |decision: &&Decision| decision.at >= begin && !other.makes(decision);
+        let may_follow = |decision: &&Decision| self.influence.may_cause(action, decision.record);
+
+        let first_missing = match &self.causal_chain {
+            Some(causal_chain) => causal_chain.iter().filter(needs_action).find(may_follow),
+            None => self.whole.first_not_in(other, may_follow),
+        };
+        let Some(first) = first_missing else {
+            let still_fails = self.property.is_none_or(|wanted| other.broken.contains(&wanted));
+            return if still_fails { Effect::Nothing } else { Effect::Decides };
+        };
+
+        let in_same_record = self.whole.made.iter().filter(|made| made.record == first.record);
+        let mut rules: Vec<Fired> =
+            in_same_record.filter(needs_action).map(|made| made.fired).collect();
+        if rules.is_empty() {
+            rules.push(first.fired);
+        }
+
+        let directly = self.influence.is_decision(action);
+        Effect::LeadsTo { at: first.at, server: first.server, rules, directly }
+    }
 }
 
 /// A decision of a server.

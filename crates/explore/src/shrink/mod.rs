@@ -42,6 +42,51 @@ pub(crate) struct Shrinker {
 /// The number of other seeds that are tried for each action.
 const SEEDS: usize = 12;
 
+const fn rounded(time: Time, unit: u64) -> Time {
+    Time((time.0 + unit / 2) / unit * unit)
+}
+
+/// The script without its last server.
+fn with_fewer_servers(script: &Script) -> Option<Script> {
+    // Part of a table of logs may be impossible, and a site names its servers.
+    let settings = &script.settings;
+    if !settings.start.is_empty() || !settings.sites.is_empty() {
+        return None;
+    }
+
+    // A user server may need a reply to be elected, so it keeps at least one peer.
+    let minimum = if settings.own.is_some() { 2 } else { 1 };
+    if settings.servers <= minimum {
+        return None;
+    }
+
+    let mut fewer = script.clone();
+    fewer.settings.servers -= 1;
+    Some(fewer)
+}
+
+/// The script in which the changed setting at this position has its default.
+fn with_default_setting(script: &Script, position: usize) -> Option<Script> {
+    let mut changed = Setting::ALL.iter().filter(|setting| {
+        let is_rules = matches!(setting.unsaid, Amount::Rules(_));
+        // Actions on clocks rely on the allowance for drift.
+        let is_needed = ["servers", "raft clock-drift"].contains(&setting.name);
+        !is_rules && !is_needed && !setting.is_usual(&script.settings)
+    });
+    let setting = changed.nth(position)?;
+
+    let mut plain = script.clone();
+    setting.set(&mut plain.settings, setting.unsaid);
+    Some(plain)
+}
+
+/// The script without one action, and with another seed. Each action gets `SEEDS` attempts, the last one first.
+fn reseeded(script: &Script, attempt: usize) -> Option<Script> {
+    let dropped = script.acts.len().checked_sub(1 + attempt / SEEDS)?;
+    let seed = 1 + (attempt % SEEDS) as u64;
+    Some(Script { seed, ..without(script, dropped, dropped + 1) })
+}
+
 impl Shrinker {
     pub(crate) fn new(found: Found, past: Option<Past>) -> Self {
         let pass = first_pass(&found.script);
@@ -75,65 +120,50 @@ impl Shrinker {
     /// The next candidate of this pass; none after its last.
     fn candidate(&self) -> Option<Script> {
         let script = &self.best.script;
-        let acts = script.acts.len();
-        let place = self.place;
-        let first = self.past.map_or(0, |(acts, _)| acts);
-
         match self.pass {
-            Pass::Drop(size) => {
-                // From the end on: later actions depend on earlier ones.
-                let end = acts.checked_sub(place * size).filter(|end| first < *end)?;
-                Some(without(script, end.saturating_sub(size).max(first), end))
-            }
+            Pass::Drop(size) => self.without_actions(size),
+            // These would change the part of the run that stays.
             Pass::Servers | Pass::Settings | Pass::Reseed if self.past.is_some() => None,
-            // Part of a table of logs may be impossible.
-            Pass::Servers if !script.settings.start.is_empty() => None,
-            Pass::Servers if !script.settings.sites.is_empty() => None,
-            Pass::Servers => {
-                let servers = script.settings.servers.checked_sub(1 + place as u8)?;
-                let mut fewer = script.clone();
-                fewer.settings.servers = servers;
-                // A user server may need a reply to be elected, so it keeps at least one peer.
-                let least = u8::from(script.settings.own.is_some());
-                (place < 1 && least < servers).then_some(fewer)
-            }
-            Pass::Settings => {
-                let is_free = |row: &&Setting| {
-                    let is_rules = matches!(row.unsaid, Amount::Rules(_));
-                    // Actions on clocks rely on the allowance for them.
-                    let is_needed = ["servers", "raft clock-drift"].contains(&row.name);
-                    !is_rules && !is_needed && !row.is_usual(&script.settings)
-                };
-                let setting = Setting::ALL.iter().filter(is_free).nth(place)?;
-                let mut plain = script.clone();
-                setting.set(&mut plain.settings, setting.unsaid);
-                Some(plain)
-            }
-            Pass::Round(unit) => {
-                let rounded = |timed: &TimedAction| Time((timed.at.0 + unit / 2) / unit * unit);
-                let needs_rounding = |(_, timed): &(usize, &TimedAction)| {
-                    let is_later = self.past.is_none_or(|(_, end)| end < rounded(timed));
-                    is_later && (timed.at != rounded(timed) || timed.after > 0)
-                };
-                let acts = script.acts.iter().enumerate().skip(first);
-                let (at, _) = acts.filter(needs_rounding).nth(place)?;
-
-                let mut round = script.clone();
-                let timed = &mut round.acts[at];
-                timed.at = rounded(timed);
-                timed.after = 0;
-                sim::ascend(&mut round.acts, |timed| (timed.at, timed.after));
-                Some(round)
-            }
-            Pass::Reseed => {
-                let act = place / SEEDS;
-                let more = place % SEEDS;
-                let end = acts.checked_sub(act).filter(|end| *end > 0)?;
-                let seed = 1 + more as u64;
-                Some(Script { seed, ..without(script, end - 1, end) })
-            }
-            Pass::Over => None,
+            Pass::Servers if self.place == 0 => with_fewer_servers(script),
+            Pass::Settings => with_default_setting(script, self.place),
+            Pass::Round(unit) => self.with_rounded_time(unit),
+            Pass::Reseed => reseeded(script, self.place),
+            Pass::Servers | Pass::Over => None,
         }
+    }
+
+    /// The number of actions that stay as they are.
+    fn fixed_actions(&self) -> usize {
+        self.past.map_or(0, |(actions, _)| actions)
+    }
+
+    /// The script without its next `size` actions, counted from the end: later actions depend on earlier ones.
+    fn without_actions(&self, size: usize) -> Option<Script> {
+        let script = &self.best.script;
+        let end = script.acts.len().checked_sub(self.place * size)?;
+        if end <= self.fixed_actions() {
+            return None;
+        }
+
+        let start = end.saturating_sub(size).max(self.fixed_actions());
+        Some(without(script, start, end))
+    }
+
+    /// The script in which the next action with an odd time is moved to a multiple of `unit`.
+    fn with_rounded_time(&self, unit: u64) -> Option<Script> {
+        let mut script = self.best.script.clone();
+
+        let mut odd = script.acts.iter_mut().skip(self.fixed_actions()).filter(|timed| {
+            let time = rounded(timed.at, unit);
+            let stays_after_past = self.past.is_none_or(|(_, end)| time > end);
+            stays_after_past && (timed.at != time || timed.after > 0)
+        });
+        let timed = odd.nth(self.place)?;
+        timed.at = rounded(timed.at, unit);
+        timed.after = 0;
+
+        sim::ascend(&mut script.acts, |timed| (timed.at, timed.after));
+        Some(script)
     }
 
     /// True if there is another pass.

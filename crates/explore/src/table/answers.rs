@@ -70,7 +70,7 @@ pub struct Question<'a> {
     timeline: &'a Timeline,
     /// The logs.
     pub logs: Logs,
-    /// The servers that do not stay down.
+    /// The servers that are up, or may restart.
     pub up: NodeSet,
     doubt: OnceCell<Option<Unsupported>>,
 }
@@ -82,41 +82,50 @@ fn logs_of(world: &World) -> Logs {
     Logs(world.servers().iter().map(terms).collect())
 }
 
+/// The first feature of the run that a table of terms cannot describe.
+fn unsupported_feature(world: &World) -> Option<Unsupported> {
+    let settings = world.settings();
+    let servers = world.servers();
+
+    let has_added_servers = servers.len() != usize::from(settings.servers);
+    let has_recovered = !sim::internal::recoveries(world).is_empty();
+    let has_configuration_entry = servers.iter().any(|server| {
+        let (_, index) = server.node().configuration();
+        index > Index::ZERO
+    });
+
+    if settings.own.is_some() {
+        Some(Unsupported::Program)
+    } else if settings.raft.paxos {
+        Some(Unsupported::Paxos)
+    } else if !sim::internal::edits(world).is_empty() {
+        Some(Unsupported::Edited)
+    } else if has_added_servers || has_recovered || has_configuration_entry {
+        Some(Unsupported::Membership)
+    } else if servers.iter().any(|server| server.node().log().compacted().index > Index::ZERO) {
+        Some(Unsupported::Snapshot)
+    } else {
+        None
+    }
+}
+
 impl<'a> Question<'a> {
-    /// The questions about the current moment.
+    /// Takes the logs of the current moment, to answer questions about them.
     ///
     /// # Errors
-    /// The reason why the logs are no table of Raft logs.
+    /// The run uses a user's server, Paxos, edits, membership changes or snapshots.
     pub fn of(timeline: &'a Timeline) -> Result<Self, Unsupported> {
         let world = timeline.world();
-        let any = |holds: fn(&Server) -> bool| world.servers().iter().any(holds);
-        let is_grown = world.servers().len() != usize::from(world.settings().servers);
-
-        let reasons = [
-            (world.settings().own.is_some(), Unsupported::Program),
-            (world.settings().raft.paxos, Unsupported::Paxos),
-            (!sim::internal::edits(world).is_empty(), Unsupported::Edited),
-            (
-                is_grown
-                    || !sim::internal::recoveries(world).is_empty()
-                    || any(|server| server.node().configuration().1 > Index::ZERO),
-                Unsupported::Membership,
-            ),
-            (
-                any(|server| server.node().log().compacted().index > Index::ZERO),
-                Unsupported::Snapshot,
-            ),
-        ];
-
-        match reasons.into_iter().find(|(holds, _)| *holds) {
-            Some((_, reason)) => Err(reason),
-            None => Ok(Self {
-                timeline,
-                logs: logs_of(world),
-                up: world.all().without(stay_down(world)),
-                doubt: OnceCell::new(),
-            }),
+        if let Some(feature) = unsupported_feature(world) {
+            return Err(feature);
         }
+
+        Ok(Self {
+            timeline,
+            logs: logs_of(world),
+            up: world.all().without(stay_down(world)),
+            doubt: OnceCell::new(),
+        })
     }
 
     /// The world at that moment.
@@ -328,16 +337,16 @@ impl<'a> Question<'a> {
             return Fate::Unknown;
         };
 
-        let is_kept = |logs: &Logs| {
-            self.up.iter().any(|server| logs.of(server).get(index - 1) == prefix.last())
-        };
-        let is_committed = index <= committed(self.timeline.world(), prefix);
-        if !is_kept(&self.logs) && self.is_at_rest() && self.unknown().and(self.up).is_empty() {
+        let are_logs_known = self.unknown().and(self.up).is_empty();
+        if !self.is_kept(&self.logs, prefix) && self.is_at_rest() && are_logs_known {
             return Fate::OnlyDown;
         }
+
         if self.safe_lengths().is_some_and(|lengths| index <= lengths[row(id)]) {
-            let uncommitted = if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
-            return if is_committed { Fate::Committed } else { uncommitted };
+            if index <= committed(self.timeline.world(), prefix) {
+                return Fate::Committed;
+            }
+            return if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
         }
 
         // A run would start from empty logs that the initial state rules out.
@@ -345,17 +354,29 @@ impl<'a> Question<'a> {
             return Fate::Unknown;
         }
 
-        let attempt = |skips_noop: bool| {
-            let mut driver = self.driver()?;
-            if skips_noop {
-                driver.skip_noop()?;
+        for skips_noop in [false, true] {
+            if let Some(witness) = self.play_loss(prefix, skips_noop) {
+                return Fate::Lost(Box::new(witness));
             }
-            driver.play(&plan_loss(&logs_of(&driver.world), prefix, self.up)?)?;
-            (!is_kept(&logs_of(&driver.world))).then_some(driver.witness)
-        };
-        attempt(false)
-            .or_else(|| attempt(true))
-            .map_or(Fate::Unknown, |witness| Fate::Lost(Box::new(witness)))
+        }
+        Fate::Unknown
+    }
+
+    /// True if a server that does not stay down has the last entry of `prefix`.
+    fn is_kept(&self, logs: &Logs, prefix: &[u64]) -> bool {
+        self.up.iter().any(|server| logs.of(server).get(prefix.len() - 1) == prefix.last())
+    }
+
+    /// Plays a future that loses the last entry of `prefix`. With `skips_noop`, its leaders append no no-op.
+    fn play_loss(&self, prefix: &[u64], skips_noop: bool) -> Option<Witness> {
+        let mut driver = self.driver()?;
+        if skips_noop {
+            driver.skip_noop()?;
+        }
+
+        let plan = plan_loss(&logs_of(&driver.world), prefix, self.up)?;
+        driver.play(&plan)?;
+        if self.is_kept(&logs_of(&driver.world), prefix) { None } else { Some(driver.witness) }
     }
 }
 

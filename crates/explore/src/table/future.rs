@@ -7,41 +7,57 @@ use sim::internal::table::{Leadership, Logs, key, row};
 /// The leaders that remove the last entry of `prefix` from the logs of `up`; none if none were found.
 pub(super) fn plan_loss(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Leadership>> {
     let mut logs = logs.clone();
-    let mut future = Vec::new();
-    let mut add = |leader, appends, copies| {
-        future.push(Leadership { term: 0, leader, appends, copies, commits: 0 })
-    };
+    let mut plan = Vec::new();
 
     loop {
-        let has = |id: &NodeId| logs.of(*id).starts_with(prefix);
-        if let Some(leader) = logs.electable(up).iter().find(|id| !has(id)) {
-            // Only a conflict truncates a log, so the leader needs an entry of its own.
-            let length = logs.of(leader).len() + 1;
-            add(leader, 1, up.iter().filter(has).map(|id| (id, length)).collect());
-            return Some(future);
+        if let Some(overwriter) = overwriting_leader(&logs, prefix, up) {
+            plan.push(overwriter);
+            return Some(plan);
         }
-
-        // Two rivals truncate the more up-to-date half to one entry past their fork, so that older logs can win.
-        let mut upper: Vec<NodeId> = up.iter().collect();
-        sim::ascend(&mut upper, |id| key(logs.of(*id)));
-        let upper = upper.split_off(up.len().min(logs.0.len() / 2));
-        let fork = logs.prefix_from(logs.bar(up), up).len();
-        let after_fork = |id: &NodeId| logs.of(*id).get(fork).copied();
-        let low = upper.iter().copied().min_by_key(after_fork)?;
-        let rival = upper.iter().copied().find(|id| after_fork(id) != after_fork(&low))?;
-        if logs.bar(up) <= (after_fork(&low)?, fork + 1) {
-            return None;
-        }
-
-        for leader in [rival, low] {
-            let copy = logs.of(leader).get(..=fork)?.to_vec();
-            let lacks = |id: &NodeId| *id != low && !logs.of(*id).starts_with(&copy);
-            let copies: Vec<_> =
-                upper.iter().copied().filter(lacks).map(|id| (id, fork + 1)).collect();
-            for (id, _) in &copies {
-                logs.0[row(*id)].clone_from(&copy);
-            }
-            add(leader, 0, copies);
-        }
+        plan.extend(let_older_logs_win(&mut logs, up)?);
     }
+}
+
+/// A leader that can be elected without the entry, and then overwrites all its copies.
+fn overwriting_leader(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Leadership> {
+    let leader = logs.electable(up).iter().find(|id| !logs.of(*id).starts_with(prefix))?;
+
+    // Only a conflict truncates a log, so the leader needs an entry of its own.
+    let length = logs.of(leader).len() + 1;
+    let holders = up.iter().filter(|id| logs.of(*id).starts_with(prefix));
+    let copies = holders.map(|id| (id, length)).collect();
+    Some(Leadership { term: 0, leader, appends: 1, copies, commits: 0 })
+}
+
+/// Lets two rival leaders truncate the more up-to-date half of the logs to one entry past their fork. Returns
+/// these leaders, or none if that would make no older log electable.
+fn let_older_logs_win(logs: &mut Logs, up: NodeSet) -> Option<Vec<Leadership>> {
+    let mut by_age: Vec<NodeId> = up.iter().collect();
+    sim::ascend(&mut by_age, |id| key(logs.of(*id)));
+    let newer = by_age.split_off(up.len().min(logs.0.len() / 2));
+
+    // `bar` is the last term and the length of the oldest log that can win now.
+    let bar = logs.bar(up);
+    let fork = logs.prefix_from(bar, up).len();
+    let term_after_fork = |id: &NodeId| logs.of(*id).get(fork).copied();
+    let oldest = newer.iter().copied().min_by_key(term_after_fork)?;
+    let oldest_term = term_after_fork(&oldest)?;
+    let rival = newer.iter().copied().find(|id| term_after_fork(id) != Some(oldest_term))?;
+    if (oldest_term, fork + 1) >= bar {
+        return None;
+    }
+
+    let mut leaders = Vec::new();
+    for leader in [rival, oldest] {
+        let replicated = logs.of(leader).get(..=fork)?.to_vec();
+        let mut copies = Vec::new();
+        for &follower in &newer {
+            if follower != oldest && !logs.of(follower).starts_with(&replicated) {
+                logs.0[row(follower)].clone_from(&replicated);
+                copies.push((follower, fork + 1));
+            }
+        }
+        leaders.push(Leadership { term: 0, leader, appends: 0, copies, commits: 0 });
+    }
+    Some(leaders)
 }
