@@ -135,7 +135,7 @@ fn blamed(Report { blame, answers, .. }: &Report, language: Language) -> Option<
 
     let answers = if blame.key == "forgot" { &[] } else { &answers[..] };
     let votes: Vec<String> =
-        answers.iter().map(|(_, candidate, ..)| vote(*candidate, true, language)).collect();
+        answers.iter().map(|answer| vote(answer.candidate, true, language)).collect();
     let says = votes.join(scenario::internal::typography::comma(language));
     Some(Mark { line: blame.line, says, tone: Tone::Wrong })
 }

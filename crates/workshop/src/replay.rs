@@ -24,8 +24,10 @@ pub(crate) struct Replay {
     pub(crate) is_playing: bool,
     /// True if it is the first run of its exercise.
     pub(crate) is_first: bool,
-    /// The leader at the stop, and the violation there.
-    pub(crate) result: (Option<NodeId>, Option<Violation>),
+    /// The leader at the stop.
+    pub(crate) leader: Option<NodeId>,
+    /// The violation at the stop.
+    pub(crate) violation: Option<Violation>,
 }
 
 impl Replay {
@@ -50,7 +52,8 @@ impl Replay {
             stop,
             is_playing: true,
             is_first: false,
-            result: (None, None),
+            leader: None,
+            violation: None,
         };
         replay.tick(0.0);
         Some(replay)
@@ -87,7 +90,8 @@ impl Replay {
             }
             self.is_playing = until < time;
             let world = self.play.timeline().world();
-            self.result = (world.leader(), world.record().followed.violations.first().copied());
+            self.leader = world.leader();
+            self.violation = world.record().followed.violations.first().copied();
         }
     }
 

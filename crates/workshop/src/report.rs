@@ -2,6 +2,15 @@
 
 use serde::{Deserialize, Serialize};
 
+/// A server's reply to a vote request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct VoteReply {
+    pub(crate) voter: u8,
+    pub(crate) candidate: u8,
+    pub(crate) term: u64,
+    pub(crate) is_granted: bool,
+}
+
 /// The result of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
@@ -11,8 +20,8 @@ pub struct Report {
     pub(crate) stop: (u64, u64),
     pub(crate) outcome: Outcome,
     pub(crate) blame: Blame,
-    /// The answers that decided an election: voter, candidate, term, and true for yes.
-    pub(crate) answers: Vec<(u8, u8, u64, bool)>,
+    /// The replies that decided an election.
+    pub(crate) answers: Vec<VoteReply>,
     /// A misspelt word and the intended one.
     pub(crate) correction: Option<(String, String)>,
     /// True if `votedFor` is in `disk`.

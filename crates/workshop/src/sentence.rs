@@ -1,7 +1,7 @@
 //! The headline and the sentence of an exercise. Servers, terms and lines come from the run.
 
 use crate::dots::Dots;
-use crate::report::{Outcome, Report};
+use crate::report::{Blame, Outcome, Report};
 use crate::state::{Phase, Workshop};
 use crate::texts::row;
 use core::fmt::Display;
@@ -33,78 +33,96 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
         Phase::Showing(report) if report.outcome == Outcome::Passed && count > 0 => {
             counted(key!("exercise.watch"))
         }
-        Phase::Showing(report) if !workshop.is_moving() => result(workshop, report, language),
+        Phase::Showing(report) if !workshop.is_moving() => result_text(workshop, report, language),
         Phase::Showing(_) | Phase::Running => say!(language, "exercise.plays").to_owned(),
     }
 }
 
 /// The text for a finished run, with its placeholders filled in.
-fn result(workshop: &Workshop, report: &Report, language: Language) -> String {
-    let blame = &report.blame;
-    let replay = workshop.replay.as_ref();
-    let (leader, violation) = replay.map_or((None, None), |replay| replay.result);
-    let (bracket_key, bracket) =
+fn result_text(workshop: &Workshop, report: &Report, language: Language) -> String {
+    let (syntax_error, bracket) =
         unmatched_bracket(&workshop.tried).unwrap_or((key!("exercise.error"), ""));
-    let text = outcome(workshop, report, bracket_key, language);
+    let template = outcome_template(workshop, report, syntax_error, language);
 
-    let name = |number: u8| format!("S{number}");
-    let candidate = |place: usize| name(report.answers.get(place).map_or(0, |answer| answer.1));
-    let (wrong, right) = report.correction().unwrap_or_default();
+    // A template uses only the placeholders that its outcome has, so the others may get any value.
+    let replay = workshop.replay.as_ref();
+    let leader = replay.and_then(|replay| replay.leader).map_or(0, raft::NodeId::number);
+    let first_reply = report.answers.first().copied().unwrap_or_default();
+    let second_reply = report.answers.get(1).copied().unwrap_or_default();
+    let (misspelt, intended) = report.correction().unwrap_or_default();
+
+    let mut term = 0;
+    let mut property = "";
+    let mut explanation = String::new();
+    let mut consequence = key!("exercise.two-votes");
+    if let Some(violation) = replay.and_then(|replay| replay.violation) {
+        term = violation.term.0;
+        property = language.part("property", violation.property.id(), 0);
+        explanation = scenario::explain_violation(&violation, language);
+        if violation.property == Property::ElectionSafety {
+            consequence = key!("exercise.two-leaders");
+        }
+    }
+
+    let blame = &report.blame;
     let location: [(&str, &dyn Display); 2] =
-        [("server", &name(blame.server)), ("line", &blame.line)];
-
-    let stopped = match (blame.server, blame.line) {
-        (_, 0) => key!("exercise.stopped-somewhere"),
-        (0, _) => key!("exercise.unread-at"),
-        _ => key!("exercise.stopped-at"),
-    };
-    let differs = match Rule::from_id(&blame.rule) {
-        None => key!("exercise.differs-nowhere"),
-        Some(_) => key!("exercise.differs"),
-    };
-    let has_two = violation.is_some_and(|violation| violation.property == Property::ElectionSafety);
-
+        [("server", &server_name(blame.server)), ("line", &blame.line)];
     let values: [(&str, &dyn Display); 13] = [
         ("bracket", &bracket),
-        ("voter", &name(report.answers.first().map_or(0, |answer| answer.0))),
-        ("leader", &name(leader.map_or(0, raft::NodeId::number))),
-        ("first", &candidate(0)),
-        ("second", &candidate(1)),
-        ("term", &violation.map_or(0, |violation| violation.term.0)),
-        (
-            "two",
-            &language.say(if has_two {
-                key!("exercise.two-leaders")
-            } else {
-                key!("exercise.two-votes")
-            }),
-        ),
-        (
-            "property",
-            &violation
-                .map_or("", |violation| language.part("property", violation.property.id(), 0)),
-        ),
-        (
-            "violation",
-            &violation
-                .map(|violation| scenario::explain_violation(&violation, language))
-                .unwrap_or_default(),
-        ),
-        ("stopped", &language.say_of(stopped, &location)),
-        ("differs", &language.say_of(differs, &location)),
-        ("wrong", &wrong),
-        ("right", &right),
+        ("voter", &server_name(first_reply.voter)),
+        ("leader", &server_name(leader)),
+        ("first", &server_name(first_reply.candidate)),
+        ("second", &server_name(second_reply.candidate)),
+        ("term", &term),
+        ("two", &language.say(consequence)),
+        ("property", &property),
+        ("violation", &explanation),
+        ("stopped", &language.say_of(error_location(blame), &location)),
+        ("differs", &language.say_of(difference_location(blame), &location)),
+        ("wrong", &misspelt),
+        ("right", &intended),
     ];
-    fill(&text, &[&values[..], &location].concat())
+    fill(&template, &[&values[..], &location].concat())
 }
 
-/// The text for the outcome of a run, with its placeholders. `unparsed` is the text for a syntax error.
-fn outcome(workshop: &Workshop, report: &Report, unparsed: Line, language: Language) -> String {
+fn server_name(number: u8) -> String {
+    format!("S{number}")
+}
+
+/// The sentence that says where the code threw an error. Line 0 is an unknown line, and server 0 means that
+/// the code failed before any server started.
+fn error_location(blame: &Blame) -> Line {
+    if blame.line == 0 {
+        key!("exercise.stopped-somewhere")
+    } else if blame.server == 0 {
+        key!("exercise.unread-at")
+    } else {
+        key!("exercise.stopped-at")
+    }
+}
+
+/// The sentence that says where the code differs from the reference server, if a rule is to blame.
+fn difference_location(blame: &Blame) -> Line {
+    match Rule::from_id(&blame.rule) {
+        Some(_) => key!("exercise.differs"),
+        None => key!("exercise.differs-nowhere"),
+    }
+}
+
+/// The text for the outcome of a run, with its placeholders. `syntax_error` is the text for code that does not load.
+fn outcome_template(
+    workshop: &Workshop,
+    report: &Report,
+    syntax_error: Line,
+    language: Language,
+) -> String {
     let blame = &report.blame;
     let replay = workshop.replay.as_ref();
-    let leader = replay.and_then(|replay| replay.result.0);
+    let leader = replay.and_then(|replay| replay.leader);
     let has_elected_first = match report.answers[..] {
-        [(_, first, _, true), (.., false)] => leader == raft::NodeId::new(first),
+        [first, second] if first.is_granted && !second.is_granted => {
+            leader == raft::NodeId::new(first.candidate)
+        }
         _ => false,
     };
 
@@ -128,7 +146,7 @@ fn outcome(workshop: &Workshop, report: &Report, unparsed: Line, language: Langu
             row(language, kind)
         }
         Outcome::Error(..) if report.correction().is_some() => say(key!("exercise.misspelt")),
-        Outcome::Error(..) if blame.server == 0 => say(unparsed),
+        Outcome::Error(..) if blame.server == 0 => say(syntax_error),
         Outcome::Error(..) => say(key!("exercise.error")),
         Outcome::Stuck(key) => row(language, key),
         Outcome::Violated if blame.key.is_empty() || blame.line == 0 => {

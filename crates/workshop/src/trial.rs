@@ -1,6 +1,6 @@
 //! The judge's findings as a report for the page.
 
-use crate::report::{Blame, Outcome, Reply, Report};
+use crate::report::{Blame, Outcome, Reply, Report, VoteReply};
 use explore::internal::Stall;
 use own::OwnServer;
 use own::internal::{self, Ballot, Judgement, Mistake, Outcome as Judged, Part, Session};
@@ -56,21 +56,22 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
         }
     };
 
-    let answer = |ballot: &Ballot| {
-        (
-            ballot.voter.number(),
-            ballot.candidate.number(),
-            ballot.term.0,
-            ballot.answer == Some(true),
-        )
-    };
     Report {
         run,
         stop: (time.0, record),
         outcome,
         blame: blame.map(|blame| keyed_blame(blame, ballots.len())).unwrap_or_default(),
-        answers: ballots.iter().map(answer).collect(),
+        answers: ballots.iter().map(vote_reply).collect(),
         ..Report::default()
+    }
+}
+
+fn vote_reply(ballot: &Ballot) -> VoteReply {
+    VoteReply {
+        voter: ballot.voter.number(),
+        candidate: ballot.candidate.number(),
+        term: ballot.term.0,
+        is_granted: ballot.answer == Some(true),
     }
 }
 

@@ -4,7 +4,7 @@ use crate::dots::Dots;
 use crate::editor::{CellView, Mark, cells, marks};
 use crate::exercise::Step;
 use crate::proof::Proof;
-use crate::report::{Blame, Outcome, Report};
+use crate::report::{Blame, Outcome, Report, VoteReply};
 use crate::sentence::sentence;
 use crate::state::{Msg, Notice, Phase, Workshop};
 use crate::texts::row;
@@ -181,7 +181,7 @@ fn mark_blamed_server(scene: &mut Scene, blame: &Blame) {
 
 /// One of the replies that decided the election, drawn as if it were still in flight.
 fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight> {
-    let (voter, candidate, term, is_granted) = report.answers[position];
+    let VoteReply { voter, candidate, term, is_granted } = report.answers[position];
     let id = MessageId { from: NodeId::new(voter)?, to: NodeId::new(candidate)?, number: 0 };
     let kind = if is_granted { MessageKind::Vote } else { MessageKind::VoteDenial };
     let way = if is_granted { 0.45 + 0.2 * position as f32 } else { 0.7 };

@@ -110,7 +110,8 @@ impl Memory {
         Entry { term, payload: bytes.map_or(Payload::Noop, Payload::Command) }
     }
 
-    /// Shows the reported state in the node, switches its timers, and answers clients.
+    /// Copies the reported state into the node, switches its timers, and answers clients. `log` is a changed
+    /// suffix of the log, with the index before it.
     pub(crate) fn mirror(
         &mut self,
         node: &mut Node,
@@ -118,8 +119,10 @@ impl Memory {
         log: Option<(Index, Entries)>,
         out: &mut dyn ProgramOut,
     ) {
-        let end = |(previous, entries): &(Index, Entries)| Index(previous.0 + entries.len() as u64);
-        let last = log.as_ref().map_or(node.log().last_index(), end);
+        let last = match &log {
+            Some((previous, entries)) => Index(previous.0 + entries.len() as u64),
+            None => node.log().last_index(),
+        };
         let led = matches!(node.role(), Role::Leader(_));
         let leads = report.role == report::Role::Leader;
 

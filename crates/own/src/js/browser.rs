@@ -1,6 +1,7 @@
-//! QuickJS as a module of its own, which `web/own/own-engine.js` has started.
+//! The interpreter in a browser: QuickJS as a separate wasm module, loaded by
+//! `web/own/own-engine.js`.
 
-use super::interpreter::{Interpreter, MAX_INTERRUPTS, MEMORY, Thrown};
+use super::interpreter::{Interpreter, MAX_INTERRUPTS, MAX_MEMORY_BYTES, Thrown};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -22,7 +23,7 @@ pub(crate) struct QuickJs(Handle);
 
 impl Interpreter for QuickJs {
     fn new() -> Result<Self, Thrown> {
-        open(MEMORY, MAX_INTERRUPTS).map(Self).map_err(thrown)
+        open(MAX_MEMORY_BYTES, MAX_INTERRUPTS).map(Self).map_err(thrown)
     }
 
     fn run(&self, name: &str, text: &str) -> Result<(), Thrown> {
@@ -36,7 +37,7 @@ impl Interpreter for QuickJs {
 
 impl Drop for QuickJs {
     fn drop(&mut self) {
-        // An engine that ran out of memory may not give it back.
+        // Closing can fail after the engine has run out of memory, and nothing can be done then.
         drop(self.0.close());
     }
 }

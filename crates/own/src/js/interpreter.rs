@@ -3,7 +3,7 @@
 /// The number of interrupts after which a call has run too long: ten million steps.
 pub(crate) const MAX_INTERRUPTS: u32 = 1_000;
 /// The memory of one program, in bytes.
-pub(crate) const MEMORY: usize = 16 << 20;
+pub(crate) const MAX_MEMORY_BYTES: usize = 16 << 20;
 
 /// An exception. Parts that it does not have are empty.
 #[derive(Debug, Default)]

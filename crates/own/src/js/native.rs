@@ -1,13 +1,20 @@
 //! QuickJS, linked into the program.
 
-use super::interpreter::{Interpreter, MAX_INTERRUPTS, MEMORY, Thrown};
-use rquickjs::context::{EvalOptions, intrinsic};
+use super::interpreter::{Interpreter, MAX_INTERRUPTS, MAX_MEMORY_BYTES, Thrown};
+use rquickjs::context::EvalOptions;
+use rquickjs::context::intrinsic::{
+    Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler, TypedArrays,
+};
 use rquickjs::{CatchResultExt, CaughtError, Coerced, Context, Ctx, Function, Runtime};
 use std::cell::Cell;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-const STACK: usize = 256 << 10;
+/// The built-in objects of a server's code. `Date` and `performance` are missing, because real time would
+/// make a run unrepeatable.
+type Intrinsics = (Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler, TypedArrays);
+
+const MAX_STACK_BYTES: usize = 256 << 10;
 /// The time limit of one call: a step that copies or searches a large array counts only once.
 const TIME_LIMIT: Duration = Duration::from_millis(1_500);
 
@@ -17,40 +24,39 @@ pub(crate) struct QuickJs {
     interrupts_left: Rc<Cell<u32>>,
 }
 
+/// The handler that QuickJS calls at each interrupt. It returns true to abort a call that has used up its
+/// interrupts or its time. `guarded` refills `interrupts_left` before each call.
+fn watchdog(interrupts_left: Rc<Cell<u32>>) -> impl FnMut() -> bool {
+    let mut began = Instant::now();
+    move || {
+        // The clock starts at a call's first interrupt, so a short call on a busy machine does not time out.
+        let is_first_interrupt = interrupts_left.get() == MAX_INTERRUPTS;
+        if is_first_interrupt {
+            began = Instant::now();
+        }
+
+        let has_timed_out = began.elapsed() > TIME_LIMIT;
+        let left = if has_timed_out { 0 } else { interrupts_left.get().saturating_sub(1) };
+        interrupts_left.set(left);
+        left == 0
+    }
+}
+
+fn engine_error(error: rquickjs::Error) -> Thrown {
+    Thrown { message: error.to_string(), kind: "engine".into(), ..Thrown::default() }
+}
+
 impl Interpreter for QuickJs {
     fn new() -> Result<Self, Thrown> {
-        let describe_error = |error: rquickjs::Error| Thrown {
-            message: error.to_string(),
-            kind: "engine".into(),
-            ..Thrown::default()
-        };
-
-        let runtime = Runtime::new().map_err(describe_error)?;
-        runtime.set_max_stack_size(STACK);
-        runtime.set_memory_limit(MEMORY);
+        let runtime = Runtime::new().map_err(engine_error)?;
+        runtime.set_max_stack_size(MAX_STACK_BYTES);
+        runtime.set_memory_limit(MAX_MEMORY_BYTES);
 
         let interrupts_left = Rc::new(Cell::new(MAX_INTERRUPTS));
-        let remaining = Rc::clone(&interrupts_left);
-        let mut began = Instant::now();
-        runtime.set_interrupt_handler(Some(Box::new(move || {
-            // The clock starts at a call's first interrupt, so a short call on a busy machine is safe.
-            if remaining.get() == MAX_INTERRUPTS {
-                began = Instant::now();
-            }
-            remaining.set(if began.elapsed() > TIME_LIMIT {
-                0
-            } else {
-                remaining.get().saturating_sub(1)
-            });
-            remaining.get() == 0
-        })));
+        runtime.set_interrupt_handler(Some(Box::new(watchdog(Rc::clone(&interrupts_left)))));
 
-        use intrinsic::{Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler, TypedArrays};
-        type Parts = (Eval, Json, MapSet, Promise, Proxy, RegExp, RegExpCompiler, TypedArrays);
-        Ok(Self {
-            context: Context::custom::<Parts>(&runtime).map_err(describe_error)?,
-            interrupts_left,
-        })
+        let context = Context::custom::<Intrinsics>(&runtime).map_err(engine_error)?;
+        Ok(Self { context, interrupts_left })
     }
 
     fn run(&self, name: &str, text: &str) -> Result<(), Thrown> {

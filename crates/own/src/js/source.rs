@@ -70,15 +70,21 @@ pub(super) fn script(code: &str) -> Result<String, Refused> {
 
 /// The first line that has this word in it, outside of comments.
 pub(crate) fn line_with(code: &str, word: &str) -> Option<u32> {
-    let has_word = |line: &str| {
-        let code = line.split("//").next().unwrap_or_default();
-        code.match_indices(word).any(|(at, _)| {
-            let is_identifier = |character: char| character.is_alphanumeric() || character == '_';
-            let after = &code[at + word.len()..];
-            !code[..at].ends_with(is_identifier)
-                && (!word.ends_with(is_identifier) || !after.starts_with(is_identifier))
-        })
-    };
+    let (_, number) = code.lines().zip(1..).find(|(line, _)| has_word(line, word))?;
+    Some(number)
+}
 
-    code.lines().zip(1..).find(|(line, _)| has_word(line)).map(|(_, number)| number)
+/// True if the line has `word` before any comment, and not only as a part of a longer name.
+fn has_word(line: &str, word: &str) -> bool {
+    let code = line.split("//").next().unwrap_or_default();
+    code.match_indices(word).any(|(at, _)| {
+        let continues_name = code[..at].ends_with(is_in_name);
+        let is_continued =
+            word.ends_with(is_in_name) && code[at + word.len()..].starts_with(is_in_name);
+        !continues_name && !is_continued
+    })
+}
+
+fn is_in_name(character: char) -> bool {
+    character.is_alphanumeric() || character == '_'
 }

@@ -51,6 +51,17 @@ const fn causes(stall: Stall) -> &'static [(Part, Rule, Proof)] {
     }
 }
 
+/// True if the difference is this cause. An omitted message counts only if its receiver runs.
+fn is_cause(difference: &Difference, (part, rule): (Part, Rule), running: NodeSet) -> bool {
+    // These two causes are steps that Raft forbids. The others are steps that the server leaves out.
+    let is_forbidden = part == Part::Request || (part, rule) == (Part::Term, Rule::ElectionTimeout);
+    if difference.part != part || difference.rule != rule || difference.is_unsafe != is_forbidden {
+        return false;
+    }
+
+    part != Part::Omission || difference.peer.is_some_and(|peer| running.contains(peer))
+}
+
 impl Evidence {
     /// The cause of a stall that was watched from the first of these records to the second, while these servers ran.
     pub(super) fn of_stall(
@@ -59,46 +70,54 @@ impl Evidence {
         (first, last): (u64, u64),
         running: NodeSet,
     ) -> Option<Suspect> {
-        causes(stall).iter().find_map(|&(part, rule, proof)| {
+        for &(part, rule, proof) in causes(stall) {
             let from = match proof {
                 Proof::Ever => 0,
                 Proof::Once => first,
                 Proof::Persistent | Proof::Constant(_) => first.midpoint(last),
             };
-
-            let is_forbidden =
-                part == Part::Request || (part, rule) == (Part::Term, Rule::ElectionTimeout);
-            let fits = |difference: &Difference| {
-                (difference.part, difference.rule, difference.is_unsafe)
-                    == (part, rule, is_forbidden)
-                    && (part != Part::Omission
-                        || difference.peer.is_some_and(|peer| running.contains(peer)))
-            };
-            let occurrences = || self.suspects.iter().filter(|suspect| fits(&suspect.difference));
-            let recent = || occurrences().filter(|suspect| from <= suspect.record);
-
-            let is_proved = |suspect: &&Suspect| {
-                let Proof::Constant(timer) = proof else { return true };
-                let Difference { server, peer, .. } = suspect.difference;
-
-                let timeouts = self.timeouts.iter().filter(|(record, id, fired)| {
-                    *record >= from && *id == server && *fired == timer
-                });
-                let repeats = recent().filter(|other| {
-                    other.difference.server == server && other.difference.peer == peer
-                });
-                repeats.count() == timeouts.count()
-            };
-
-            let lasting = recent().find(is_proved)?;
-            // The first occurrence is the one that the reader sees in the run.
-            occurrences()
-                .find(|suspect| {
-                    first <= suspect.record
-                        && suspect.difference.server == lasting.difference.server
-                })
-                .or(Some(lasting))
+            let occurrences: Vec<Suspect> = self
+                .suspects
+                .iter()
+                .filter(|suspect| is_cause(&suspect.difference, (part, rule), running))
                 .copied()
-        })
+                .collect();
+            let recent: Vec<&Suspect> =
+                occurrences.iter().filter(|suspect| suspect.record >= from).collect();
+
+            let lasting = recent.iter().copied().find(|suspect| match proof {
+                Proof::Constant(timer) => self.recurs_at_each(timer, suspect, &recent, from),
+                Proof::Ever | Proof::Once | Proof::Persistent => true,
+            });
+            let Some(lasting) = lasting else { continue };
+
+            // The first occurrence is the one that the reader sees in the run.
+            let earliest = occurrences.iter().find(|suspect| {
+                suspect.record >= first && suspect.difference.server == lasting.difference.server
+            });
+            return Some(*earliest.unwrap_or(lasting));
+        }
+        None
+    }
+
+    /// True if the suspect is among the `recent` ones as often as its server's timer has fired since the
+    /// record `from`.
+    fn recurs_at_each(
+        &self,
+        timer: Timer,
+        suspect: &Suspect,
+        recent: &[&Suspect],
+        from: u64,
+    ) -> bool {
+        let Difference { server, peer, .. } = suspect.difference;
+
+        let timeouts = self
+            .timeouts
+            .iter()
+            .filter(|(record, id, fired)| *record >= from && *id == server && *fired == timer);
+        let repeats = recent
+            .iter()
+            .filter(|other| other.difference.server == server && other.difference.peer == peer);
+        repeats.count() == timeouts.count()
     }
 }

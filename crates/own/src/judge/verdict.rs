@@ -12,7 +12,7 @@ use raft::NodeId;
 use sim::internal::ActKind;
 use sim::{Act, Fault, Property, Run, Script, ServerAct, Span, Time, Violation};
 
-/// How long a run continues after a second vote, because two leaders show the consequence better.
+/// The time for which a run continues after a second vote, because two leaders show the consequence better.
 const GRACE: Span = Span::ms(60);
 
 /// The result of a run.
@@ -54,6 +54,15 @@ pub struct Judgement {
     pub contest: Option<[Ballot; 2]>,
 }
 
+/// True if the outcome says nothing about the user's code after this action. A new server has no
+/// configuration, and one with a new disk has forgotten its votes.
+fn invalidates(act: &Act, outcome: &Outcome) -> bool {
+    let kind = ActKind::of(act);
+    let is_unsupported = kind.is_outside_raft() || matches!(kind, ActKind::Member(_));
+    let replaces_disk = matches!(kind, ActKind::Server(ServerAct::Wipe(_)));
+    is_unsupported || (replaces_disk && *outcome != Outcome::Passed)
+}
+
 /// Plays a script in a fresh engine until `end`, and further if progress is still undecided then.
 ///
 /// # Errors
@@ -79,23 +88,17 @@ pub fn judge(
         liveness: None,
     };
     let (mut outcome, at) = trial.play(end, max_records);
+    let (stop_time, stop_record) = at;
     let Trial { evidence, mistake, watch, run, .. } = trial;
 
-    // A new server has no configuration, and one with a new disk has forgotten its votes.
-    let has_failed = outcome != Outcome::Passed;
-    let voids = |act: &Act| {
-        let kind = ActKind::of(act);
-        let is_unsupported = kind.is_outside_raft() || matches!(kind, ActKind::Member(_));
-        let replaces_disk = matches!(kind, ActKind::Server(ServerAct::Wipe(_)));
-        is_unsupported || has_failed && replaces_disk
-    };
     let is_at_limit = matches!(&outcome, Outcome::Stopped { fault, .. } if is_limit(fault));
-    if !is_at_limit && script.acts.iter().any(|timed| timed.at <= at.0 && voids(&timed.act)) {
+    let mut performed = script.acts.iter().filter(|timed| timed.at <= stop_time);
+    if !is_at_limit && performed.any(|timed| invalidates(&timed.act, &outcome)) {
         outcome = unsupported(&script).map_or(outcome, Outcome::Unsupported);
     }
 
     let cause = match &mut outcome {
-        Outcome::Violation(violation) => evidence.of_violation(violation, at.1),
+        Outcome::Violation(violation) => evidence.of_violation(violation, stop_record),
         Outcome::Stalled(stall) => {
             let watched = (watch.map_or(0, |(first, _)| first), run.world().record().number);
             let running = run.world().servers().iter().filter(|server| server.running().is_some());
@@ -106,7 +109,8 @@ pub fn judge(
             if let Some(mistake) = mistake
                 && !is_limit(fault)
             {
-                fault.line = exception_line(&mistake, code, &script, at.1).unwrap_or(fault.line);
+                fault.line =
+                    exception_line(&mistake, code, &script, stop_record).unwrap_or(fault.line);
                 *correction = mistake.correction;
             }
             None
@@ -120,7 +124,7 @@ pub fn judge(
         at,
         blame: suspect.and_then(|suspect| Blame::of(suspect, code, &script)),
         ballots: ballots.unwrap_or_default(),
-        contest: evidence.pair(|ballot| ballot.answer.is_some() && ballot.record <= at.1),
+        contest: evidence.pair(|ballot| ballot.answer.is_some() && ballot.record <= stop_record),
     })
 }
 
