@@ -190,8 +190,8 @@ impl JsPlayground {
         Ok(Self { playground, listeners, next_listener: Cell::new(0) })
     }
 
-    /// Performs an action in scenario syntax, such as `crash S1` or `put x 1`. An action in the past starts a new
-    /// branch. Throws an `Error`, and changes nothing, if the text is invalid or the action is impossible now.
+    /// Performs an action in scenario syntax, such as `crash S1` or `put x 1`. Acting after a seek back starts a
+    /// new branch. Throws an `Error`, and changes nothing, if the text is invalid or the action is impossible now.
     #[wasm_bindgen(unchecked_return_type = "RunRecord")]
     pub fn act(&self, text: &str) -> Result<JsValue, JsValue> {
         let branch = self.branch();
@@ -216,8 +216,9 @@ impl JsPlayground {
         Ok(result)
     }
 
-    /// Runs until a time in milliseconds. Stops early if the condition `fact` holds, such as `S1 is leader`, or if a property is
-    /// violated. Returns true if the fact holds or, without a fact, if the time was reached.
+    /// Runs until `time` in milliseconds, until the condition `fact` holds, such as `S1 is leader`, or until a
+    /// property is violated. Returns true if `fact` holds or, without `fact`, if `time` was reached. Throws an
+    /// `Error` for an invalid argument, or at the limit of records.
     #[wasm_bindgen(js_name = runUntil)]
     pub fn run_until(&self, time: f64, fact: Option<String>) -> Result<bool, JsValue> {
         // Listeners must see the state after each record.
@@ -273,7 +274,7 @@ impl JsPlayground {
         self.playground.borrow().title().map(str::to_owned)
     }
 
-    /// True if the opened link was made by another engine version, and replays differently here.
+    /// True if the share link came from another engine version, and its replay differs from the original run.
     #[wasm_bindgen(getter)]
     pub fn differs(&self) -> bool {
         self.playground.borrow().differs()
@@ -316,7 +317,8 @@ impl JsPlayground {
         self.emit_branch()
     }
 
-    /// Returns the share link to the current moment, as the part of a URL after `#`.
+    /// Returns the share link to the current moment, as the part of a URL after `#`. Throws an `Error` if the
+    /// run does not fit in a link.
     pub fn link(&self) -> Result<String, JsError> {
         self.playground.borrow().link().map_err(js_error)
     }

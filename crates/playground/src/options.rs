@@ -4,8 +4,8 @@ use scenario::{Language, Run, Scenario};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-/// The run to open. Set one of `scenario`, `link` or `lesson`; otherwise the other fields configure a new cluster.
-/// The default is a new cluster of five servers.
+/// The run to open. Set one of `scenario`, `link` and `lesson`, or configure a new cluster with `servers`, `seed`,
+/// `profile` and `settings`. The default is a new cluster of five servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
@@ -20,7 +20,7 @@ pub struct Options {
     pub servers: Option<u8>,
     /// The random seed of a new cluster.
     pub seed: Option<u32>,
-    /// The profile of a real system, such as `etcd-3.6` or `hashicorp-1.7`.
+    /// A preset with a real system's settings, such as `etcd-3.6` or `hashicorp-1.7`.
     pub profile: Option<String>,
     /// The settings of a new cluster, in scenario syntax: `{ "network loss": "5%" }`.
     pub settings: Option<BTreeMap<String, String>>,
@@ -30,9 +30,9 @@ pub struct Options {
 
 /// The initial run.
 pub(crate) enum InitialRun {
-    /// A scenario, at its beginning.
+    /// A scenario, opened at time 0.
     Scenario(Box<Scenario>),
-    /// A moment of a run.
+    /// A share link.
     Link(Box<scenario::link::ShareLink>),
 }
 
@@ -41,7 +41,7 @@ impl Options {
     pub const FIELDS: &'static [&'static str] =
         &["scenario", "link", "lesson", "servers", "seed", "profile", "settings", "language"];
 
-    /// The language of sentences.
+    /// The language of explanations.
     pub(crate) fn language(&self) -> Result<Language, String> {
         let Some(code) = &self.language else { return Ok(Language::ENGLISH) };
         Language::from_code(code).ok_or_else(|| {

@@ -13,7 +13,7 @@ use sim::{BranchId, NotActed, Time, Timeline};
 #[derive(Clone, Debug)]
 pub struct Playground {
     timeline: Timeline,
-    /// The scenario it was made from: title, notes, expectations.
+    /// The source scenario, with its title, notes and expectations.
     scenario: Scenario,
     language: Language,
     differs: bool,
@@ -25,11 +25,11 @@ pub struct Playground {
 pub struct BranchInfo {
     /// The branch's id, from 0.
     pub id: u32,
-    /// The branch from which it diverged.
+    /// The id of the parent branch; absent for the first branch.
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parent: Option<u32>,
-    /// The time at which it diverged, in milliseconds.
+    /// The time at which the branch left its parent, in milliseconds.
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub left: Option<f64>,
@@ -43,9 +43,9 @@ pub struct BranchInfo {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct Expectation {
-    /// The line in the scenario.
+    /// The line number in the scenario.
     pub line: u32,
-    /// The expectation.
+    /// The expected condition, as text.
     pub expected: String,
     /// The actual state; absent if the expectation was met.
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
@@ -62,7 +62,7 @@ pub enum Reached {
     Time,
     /// The last record violated a property.
     Broken,
-    /// The limit of records was reached, and the run continues.
+    /// The limit of records was reached before any other condition.
     Most,
 }
 

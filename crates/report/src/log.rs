@@ -4,7 +4,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// A log.
+/// A server's log: the snapshot's index, and the entries after it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
@@ -36,7 +36,7 @@ pub struct EntryState {
     pub durable: bool,
 }
 
-/// A log change that replaces all entries starting at `from`.
+/// A log change: `entries` replaces the entries from the index `from` on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct LogChange {

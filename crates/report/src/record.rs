@@ -16,13 +16,13 @@ pub struct ServerSummary {
     pub standing: &'static str,
     /// The current term.
     pub term: u64,
-    /// The server it voted for in that term.
+    /// The candidate that this server voted for in `term`; absent if it has not voted.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voted_for: Option<String>,
     /// The highest index that the server knows to be committed.
     pub commit_index: u64,
-    /// The index up to which its state machine has applied the log.
+    /// The highest index that was applied to the state machine.
     pub last_applied: u64,
     /// The last index of its log.
     pub last_index: u64,
@@ -41,8 +41,9 @@ pub struct RunRecord {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub act: Option<String>,
-    /// The kind of a simulated event: `deliver`, `lose`, `hold`, `sync`, `timeout`, `batch`,
-    /// `patience` (a client timeout) or `trouble` (a random fault).
+    /// The kind of a simulated event: `deliver` or `lose` (a message), `hold` (a message reaches a frozen
+    /// server), `sync` (a disk write completes), `timeout` (a server's timer), `batch` (a server handles the
+    /// requests that it has collected), `patience` (a client timeout) or `trouble` (a random fault).
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<&'static str>,
@@ -60,7 +61,7 @@ pub struct RunRecord {
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<ServerSummary>,
-    /// The change to the server's log, if any. Set only by `raft-lab trace`.
+    /// The change to the server's log, if any. Only the JSON output of `raft-lab trace` has it.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log: Option<LogChange>,
@@ -80,7 +81,7 @@ pub struct RunRecord {
 pub struct Conclusion {
     /// The rule's name.
     pub rule: &'static str,
-    /// The section of the paper or thesis that states it, such as `§5.4.1`.
+    /// The rule's source: a section of the paper, such as `§5.4.1`, or `thesis §10.2.1`.
     pub section: &'static str,
     /// The condition that made it fire.
     pub reason: String,
@@ -93,15 +94,15 @@ pub struct Conclusion {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Passed {
-    /// The name, such as `S1->S2 #3`.
+    /// The sender, the receiver and the message's number on that link, such as `S1->S2 #3`.
     pub id: String,
-    /// The kind: `heartbeat`, `entries`, `vote-request` and so on.
+    /// The kind, as in `MessageState`.
     pub kind: &'static str,
     /// The sender's term.
     pub term: u64,
     /// The size in bytes.
     pub bytes: u32,
-    /// The time at which it is due to be delivered or lost, in milliseconds.
+    /// The scheduled time of delivery or loss, in milliseconds.
     pub ends_at: f64,
     /// True if it will be delivered, unless a later fault prevents that.
     pub arrives: bool,
@@ -113,8 +114,9 @@ pub struct Passed {
 pub struct Told {
     /// The number of the request.
     pub request: u64,
-    /// The outcome: `acknowledged`, `read`, `failed`, `refused`, `unknown`, `closed`; or `change`
-    /// for a watch.
+    /// The outcome. `acknowledged` is a committed write, and `read` an answered read. A request had no effect
+    /// if it `failed`, for example at a follower, or was `refused` by the leader. After `unknown`, it may have
+    /// taken effect. A watch reports each `change`, until it is `closed`.
     pub outcome: &'static str,
 }
 

@@ -16,7 +16,7 @@ pub struct ClusterState {
     pub time: f64,
     /// The number of the last record.
     pub record: u64,
-    /// The digest of the run up to this moment. Equal runs have equal digests.
+    /// A hash of the run up to this moment. Identical runs have the same hash.
     pub digest: String,
     /// The leader. If several servers claim leadership, this is the one with the highest term.
     #[cfg_attr(feature = "typescript", tsify(optional))]
@@ -47,13 +47,13 @@ pub struct ServerState {
     pub frozen: bool,
     /// The current term.
     pub term: u64,
-    /// The server it voted for in that term.
+    /// The candidate that this server voted for in `term`; absent if it has not voted.
     #[cfg_attr(feature = "typescript", tsify(optional))]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voted_for: Option<String>,
     /// The highest index that the server knows to be committed.
     pub commit_index: u64,
-    /// The index up to which its state machine has applied the log.
+    /// The highest index that was applied to the state machine.
     pub last_applied: u64,
     /// The log.
     pub log: LogState,
@@ -68,21 +68,23 @@ pub struct ServerState {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct MessageState {
-    /// The name, such as `S1->S2 #3`.
+    /// The sender, the receiver and the message's number on that link, such as `S1->S2 #3`.
     pub id: String,
     /// The sender.
     pub from: String,
     /// The receiver.
     pub to: String,
-    /// The kind: `heartbeat`, `entries`, `vote-request` and so on.
+    /// The kind: `vote-request`, `vote` or `vote-denial`; the same three with `pre-` before them; `entries`,
+    /// `heartbeat`, `acknowledgement` or `refusal` for AppendEntries; `snapshot`, `snapshot-progress`,
+    /// `timeout-now`, `read-index-request` or `read-index`.
     pub kind: &'static str,
     /// The sender's term.
     pub term: u64,
     /// The send time in milliseconds.
     pub sent_at: f64,
-    /// The arrival time in milliseconds, if it arrives.
+    /// The scheduled arrival time in milliseconds. A message whose `fate` is `lost` never arrives.
     pub arrives_at: f64,
-    /// The delivery status: `arrives`, `lost`, or `waits` while the message is queued.
+    /// The delivery status: `arrives`, `lost`, or `waits` while a frozen receiver has not read it.
     pub fate: &'static str,
 }
 
@@ -101,8 +103,7 @@ pub struct RequestState {
     pub asks: String,
     /// The send time in milliseconds.
     pub asked_at: f64,
-    /// The status: `pending`, `watching`, or one of the outcomes `acknowledged`, `read`, `failed`, `refused`,
-    /// `unknown` and `closed`.
+    /// The status: `pending`, `watching` for an open watch, or an outcome as in `Told`.
     pub outcome: &'static str,
     /// The completion time in milliseconds.
     #[cfg_attr(feature = "typescript", tsify(optional))]
