@@ -81,6 +81,7 @@ impl Playground {
         Ok(match options.initial_run()? {
             InitialRun::Scenario(scenario) => {
                 let mut playback = Playback::new(scenario.script.clone());
+                // This performs the actions at time 0.
                 playback.leap_to(Time::ZERO);
                 Self {
                     timeline: playback.into_timeline(),
@@ -91,9 +92,12 @@ impl Playground {
             }
             InitialRun::Link(link) => {
                 let scenario = Scenario { script: link.script.clone(), ..Scenario::default() };
+                // The package shows no lessons, so it opens only the run.
                 let link = ShareLink { lesson: None, ..*link };
                 let Opened { mut playback, remark, .. } = Playback::open(Run::Link(Box::new(link)));
-                let remark = remark.or_else(|| playback.arrive());
+
+                // Opening replays only a part of a long run, and the digest is compared at the link's moment.
+                let remark = if remark.is_some() { remark } else { playback.arrive() };
                 let differs = matches!(remark, Some(Remark::RunDiffers { .. }));
                 Self { timeline: playback.into_timeline(), scenario, language, differs }
             }

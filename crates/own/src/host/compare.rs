@@ -233,8 +233,8 @@ impl Comparison<'_> {
         is_omitted.then(|| self.omitted(Part::Timer, Rule::FollowsLeader))
     }
 
-    /// Finds the first entry that differs after AppendEntries. `answer` is the rule behind the correct reply.
-    fn check_log(&self, reference: &Node, answer: Rule) -> Option<Difference> {
+    /// Finds the first entry that differs after AppendEntries. `reply_rule` is the rule behind the correct reply.
+    fn check_log(&self, reference: &Node, reply_rule: Rule) -> Option<Difference> {
         let Body::AppendEntriesRequest { previous, entries, .. } = &self.message()?.body else {
             return None;
         };
@@ -242,24 +242,28 @@ impl Comparison<'_> {
         let actual = self.after.log();
         let expected = reference.log();
 
-        let from =
+        let last_unchanged =
             self.report.log.as_ref().map_or(previous.index, |(kept, _)| previous.index.min(*kept));
         let end = actual.last_index().max(expected.last_index());
-        let first = (from.0 + 1..=end.0)
+        let first = (last_unchanged.0 + 1..=end.0)
             .map(Index)
             .find(|index| actual.entry(*index) != expected.entry(*index))?;
 
         let last_sent = Index(previous.index.0 + entries.len() as u64);
-        let rule = if answer != Rule::Acknowledges {
+        let kept_old_entry =
+            actual.entry(first).is_some() && actual.entry(first) == before.entry(first);
+        let should_have_stayed = expected.entry(first) == before.entry(first) || first > last_sent;
+
+        let rule = if reply_rule != Rule::Acknowledges {
             // Deleting the entry that failed the consistency check is allowed (§5.3).
             let deletes_only_mismatch = first >= previous.index && first > actual.last_index();
-            if answer == Rule::RefusesEntries && deletes_only_mismatch {
+            if reply_rule == Rule::RefusesEntries && deletes_only_mismatch {
                 return None;
             }
-            answer
-        } else if actual.entry(first).is_some() && actual.entry(first) == before.entry(first) {
+            reply_rule
+        } else if kept_old_entry {
             Rule::DeletesConflict
-        } else if expected.entry(first) == before.entry(first) || last_sent < first {
+        } else if should_have_stayed {
             Rule::HasEntries
         } else {
             Rule::AppendsEntries

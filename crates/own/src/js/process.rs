@@ -130,19 +130,23 @@ impl Machine {
             .instances
             .iter()
             .position(|instance| instance.journal.as_ptr() == Arc::as_ptr(journal));
-        let slot = live.map_or_else(|| self.start(journal), Ok)?;
+        let slot = match live {
+            Some(slot) => slot,
+            None => self.start(journal)?,
+        };
         self.calls += 1;
         let instance = &mut self.instances[slot];
 
-        let number = slot.to_string();
         let call = |handler: &str, arguments: &str| {
-            let event = ["[", &number, ",\"", handler, "\",[", arguments, "]]"].concat();
+            let event = format!(r#"[{slot},"{handler}",[{arguments}]]"#);
             self.engine.call("__event", &event, handler)
         };
 
         for step in past.iter().skip(instance.position) {
             call(step.handler, &step.arguments)?;
         }
+
+        // The new call counts as a step, even if it throws.
         instance.position = past.len() + 1;
         instance.used = self.calls;
 

@@ -11,7 +11,8 @@ use crate::rule::{Fired, Rule};
 use crate::types::{Index, NodeId, Term};
 
 impl Node {
-    /// Starts an election, or a pre-vote if that is enabled. A leader checks its quorum instead.
+    /// Starts an election, or a pre-vote if that is enabled. A leader checks its quorum instead, and a server
+    /// that may not campaign only restarts its timer.
     pub(crate) fn on_election_timeout(&mut self, out: &mut impl Out) {
         let term = self.next_term();
         let reason = match self.role {
@@ -39,7 +40,8 @@ impl Node {
         } else if self.config.pre_vote {
             self.become_pre_candidate(out);
         } else {
-            self.become_candidate(reason, false, out);
+            let disrupt = false;
+            self.become_candidate(reason, disrupt, out);
         }
     }
 

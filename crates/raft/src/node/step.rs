@@ -156,7 +156,7 @@ impl Node {
     /// Becomes a follower of `leader` in the current term. Waiting reads are rejected. A former leader
     /// switches to the election timer, and tells its clients that their outcomes are unknown.
     pub(crate) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut impl Out) {
-        // A server that forgot its vote could vote twice, so only a disabled rule clears it.
+        // A deliberate bug, only with this rule disabled: a server that forgets its vote can vote twice.
         if self.persistent.voted_for.is_some() && self.config.disregards(Rule::KeepsVote, out) {
             self.persistent.voted_for = None;
         }

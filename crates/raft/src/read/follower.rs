@@ -4,7 +4,6 @@
 
 use crate::io::{Answer, Effect, Out};
 use crate::node::Node;
-use crate::node::reads::Forwarded;
 use crate::node::role::{Follower, Role};
 use crate::rule::Fired;
 use crate::types::{Index, RequestId, Round, Term};
@@ -17,7 +16,7 @@ impl Node {
         }
     }
 
-    /// Handles the read index that the leader returned.
+    /// Handles the read index that the leader returned. `index` is none if that server cannot serve reads.
     pub(crate) fn on_read_index_response(
         &mut self,
         term: Term,
@@ -25,20 +24,20 @@ impl Node {
         index: Option<Index>,
         out: &mut impl Out,
     ) {
-        let stale = term < self.current_term();
-        let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
-        // A client may retry with the same id, and each request gets its own response.
-        let is_waiting = |read: &Forwarded| read.id == id && read.index.is_none();
-        if stale {
+        if term < self.current_term() {
             return;
         }
-        let Some(position) = reads.iter().position(is_waiting) else { return };
-        match (index, reads.get_mut(position)) {
-            (Some(_), Some(read)) => read.index = index,
-            (Some(_) | None, _) => {
-                reads.remove(position);
-                out.effect(Effect::Reply(id, Answer::NotLeader { leader: None }));
-            }
+        let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
+
+        // A client may retry with the same id, and each request gets its own response.
+        let waiting = reads.iter().position(|read| read.id == id && read.index.is_none());
+        let Some(position) = waiting else { return };
+
+        if index.is_some() {
+            reads[position].index = index;
+        } else {
+            reads.remove(position);
+            out.effect(Effect::Reply(id, Answer::NotLeader { leader: None }));
         }
     }
 

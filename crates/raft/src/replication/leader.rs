@@ -96,23 +96,23 @@ impl Node {
             Verdict::Success { match_index } => {
                 // A follower can only match what this leader has.
                 let match_index = match_index.min(sender.log.last_index());
-                let has_advanced = peer.match_index < match_index;
-                if has_advanced {
+                let has_match_risen = match_index > peer.match_index;
+                if has_match_risen {
                     out.fired(Fired::CountsAcknowledgement { from, match_index });
                 }
 
-                let has_changed = peer.record_match(match_index, sender.log.compacted().index);
-                self.pending.check_commit |= has_advanced && self.commit_index < match_index;
+                let may_send_more = peer.record_match(match_index, sender.log.compacted().index);
+                self.pending.check_commit |= has_match_risen && match_index > self.commit_index;
                 self.pending.acknowledged.insert(from);
-                if has_changed {
+                if may_send_more {
                     self.pending.send_to.insert(from);
                 }
             }
             Verdict::Refused { previous, conflict }
                 if repairs_losses && previous == peer.match_index =>
             {
-                // The follower rejects an entry that it acknowledged, so it has lost data, which Raft assumes away.
-                // A lower matchIndex is safe: it only delays commits.
+                // The follower rejects an entry that it acknowledged, so it has lost data, which Raft assumes away,
+                // or the rejection is old. A lower matchIndex is safe: it only delays commits.
                 peer.match_index = Index::ZERO;
                 self.retry_after_rejection(from, previous, conflict, out);
             }

@@ -364,21 +364,27 @@ fn count(counts: &mut Counts, report: &Report, starts: bool) {
     counts.commits += usize::from(report.commit.index().is_some());
 }
 
+/// True if the line shows that its server has started. `old` is the server's state before it.
+fn shows_start(old: &State, report: &Report, infers_starts: bool) -> bool {
+    let is_stated = report.starts || report.symptom == Some(Symptom::Start);
+    let has_role = report.standing.is_some_and(|role| role != RoleKind::Down);
+    let is_up_again = old.standing == RoleKind::Down && has_role;
+
+    // Not every program says that it starts, but a follower forgets its commit index only then.
+    let has_forgotten_commits = report.commit.index() == Some(Index(0))
+        && old.commit > Index(0)
+        && report.standing.unwrap_or(old.standing) == RoleKind::Follower;
+
+    is_stated || is_up_again || (infers_starts && has_forgotten_commits)
+}
+
 /// The state after a line, except for its vote and its log, and whether the server started there.
 fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool) {
-    let is_up = report.standing.is_some_and(|role| role != RoleKind::Down);
-    // Not every program says that it starts, but a follower forgets its commit index only then.
-    let forgets = infers_starts
-        && report.commit.index() == Some(Index(0))
-        && Index(0) < old.commit
-        && report.standing.unwrap_or(old.standing) == RoleKind::Follower;
-    let starts = report.starts
-        || report.symptom == Some(Symptom::Start)
-        || forgets
-        || old.standing == RoleKind::Down && is_up;
+    let starts = shows_start(old, report, infers_starts);
     let mut new = if starts { old.restarted() } else { *old };
 
-    // A request for votes may be printed after its election is over.
+    // A line that only mentions a term or announces an election changes no state. Neither does a request for
+    // votes that was printed after its election was over.
     let is_late =
         report.basis == Basis::Asks && report.term.term().is_some_and(|term| term < old.term);
     if is_late || matches!(report.basis, Basis::Mention | Basis::Begins) {
@@ -387,7 +393,7 @@ fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool
 
     // Term 0 at a start is no fallen term: the server has not read its disk yet.
     if let Some(term) = report.term.term().filter(|term| !(starts && *term == Term(0))) {
-        if old.term < term {
+        if term > old.term {
             new.vote = None;
             if new.standing == RoleKind::Leader {
                 new.standing = RoleKind::Follower;

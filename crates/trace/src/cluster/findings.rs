@@ -166,6 +166,7 @@ pub(super) fn end_requests(findings: &mut Vec<Finding>, winner: NodeId) {
 impl Statement<'_> {
     /// Adds the line to the finding of the same symptom and servers, and ends the findings that it refutes.
     pub(crate) fn add_to(&self, findings: &mut Vec<Finding>, scope: Scope) {
+        // A disconnect is logged only once, so its peer counts as unreachable until a line ends that.
         let is_lasting = self.symptom == Symptom::Disconnected;
         let symptom = if is_lasting { Symptom::Unreachable } else { self.symptom };
 
@@ -188,13 +189,13 @@ impl Statement<'_> {
                 && finding.leader.as_deref() == self.leader
         });
         if let Some(known) = known {
-            let lasting_error = if known.is_over { None } else { known.error };
-            known.error = self.error.or(lasting_error);
+            let previous_error = if known.is_over { None } else { known.error };
+            known.error = self.error.or(previous_error);
             known.add(self.quote, scope);
             known.is_lasting |= is_lasting;
         } else if !symptom.is_marker() {
             make_room(findings);
-            findings.push(self.to_finding(symptom, is_lasting));
+            findings.push(self.new_finding(symptom, is_lasting));
         }
     }
 
@@ -233,7 +234,7 @@ impl Statement<'_> {
         }
     }
 
-    fn to_finding(&self, symptom: Symptom, is_lasting: bool) -> Finding {
+    fn new_finding(&self, symptom: Symptom, is_lasting: bool) -> Finding {
         Finding {
             symptom,
             error: self.error,

@@ -21,7 +21,7 @@ const MAX_PATTERNS: usize = 8;
 const MAX_ADDRESSES: usize = 256;
 
 /// The fields that show the server's own state. A term alone may be that of a message.
-const OF_SENTENCES: [Field; 4] = [Field::Role, Field::Vote, Field::Commit, Field::Stop];
+const OWN_STATE_FIELDS: [Field; 4] = [Field::Role, Field::Vote, Field::Commit, Field::Stop];
 
 impl Reader {
     /// Reads a line by its message text. Returns `None` if that text reports nothing.
@@ -216,8 +216,8 @@ impl Reader {
             }
         }
 
-        let has_fields =
-            merged.has_any(&STATE_FIELDS) && (own_term.is_none() || merged.has_any(&OF_SENTENCES));
+        let has_fields = merged.has_any(&STATE_FIELDS)
+            && (own_term.is_none() || merged.has_any(&OWN_STATE_FIELDS));
         if let Some(symptom) = merged.symptom {
             // A line that only a leader writes is no new win.
             let is_leader = merged.get(Field::Role).and_then(|role| field::role(role.0))
@@ -339,7 +339,7 @@ impl Reader {
         // Beside a refused vote or a failed connection, only certain fields are the server's own state.
         let keeps_fields = event.is_only_symptom()
             && (values.has_any(&[Field::Role])
-                || values.is_structured && values.has_any(&OF_SENTENCES));
+                || values.is_structured && values.has_any(&OWN_STATE_FIELDS));
         let basis = match event {
             Event { stops: true, .. } | Event { starts: true, standing: None, .. } => {
                 Basis::Mention
@@ -373,7 +373,7 @@ impl Reader {
             }
         }
 
-        let has_fields = values.has_any(&OF_SENTENCES) || values.leader.is_some();
+        let has_fields = values.has_any(&OWN_STATE_FIELDS) || values.leader.is_some();
         let needs_term = event.is_mention || matches!(basis, Basis::Asks | Basis::Begins);
         let has_term = needs_term && values.has_any(&[Field::Term]);
         // Anything can crash or start, so only a server that has reported its state counts.
@@ -416,11 +416,15 @@ impl Reader {
 
         let has_role =
             |slot: Slot| self.last.get(slot.place()).is_some_and(|(role, _)| role.is_some());
-        let is_known = peer.is_some_and(|peer| has_role(peer) || self.parts.is_file(peer));
-        let is_voter = found.symptom.is_rejection() && is_known;
-        if (is_voter || values.has_any(&OF_SENTENCES) || has_role(server))
-            && (found.is_server || is_known)
-        {
+        let is_peer_known = peer.is_some_and(|peer| has_role(peer) || self.parts.is_file(peer));
+        let is_peer_raft_server = is_peer_known || found.is_server;
+
+        // Only a Raft server refuses its vote to another one.
+        let is_reporter_raft_server = has_role(server)
+            || values.has_any(&OWN_STATE_FIELDS)
+            || (found.symptom.is_rejection() && is_peer_known);
+
+        if is_reporter_raft_server && is_peer_raft_server {
             values.symptom = Some(found.symptom);
             values.peer = Some(found.peer);
             values.error = ConnectionError::of(found.symptom, line.text);
