@@ -70,8 +70,8 @@ const FAULTS: [Fault; 10] = [
     Fault {
         what: "tells others of a commit one entry too early",
         file: "replication/sender.rs",
-        right: "(self.commit_index, self.round)",
-        wrong: "(self.commit_index.next(), self.round)",
+        right: "Body::AppendEntriesRequest { previous, entries, leader_commit, round }",
+        wrong: "Body::AppendEntriesRequest { previous, entries, leader_commit: leader_commit.next(), round }",
     },
     Fault {
         what: "counts a copy one entry too long",
