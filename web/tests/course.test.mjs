@@ -264,7 +264,9 @@ test('a lesson link waits on a skeleton of the lesson view', async (t) => {
 test('a sample passes axe and has no clipped text, on a phone and in the dark too', async (t) => {
   const samples = [['en/', 1440, 'light'], ['en/forced-recovery.html', 1440, 'dark'], ['en/raft-on-one-page.html', 390, 'light'], ['ko/vote-during-lease.html', 390, 'light'], ['zh/asked-twice.html', 390, 'dark']];
   for (const [path, width, colorScheme] of sample(samples)) {
-    const watched = await open(t, `course/${path}`, { width, colorScheme });
+    // An article has loaded once its tasks have their script.
+    const ready = 'body:not(:has(.raft-task:not([data-ready])))';
+    const watched = await open(t, `course/${path}`, { width, colorScheme, ready });
     const { page } = watched;
     for (const summary of await page.locator('main summary').all()) await summary.click();
     assert.deepEqual([await faults(page), await page.evaluate(illegibleText)], [[], []], path);

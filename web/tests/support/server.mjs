@@ -57,6 +57,8 @@ async function serve(find) {
     });
     response.end(request.method === 'HEAD' ? undefined : body);
   });
+  // A busy client would reuse an idle connection just as the server closes it.
+  server.keepAliveTimeout = 0;
   await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
   const { port } = server.address();
   return {
