@@ -13,6 +13,8 @@ use sim::{
 const TIMEOUTS_TO_WAIT: u64 = 10;
 /// The number of those before a fault that the plan adds, at least.
 const TIMEOUTS_TO_SETTLE: u64 = 2;
+/// The longest time before a fault at which a changed setting only prepares it.
+const SAME_STEP: Span = Span::ms(1);
 
 const FIRST_SERVER: NodeId = NodeId::new(1).unwrap();
 
@@ -166,10 +168,26 @@ impl Plan {
         Span(TIMEOUTS_TO_WAIT * self.timeout().0)
     }
 
-    /// True if an action is part of a step. Those that prepare a site's crash are not.
+    /// True if an action is part of a step. Those that prepare a site's crash or another step are not.
     pub(super) fn is_step(&self, timed: &TimedAction) -> bool {
         let is_preparation = self.crash.is_some() && timed.at < self.last_step;
-        timed.at > Time::ZERO && timed.act.asks().is_none() && !is_preparation
+        timed.at > Time::ZERO
+            && timed.act.asks().is_none()
+            && !is_preparation
+            && !self.prepares_step(timed)
+    }
+
+    /// True for a setting that is changed just before a fault, as the page does when it stands at that fault. A
+    /// write that follows the setting would still be in flight, and blame it for the fault's outage.
+    fn prepares_step(&self, timed: &TimedAction) -> bool {
+        if !matches!(ActKind::of(&timed.act), ActKind::Setting(_)) {
+            return false;
+        }
+
+        let acts = &self.script.acts;
+        let later = &acts[acts.partition_point(|other| other.at <= timed.at)..];
+        let mut soon = later.iter().take_while(|other| other.at <= timed.at + SAME_STEP);
+        soon.any(|other| !is_set_up(other))
     }
 
     /// A rough number of events in a trial: those of its heartbeats.
