@@ -146,3 +146,22 @@ fn a_summary_blames_the_sync_that_blocks_a_leader() {
     let (_, text) = on(&["run", "-"], lines);
     assert!(text.contains("after a disk sync blocked S1") && !text.contains("frozen"), "{text}");
 }
+
+#[test]
+fn a_setting_just_before_a_fault_is_not_blamed_for_its_outage() {
+    let start = "profile etcd-3.6; servers 3; at 0us timeout S1";
+    for (steps, blamed) in [
+        ("at 3.799999s set heartbeat 50ms; at 3.8s crash S1", "“crash S1” at 3.8s"),
+        ("at 3.5s set network loss 100%; at 3.8s crash S3", "“set network loss 100%” at 3.5s"),
+    ] {
+        let answer = compare(&format!("{start}; {steps}"), &["--seeds", "20"]);
+        assert_says(answer.lines().next().unwrap(), &[blamed], &[]);
+    }
+}
+
+#[test]
+fn an_answer_marks_a_scaled_variant_and_suggests_a_range_for_a_fixed_timeout() {
+    let lines = "profile etcd-3.6; election timeout 5s";
+    let answer = compare(lines, &["--seeds", "5", "--with", "profile etcd"]);
+    assert_says(&answer, &["etcd 3.6, scaled times", "such as 5s..10s"], &[]);
+}

@@ -47,12 +47,23 @@ pub fn change_names(
             )
         }
         Change::Profile(profile) => {
-            let name = |profile: &Profile| language.part("profile", profile.id, 0).to_owned();
+            let name = |profile: &Profile| profile_name(profile, language);
             let own = Profile::ALL.iter().find(|profile| profile.is_of(settings));
             (
                 "",
                 [own.map_or_else(|| say!(language, "compare-own").to_owned(), name), name(profile)],
             )
         }
+    }
+}
+
+/// The name of a profile. That of a scaled one says so, because it is also the real system's.
+#[must_use]
+pub fn profile_name(profile: &Profile, language: Language) -> String {
+    let name = language.part("profile", profile.id, 0);
+    if profile.slower > 1 {
+        say!(language, "badge-scaled", profile = name)
+    } else {
+        name.to_owned()
     }
 }

@@ -3,7 +3,7 @@
 use crate::state::past::Label;
 use crate::state::store::Store;
 use playback::OpenLog;
-use playback::internal::summary;
+use playback::internal::{profile_name, summary};
 use scenario::internal::typography::{colon, comma};
 use scenario::internal::{modifications, site_mark};
 use scenario::{Departure, Language, Profile, say};
@@ -86,13 +86,7 @@ fn badge(store: &Store, modifications: Option<&str>) -> String {
     let mut others = *settings;
     let mut systems = Profile::ALL.iter().filter(|profile| profile.real().is_some());
     if let Some(profile) = systems.find(|profile| profile.is_of(settings)) {
-        let name = language.part("profile", profile.id, 0);
-        let is_scaled = profile.scaled() == profile;
-        parts.push(if is_scaled {
-            say!(language, "badge-scaled", profile = name)
-        } else {
-            name.to_owned()
-        });
+        parts.push(profile_name(profile, language));
         for (setting, _) in profile.amounts() {
             setting.set(&mut others, setting.unsaid);
         }

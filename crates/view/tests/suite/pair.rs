@@ -300,3 +300,17 @@ fn a_violation_of_one_run_is_listed() {
     let (name, runs) = &view(&store).pair.unwrap().figures[0];
     assert_eq!((*name, runs), ("First violation", &["–".into(), "Leader Completeness".into()]));
 }
+
+#[test]
+fn a_system_is_offered_with_scaled_times_only_beside_another_scaled_one() {
+    for (profile, expected) in [
+        ("hashicorp-1.7", &["etcd 3.6, real times"][..]),
+        ("consul", &["etcd 3.6, scaled times", "etcd 3.6, real times"]),
+    ] {
+        let mut store = open_paused(&format!("raft-scenario 1\nprofile {profile}\n"));
+        tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
+
+        let names = view(&store).choices.into_iter().flat_map(|(_, of)| of).map(|(_, name)| name);
+        assert_eq!(names.filter(|name| name.contains("etcd")).collect::<Vec<_>>(), expected);
+    }
+}

@@ -3,6 +3,7 @@
 use super::numbers::rounded_time;
 use crate::failover::{Series, Study};
 use scenario::{Language, Profile, say};
+use sim::{Span, SpanRange};
 
 /// The conditions under which the numbers hold.
 pub(super) fn conditions(study: &Study, language: Language) -> Vec<String> {
@@ -63,12 +64,13 @@ fn unrealistic_settings(series: &Series, language: Language) -> Vec<String> {
             real = real
         ));
     }
-    if settings.election_timeout.least == settings.election_timeout.most {
-        texts.push(say!(language, "trials-fixed-timeout", timeout = settings.election_timeout));
-    }
 
-    if 2 * settings.heartbeat.0 > settings.election_timeout.least.0 {
-        let timeout = settings.election_timeout;
+    let timeout = settings.election_timeout;
+    if timeout.least == timeout.most {
+        let range = SpanRange { most: Span(2 * timeout.least.0), ..timeout };
+        texts.push(say!(language, "trials-fixed-timeout", timeout = timeout, range = range));
+    }
+    if 2 * settings.heartbeat.0 > timeout.least.0 {
         texts.push(say!(
             language,
             "trials-slow-heartbeat",

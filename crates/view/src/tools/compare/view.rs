@@ -167,7 +167,10 @@ fn choices(
     let mechanisms = rows(Section::Mechanisms).filter(|row| row.bounds == Bounds::Switch);
     let servers =
         Setting::ALL.iter().filter(|row| row.name == "servers" && settings.sites.is_empty());
-    let profiles = Profile::offered().filter(|profile| !profile.is_of(settings));
+    // As in Settings, a system has its real times, unless the cluster itself has scaled ones.
+    let is_scaled = Profile::scaled_in(settings).is_some();
+    let profiles = Profile::offered()
+        .filter(|profile| (is_scaled || profile.slower == 1) && !profile.is_of(settings));
     let other = |row| other_value(row, settings);
     let mut choices: Vec<(_, Vec<_>)> = vec![
         (
