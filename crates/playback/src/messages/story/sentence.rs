@@ -208,9 +208,13 @@ impl Narrator<'_> {
                 key!("story-committed-late")
             }
             Step::Committed(..) => key!("story-committed"),
-            Step::Overwrote(..) => {
+            Step::Overwrote(_, overwrite) => {
                 other = self.servers(row.servers);
-                key!("story-overwritten")
+                if overwrite.conflict.is_some() {
+                    key!("story-overwritten")
+                } else {
+                    key!("story-deleted")
+                }
             }
             Step::LostEntry(_, Loss::Crash) => key!("story-lost-entry"),
             Step::Regained(_) => key!("story-regained"),

@@ -4,7 +4,7 @@ use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use scenario::internal::typography::join;
 use scenario::{key, say};
-use sim::internal::story::{Entry, Row};
+use sim::internal::story::{Entry, Event, Row, Step};
 
 /// The number of different entries up to which all are named.
 const MAX_NAMED: usize = 4;
@@ -16,6 +16,7 @@ impl Narrator<'_> {
         let names = self.distinct_names(&entries);
         let names_all = row.count <= MAX_NAMED && names.len() == row.count;
         let line = match (names_all, were_committed) {
+            _ if !self.has_conflict(row) => key!("story-deleted-many"),
             (true, false) => key!("story-overwritten-list"),
             (true, true) => key!("story-overwritten-committed-list"),
             (false, false) => key!("story-overwritten-many"),
@@ -38,6 +39,14 @@ impl Narrator<'_> {
             self.saved_writes(entries)
         };
         join([sentence, fate])
+    }
+
+    /// True if another entry has replaced one of this row. Only a faulty server truncates its log without that.
+    fn has_conflict(&self, row: &Row<'_>) -> bool {
+        self.story.members(row, row.count).into_iter().any(|position| {
+            let step = self.story.event(position).and_then(Event::step);
+            matches!(step, Some(Step::Overwrote(_, overwrite)) if overwrite.conflict.is_some())
+        })
     }
 
     /// The sentence about the writes whose last copy is gone with this row; empty if there are none.
