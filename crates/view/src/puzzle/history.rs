@@ -6,7 +6,7 @@ use raft::Fired;
 use scenario::internal::typography::colon;
 use scenario::internal::{Game, Move, Turn, explain_violation_in};
 use scenario::{Aim, Language, say};
-use sim::internal::story::{EventKind, Row, Step};
+use sim::internal::story::{EventKind, Row, Step, Subject};
 use sim::{Property, Timeline};
 
 /// The maximum number of sentences about one turn.
@@ -54,11 +54,11 @@ fn sentences_of(
     rows.retain(|row| row.event.record > record);
 
     // The move's name tells its action. That is repeated only if nothing else has happened, or a button has several.
-    let tells_actions = match turn.played {
-        Move::On(..) => rows.iter().all(is_action),
+    let has_several_actions = match turn.played {
+        Move::On(..) => false,
         Move::Button(position) => game.attempt.buttons[position].acts.len() > 1,
     };
-    if !tells_actions {
+    if !has_several_actions && !rows.iter().all(is_action) {
         rows.retain(|row| !is_action(row));
     }
 
@@ -71,6 +71,23 @@ fn sentences_of(
 
         if let Some(sentence) = sentence(&row, narrator, game, language) {
             sentences.push((row.event.record, sentence));
+        }
+        sentences.extend(denials(&row, narrator));
+    }
+    sentences
+}
+
+/// The votes that were denied to a candidate whose election is still open. No timer ends it in a puzzle, so the
+/// story would never tell its result.
+fn denials(row: &Row<'_>, narrator: &Narrator<'_>) -> Vec<(u64, String)> {
+    let EventKind::Server(candidate, term, Step::Campaigned) = row.event.kind else {
+        return Vec::new();
+    };
+
+    let mut sentences = Vec::new();
+    for (position, event) in narrator.story.about(Subject::Election(term)) {
+        if matches!(event.step(), Some(Step::Denied(denied, ..)) if *denied == candidate) {
+            sentences.push((event.record, narrator.sentence(&narrator.story.single(position))));
         }
     }
     sentences

@@ -26,12 +26,12 @@ macro_rules! level {
 /// The levels, the easiest first.
 pub static LEVELS: [BuiltIn; 8] = [
     level!("stale-read", "stale-read"),
-    level!("early-ack", "power-cut"),
     level!("own-copy", "way-of-a-command"),
+    level!("early-ack", "power-cut"),
     level!("two-leaders", "first-on-disk"),
-    level!("two-changes", "changing-members"),
-    level!("late-message", "conflicting-logs"),
     level!("longer-log", "up-to-date-log"),
+    level!("late-message", "conflicting-logs"),
+    level!("two-changes", "changing-members"),
     level!("figure-8", "old-entry"),
 ];
 

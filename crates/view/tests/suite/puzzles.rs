@@ -159,6 +159,41 @@ fn another_violation_is_told_and_does_not_win() {
     assert!(view.moves[3].1.contains("“Durable commits” is violated, but"));
 }
 
+fn last_story(session: &mut Session) -> String {
+    rest(session).moves.pop().expect("a move").1
+}
+
+#[test]
+fn a_lost_election_names_the_servers_that_denied_their_votes() {
+    let denied = last_story(&mut at("two-leaders/timeout.S1,reboot.S2,timeout.S3"));
+    assert!(denied.starts_with("S3 started an election for term 1. S2 denied"), "{denied}");
+
+    let unheard = last_story(&mut at("stale-read/isolate.S3,timeout.S3"));
+    assert_eq!(unheard, "S3 started an election for term 2.");
+}
+
+#[test]
+fn an_entry_that_nothing_replaces_is_deleted_and_not_overwritten() {
+    for (path, expected) in [
+        ("late-message/isolate.S3,write.S1,button.1", "x = 2 was deleted on S2."),
+        ("late-message/isolate.S3,write.S1,write.S1,button.1", "2 entries were deleted on S2"),
+        ("stale-read/isolate.S1,write.S1,timeout.S2,reconnect.S1", "x = 2 was overwritten on S1."),
+    ] {
+        let story = last_story(&mut at(path));
+        assert!(story.contains(expected), "{story}");
+    }
+}
+
+#[test]
+fn every_move_of_a_replay_has_a_sentence() {
+    for (path, ..) in SOLVED {
+        let mut session = at(path);
+        session.update(PuzzleMsg::ShowCorrect);
+        let moves = rest(&mut session).moves;
+        assert!(moves.iter().all(|(_, story)| !story.is_empty()), "{moves:?}");
+    }
+}
+
 #[test]
 fn the_saving_step_is_the_first_vote_although_the_runs_converge_again() {
     let session = at("two-leaders/stall.S2,timeout.S1,reboot.S2,reboot.S1,unstall.S2,timeout.S3");
@@ -182,11 +217,14 @@ fn undo_takes_back_a_win_and_start_again() {
 }
 
 #[test]
-fn a_bad_move_a_lost_button_and_the_limit_are_explained() {
+fn a_bad_move_a_dead_end_and_the_limit_are_explained() {
     let long = format!("own-copy/{}", "write.S1,".repeat(MAX_MOVES));
     for (path, count, words) in [
         ("longer-log/isolate.S1,write.S2,timeout.S2", 1, "move 2: expected one of write S1"),
         ("late-message/isolate.S2", 1, "“Deliver the late copy” no longer works"),
+        ("late-message/isolate.S2", 1, "not in flight. Undo"),
+        ("early-ack/stall.S2,stall.S3,write.S1,button.1", 4, "still on a disk"),
+        ("figure-8/reconnect.S1", 1, "in its own term"),
         (&long, MAX_MOVES, "at most 100 moves"),
     ] {
         let view = rest(&mut at(path));
