@@ -83,7 +83,7 @@
       setText(panel.querySelector('.raft-then'), task.conclusion);
 
       panel.classList.remove('raft-refused');
-      panel.classList.toggle('raft-missed', !task.won && task.says !== task.goal);
+      panel.classList.toggle('raft-missed', task.missed === true);
       panel.classList.toggle('raft-won', task.won);
       panel.classList.toggle('raft-touched', task.clicks > 0);
       panel.classList.toggle('raft-stuck', task.stuck);

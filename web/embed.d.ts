@@ -43,6 +43,8 @@ export interface RaftPlaygroundEvents {
     /** The text that is shown: one of those two, or the sentence about a wrong choice. */
     says: string;
     won: boolean;
+    /** True if `says` is about a wrong choice or a dead end. */
+    missed?: boolean;
     /** True if no three further clicks win. */
     stuck: boolean;
     /** True during a turn. */

@@ -68,6 +68,19 @@ for (const [name, html] of Object.entries(SOURCES)) {
   });
 }
 
+test('a good first move after a win is a new try, and no mistake', async (t) => {
+  const { page } = await open(t, SOURCES['a code block'](), { reducedMotion: 'reduce' });
+  const task = page.locator('.raft-task');
+  await task.getByRole('button', { name: 'Write x = 2' }).click();
+  await task.getByRole('button', { name: 'Write x = 2', disabled: true }).waitFor();
+  await task.getByRole('button', { name: 'S3' }).click();
+  await page.locator('.raft-won').waitFor();
+
+  await task.getByRole('button', { name: 'Write x = 2', disabled: false }).click();
+  await task.getByRole('status').getByText(/^New try/).waitFor();
+  assert.equal(await page.locator('.raft-missed').count(), 0);
+});
+
 test('a crash at the end of a recording plays on to an election, and Start again takes it back', async (t) => {
   const element = '<raft-playground src="lesson/way-of-a-command" panels="stage" start="430ms" end="430ms"></raft-playground>';
   const { page } = await open(t, pageWith(element), { pace: 8 });

@@ -62,6 +62,8 @@ pub struct TaskView {
     pub says: String,
     /// True from the end of a winning turn to the next click.
     pub won: bool,
+    /// True if `says` is about a wrong choice or a dead end.
+    pub missed: bool,
     /// True if no three further clicks win, so that the reader should start again.
     pub stuck: bool,
     /// True during a turn.
@@ -115,6 +117,7 @@ impl TaskView {
             conclusion: conclusion.to_owned(),
             says,
             won,
+            missed: stuck || wrong_choice.is_some(),
             stuck,
             playing,
             clicks: clicks as u32,

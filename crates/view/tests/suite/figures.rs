@@ -143,7 +143,8 @@ fn a_winning_turn_plays_out_and_the_next_click_starts_from_the_beginning() {
         rest(store);
     }
     assert_eq!(store.timeline().world().digest(), fresh.timeline().world().digest());
-    assert!(!task(&store).won && task(&store).says.starts_with("New try: West had three"));
+    assert!(!task(&store).won && task(&store).missed);
+    assert!(task(&store).says.starts_with("New try, from the start: West had three"));
     assert!(task(&fresh).says.starts_with("West had three"));
 }
 
