@@ -94,8 +94,10 @@ fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
     }
 
     for line in solutions.unreachable_choices() {
-        let expected = "a turn that ends with these conditions".into();
-        let found = "none before a win; check the if lines, and those of earlier choices".into();
+        let expected = "a wrong choice that shows this explain sentence".into();
+        let found =
+            "none; its if lines never hold together, or a win or an earlier choice comes first"
+                .into();
         let position = verdicts.partition_point(|verdict| verdict.line < line);
         verdicts.insert(position, Verdict { line, expected, at: scenario.end, found: Some(found) });
     }
