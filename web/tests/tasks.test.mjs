@@ -34,7 +34,7 @@ async function open(t, html, options) {
 const SOURCES = {
   'a code block': () => pageWith(`<pre class="raft">${TASK}</pre>`),
   'a rendered code block': () => rendered(pageWith(`<pre class="raft">${TASK}</pre>`)),
-  'a rendered element': () => rendered(pageWith(`<raft-playground><pre hidden>${TASK}</pre></raft-playground>`)),
+  'a rendered element': () => rendered(pageWith(`<raft-playground><pre>${TASK}</pre></raft-playground>`)),
 };
 
 for (const [name, html] of Object.entries(SOURCES)) {
@@ -50,6 +50,7 @@ for (const [name, html] of Object.entries(SOURCES)) {
     await page.keyboard.press('Enter');
     await says(/has been sent/);
     const before = await height();
+    assert.ok(before < 664, `${before} pixels do not fit a phone`);
 
     await page.keyboard.press('Tab');
     assert.equal(await task.locator(':focus').textContent(), '<b>Restart</b> S3');

@@ -121,6 +121,7 @@ pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {FIGURE_CLASS} {colours} {size}\" width=\"100%\" \
          height=\"{wide_height}\" role=\"{role}\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">\
          <title>{title}</title><desc>{description}</desc><style>\
+         raft-playground:has(>.{FIGURE_CLASS})>pre{{display:none}}\
          :where(raft-playground,.raft-picture-of):has(>.{FIGURE_CLASS}):not([hidden]){{display:block;margin:1em 0;container:raft/inline-size;\
          contain-intrinsic-width:min({WIDE}px,80vw);min-width:0;max-width:100%}}\
          svg.{size}{{display:block;height:{wide_height}px!important;border-radius:8px;break-inside:avoid;\
