@@ -73,6 +73,16 @@ test('a question follows its setup, and is in sight with its answers at every si
   }
 });
 
+test('on a short phone, the picture gives way to a question and its setup', async (t) => {
+  const { page } = await open(t, '#lesson/newer-leader', { width: 390, height: 664, reducedMotion: 'reduce' });
+  for (const step of [3, 5]) {
+    await page.goto(`${here.dist.url}#lesson/newer-leader;step.${step}`);
+    await page.locator('.telling-turn').getByText(`${step} of 6`).waitFor();
+    const cut = await page.locator('.telling-text, .is-setup').evaluateAll((all) => all.map((it) => it.scrollHeight - it.clientHeight));
+    assert.deepEqual([cut.map((pixels) => pixels <= 2), await hidden(page)], [[true, true], []], `step ${step}: ${cut}`);
+  }
+});
+
 test('a word explains itself, and Present has large text that a remote turns', async (t) => {
   const { watched, page, button } = await open(t, '#lesson/cut-off-leader', { width: 1280, height: 720 });
   await button('term').click();
