@@ -25,6 +25,7 @@ const SYNONYMS = {
   node: 'server', master: 'leader', datacenter: 'data centre', datacentre: 'data centre', center: 'centre', color: 'colour',
   behavior: 'behaviour', neighbor: 'neighbour', license: 'licence', gray: 'grey', acknowledgment: 'acknowledgement',
   analyse: 'analyze', linearisable: 'linearizable', linearisability: 'linearizability', randomised: 'randomized', downtime: 'outage',
+  quiz: 'question',
 };
 const OUR_STEMS = new Map(Object.entries(SYNONYMS).map(([theirs, ours]) => [stemmer(theirs), ours.split(' ').map(stemmer)]));
 
@@ -44,7 +45,9 @@ function words(run) {
 
 /** @param {string} text */
 function tokenize(text) {
-  return text.normalize('NFKC').split(CJK).flatMap((run, position) => (position % 2 ? pairs(run) : words(run)));
+  // Otherwise the program would count as a node of a cluster.
+  const plain = text.normalize('NFKC').replace(/\bnode\.js\b/giu, 'nodejs');
+  return plain.split(CJK).flatMap((run, position) => (position % 2 ? pairs(run) : words(run)));
 }
 
 /** The terms under which a word is indexed. @param {string} word */

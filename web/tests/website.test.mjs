@@ -128,6 +128,7 @@ test('the search takes synonyms and half words, and ranks the pages for contribu
   const ids = (query) => english(query).map(({ section }) => section.id);
 
   assert.deepEqual(ids('node failure'), ids('server failure'));
+  assert.match(ids('without node.js')[0], /^manual\/embed\.html#without/);
   for (const query of ['datacenter', 'data centers', 'datacen']) assert.match(ids(query)[0], /two-data-centres/, query);
   for (const word of ['availability', 'linearizability', 'installation', 'configuration', 'behavior']) {
     for (let length = 4; length <= word.length; length += 1) assert.ok(ids(word.slice(0, length)).length > 0, word.slice(0, length));
