@@ -33,6 +33,7 @@ impl App {
         let presents = self.page.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
         let lines = if presents { None } else { self.page.note_lines };
+        let title = self.article_title().unwrap_or(&lesson.title);
         let page_class = classes!(
             "front",
             "is-lesson",
@@ -52,12 +53,12 @@ impl App {
                         { self.below(lesson) }
                     </div>
                     <div class="telling">
-                        <h1>
+                        <h1 title={title.to_owned()}>
                             if let Some(number) = narration.number {
                                 <b>{ number.to_string() }</b>
                                 { " " }
                             }
-                            { self.article_title().unwrap_or(&lesson.title) }
+                            { title }
                         </h1>
                         if let Some(list) = &self.page.modifications {
                             <p key={list.clone()} class="telling-modified">
