@@ -92,9 +92,10 @@ test('a pending write explains itself, and Share copies that moment as a code bl
 });
 
 test('an embed says the same, and replaces a sentence once it is false', async (t) => {
-  const watched = await openPage(here.browser, `${here.dist.url}?embed&panels=stage&autoplay&speed=1/4#servers=3&seed=7`);
+  const watched = await openPage(here.browser, `${here.dist.url}?embed&panels=stage&start=1ms&speed=1/4#servers=3&seed=7`);
   t.after(() => watched.close());
   await watched.page.locator('h2', { hasText: 'No leader yet' }).waitFor();
+  await watched.page.locator('.scrub').getByRole('button', { name: 'Play' }).click();
   await watched.page.locator('h2:not(.is-outdated)', { hasText: 'and writes can commit.' }).waitFor();
 });
 
