@@ -20,8 +20,8 @@ use raft::Index;
 use scenario::internal::counts::share;
 use scenario::internal::typography::{colon, join, reading_length, sentence_end};
 use scenario::{Aim, Marked, Note, Pin, Word, say};
-use sim::RoleKind;
 use sim::internal::WorkingLeader;
+use sim::{ClientOperation, Outcome, RequestStatus, RoleKind};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]
@@ -298,10 +298,14 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
         return StateReport::of_facts(&health, language).sentence;
     }
 
-    if let Some((command, servers)) = store.embedded.as_ref().and_then(|it| it.overwritten.as_ref())
-    {
-        let loss = say!(language, "task-overwritten", command = command, servers = servers);
+    if let Some(lost) = store.embedded.as_ref().and_then(|it| it.lost_write.as_ref()) {
+        // The entry that replaced it may be a no-op, which the figure hides.
+        let loss = say!(language, "task-deleted", command = lost.command, servers = lost.servers);
         return join([leadership(stage, language), loss]);
+    }
+
+    if let Some(sentence) = rejection(store) {
+        return sentence;
     }
 
     let waiting = world.pending().filter_map(|request| {
@@ -330,6 +334,24 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
         }
         Some(_) | None => leadership(stage, language),
     }
+}
+
+/// The sentence about the first request of the current turn that a leader has rejected.
+fn rejection(store: &Store) -> Option<String> {
+    let world = store.timeline().world();
+    let turn_start = store.embedded.as_ref()?.acted_at?;
+    let request = world.ended_from(world.ended_before(turn_start)).find(|request| {
+        let is_rejected =
+            matches!(request.life, RequestStatus::Settled { outcome: Outcome::Refused, .. });
+        is_rejected && request.asked_at >= turn_start
+    })?;
+
+    let server = request.server;
+    if matches!(request.wish, ClientOperation::Change(_)) {
+        return Some(say!(store.language, "task-rejected-change", server = server));
+    }
+    let command = client::view(store, request).text;
+    Some(say!(store.language, "task-rejected", server = server, command = command))
 }
 
 /// The last note, if it is about the shown run, nothing has changed since, and it is not the answer to a question.

@@ -3,6 +3,7 @@
 
 use crate::state::choice::{Panel, Tab, Theme};
 use crate::state::intent::Intent;
+use crate::state::lost_write::LostWrite;
 use crate::state::msg::Msg;
 use crate::state::player::{Player, Speed};
 use crate::text::decimal::decimal;
@@ -67,8 +68,8 @@ pub(crate) struct Embedded {
     pub(crate) first_attempt: Option<Box<Attempt>>,
     /// True if the last click came after a win, and so started from the beginning.
     pub(crate) has_restarted: bool,
-    /// The first write that the current turn overwrites, with the servers that lose it.
-    pub(crate) overwritten: Option<(sim::Command, raft::NodeSet)>,
+    /// The first write that the current turn removes from a log.
+    pub(crate) lost_write: Option<LostWrite>,
     /// The time of the reader's last action, if that has moved the end.
     pub(crate) acted_at: Option<Time>,
     /// The span to which the speed was fitted.
@@ -89,7 +90,7 @@ impl Embedded {
             is_stuck: false,
             first_attempt: None,
             has_restarted: false,
-            overwritten: None,
+            lost_write: None,
             acted_at: None,
             fitted: None,
             link: String::new(),

@@ -14,6 +14,7 @@ pub mod intent;
 pub(crate) mod kind;
 pub(crate) mod layout;
 pub mod learned;
+pub(crate) mod lost_write;
 pub mod msg;
 pub(crate) mod notice;
 pub(crate) mod past;

@@ -3,11 +3,11 @@
 use crate::state::embed::{Embed, Embedded};
 use crate::state::figure::FigureMsg;
 use crate::state::intent::Intent;
+use crate::state::lost_write::LostWrite;
 use crate::state::player::Speed;
 use crate::state::store::Store;
-use raft::{Index, NodeSet, Payload};
-use scenario::internal::Attempt;
-use sim::{Asked, Command, Span, World};
+use scenario::internal::{Attempt, Obstacle};
+use sim::Span;
 
 /// The number of election timeouts that play after a reader's action: enough for an election with split votes.
 const TIMEOUTS_AFTER_ACTION: u64 = 4;
@@ -30,6 +30,18 @@ impl Store {
             return None;
         }
         self.embedded.as_ref()?.first_attempt.as_deref()
+    }
+
+    /// The reason why the button at this position of the clickable task is disabled.
+    pub(crate) fn button_obstacle(&self, position: usize) -> Option<Obstacle> {
+        let attempt = self.clickable_attempt()?;
+        if let Some(obstacle) = attempt.obstacle(position) {
+            return Some(obstacle);
+        }
+
+        // At a dead end, the remaining actions of a button cannot win, and would not be what its label says.
+        let is_stuck = self.embedded.as_ref()?.is_stuck;
+        if is_stuck { attempt.obstacle_to_first_action(position) } else { None }
     }
 
     /// The number of times that actions were added to this run.
@@ -71,6 +83,9 @@ impl Store {
 
     /// Completes the current turn, and starts that of this button.
     fn click(&mut self, position: usize) {
+        if self.button_obstacle(position).is_some() {
+            return;
+        }
         let Some(mut attempt) = self.clickable_attempt().cloned() else { return };
         let Some(acts) = attempt.click(position) else { return };
         let follows_win = self.attempt().is_some_and(|it| it.won_after.is_some());
@@ -79,13 +94,13 @@ impl Store {
         }
 
         self.skip_to_end();
-        let overwritten = overwritten(self.timeline().world(), attempt.world());
+        let lost_write = LostWrite::between(self.timeline().world(), attempt.world());
         self.play.act(acts);
 
         if let Some(embedded) = &mut self.embedded {
             embedded.is_stuck = attempt.is_dead_end();
             embedded.has_restarted = follows_win;
-            embedded.overwritten = overwritten;
+            embedded.lost_write = lost_write;
             embedded.attempt = Some(Box::new(attempt));
             embedded.acted_at = Some(self.play.now());
             embedded.follow_task();
@@ -131,25 +146,4 @@ impl Store {
         self.open_fragment(&fragment);
         self.begin();
     }
-}
-
-/// The first command whose entry has given way to another, with the servers on which it has.
-fn overwritten(before: &World, after: &World) -> Option<(Command, NodeSet)> {
-    let mut found = None;
-    for (old, new) in before.servers().iter().zip(after.servers()) {
-        let node = old.node();
-        for (index, entry) in node.log().iter_from(Index(1)) {
-            if new.node().log().entry(index).is_some_and(|it| it.payload != entry.payload)
-                && let Payload::Command(bytes) = &entry.payload
-                && let Some(command) = Asked::decode(bytes).as_ref().and_then(Asked::command)
-            {
-                let (first, servers) =
-                    found.get_or_insert_with(|| (command.clone(), NodeSet::EMPTY));
-                if first == command {
-                    servers.insert(node.id());
-                }
-            }
-        }
-    }
-    found
 }

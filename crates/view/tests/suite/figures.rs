@@ -151,13 +151,41 @@ fn a_winning_turn_plays_out_and_the_next_click_starts_from_the_beginning() {
 #[test]
 fn a_wrong_choice_says_what_is_true_now() {
     for (name, words) in
-        [("three-and-two", "quorum"), ("figure-8", "“put x 2” was overwritten on S2 S3 S4")]
+        [("three-and-two", "quorum"), ("figure-8", "“put x 2” is gone from the log on S2 S3 S4")]
     {
         let mut store = embed("", &text(name));
         press(&mut store, 0).unwrap();
         rest(&mut store);
         assert!(caption(&mut store).contains(words), "{}", caption(&mut store));
         assert!(task(&store).says.ends_with("Start again."));
+    }
+}
+
+#[test]
+fn a_write_that_a_hidden_no_op_replaces_is_said_to_be_gone() {
+    let mut store = embed("", &text("heal"));
+    press(&mut store, 1).unwrap();
+    rest(&mut store);
+    let caption = caption(&mut store);
+    assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
+}
+
+#[test]
+fn at_a_dead_end_a_button_that_cannot_do_what_it_says_is_disabled() {
+    let mut store = embed("", &text("figure-8"));
+    press(&mut store, 0).unwrap();
+    rest(&mut store);
+    assert!(task(&store).stuck && task(&store).buttons[0].disabled);
+    assert!(press(&mut store, 0).unwrap_err().ends_with("Start again."));
+}
+
+#[test]
+fn a_turn_says_that_its_request_was_rejected() {
+    let mut store = embed("", &text("learner"));
+    for (button, is_rejected) in [(0, false), (1, true)] {
+        press(&mut store, button).unwrap();
+        rest(&mut store);
+        assert_eq!(caption(&mut store) == "S1 rejected the membership change.", is_rejected);
     }
 }
 
