@@ -72,6 +72,18 @@
     document.querySelector('a[rel=next]')?.addEventListener('click', finish);
   };
 
+  /** Blurs the text below a question, which often gives its answer, until the reader chooses or scrolls past it. */
+  const watchQuestions = () => {
+    const observer = new window.IntersectionObserver((changes) => {
+      for (const { target, isIntersecting, boundingClientRect } of changes) {
+        const isPassed = boundingClientRect.top < 0;
+        target.parentElement?.classList.toggle('is-asking', isIntersecting && !isPassed);
+        if (isPassed) observer.unobserve(target);
+      }
+    }, { threshold: [0, 1] });
+    for (const heading of document.querySelectorAll('.question h2')) observer.observe(heading);
+  };
+
   const markFinished = () => {
     const finished = readProgress()?.finished ?? [];
     for (const item of document.querySelectorAll('li[data-lesson]')) {
@@ -206,6 +218,7 @@
   addEventListener('pageshow', markFinished);
   addEventListener('load', () => {
     watchSteps();
+    watchQuestions();
     requestAnimationFrame(() => setTimeout(loadPlayer));
   });
 }

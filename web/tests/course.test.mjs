@@ -71,6 +71,21 @@ test('without JavaScript an article has its figures, its answers unfold, and pap
   assert.equal(await isShown(), true);
 });
 
+test('the text below a question is blurred until the reader chooses or scrolls past it', async (t) => {
+  const { page } = await open(t, 'course/en/newer-leader.html', { width: 390, height: 664 });
+  const blurs = (question, expected) => becomes(
+    () => question.evaluate((it) => window.getComputedStyle(it, '::after').backdropFilter.includes('blur')),
+    (isBlurred) => isBlurred === expected,
+  );
+  const [answered, skipped] = await page.locator('.question').all();
+  for (const [question, goOn] of [[answered, () => answered.locator('summary').first().click()], [skipped, () => page.mouse.wheel(0, 400)]]) {
+    await question.evaluate((it) => it.scrollIntoView({ block: 'center' }));
+    await blurs(question, true);
+    await goOn();
+    await blurs(question, false);
+  }
+});
+
 test("a pinned value stands below its server's log, on a phone too", async (t) => {
   for (const width of sample([390, 1440])) {
     const { page } = await open(t, 'course/en/asked-twice.html', { width });
