@@ -198,6 +198,9 @@ impl Component for Front {
                                 <a href="#own">{ say!(language, "own-rules") }</a>
                             }
                             <span class="front-spring" />
+                            <a class="front-learn" href={course_address(language)} data-page={Section::Learn.page()}>
+                                { course.clone() }
+                            </a>
                             if view.is_touched {
                                 <button class="plain" onclick={send(Msg::Again)}>
                                     { glyph(AGAIN) }

@@ -37,7 +37,7 @@ const atFirst = (page) => page.evaluate(() => {
   // The loader adds the addresses of the static pages, if this copy has them.
   for (const link of front.querySelectorAll('.needs-pages')) link.removeAttribute('href');
   front.querySelector('.site-links a').setAttribute('href', '#lab;lessons');
-  front.querySelector('.front-course').setAttribute('href', '#lesson/why-consensus');
+  for (const link of front.querySelectorAll('.front-course, .front-learn')) link.setAttribute('href', '#lesson/why-consensus');
   front.querySelector('.front-flights').replaceChildren();
   for (const one of front.querySelectorAll('.front-arc')) one.removeAttribute('stroke-dasharray');
   for (const one of front.querySelectorAll('*')) one.normalize();
@@ -64,6 +64,13 @@ test('the first paint is what the program draws at first, in every language', as
     if (env.UPDATE) writeFileSync(path, text);
     assert.ok(readFileSync(path, 'utf8') === text, `${path} is outdated: run this test with UPDATE=1`);
   }
+});
+
+test("a phone's first screen links to the course without scrolling", async (t) => {
+  const { page } = await front(t, { width: 390, height: 664 });
+  const { y, height } = await page.locator('.front-learn').boundingBox();
+  assert.ok(y + height <= 664, `the link ends at ${y + height} px`);
+  assert.equal(await page.locator('.front-learn').getAttribute('href'), await page.locator('.front-course').getAttribute('href'));
 });
 
 test('a press crashes the leader, the others elect one, and each step is said', async (t) => {
