@@ -177,16 +177,20 @@ impl File {
 
     /// The text of a line, without its line break.
     pub(crate) fn line(&self, number: u32) -> &str {
-        let place = self.index.partition_point(|(line, _)| *line <= number).checked_sub(1);
-        let Some((first, offset)) = place.map(|place| self.index[place]) else { return "" };
+        let position = self.index.partition_point(|(line, _)| *line <= number).checked_sub(1);
+        let Some((first, offset)) = position.map(|position| self.index[position]) else {
+            return "";
+        };
         let line = self.text[offset as usize..].split('\n').nth((number - first) as usize);
         line.unwrap_or_default().trim_end_matches('\r')
     }
 
     /// The path of a line's input if there are several, and the number of the line in it, from 1.
     pub(crate) fn origin(&self, line: u32) -> (Option<&str>, u32) {
-        let place = self.spans.partition_point(|span| span.first <= line).checked_sub(1);
-        let Some(span) = place.map(|place| self.spans[place]) else { return (None, line + 1) };
+        let position = self.spans.partition_point(|span| span.first <= line).checked_sub(1);
+        let Some(span) = position.map(|position| self.spans[position]) else {
+            return (None, line + 1);
+        };
         let input = span.source.map(|source| &self.inputs[self.sources[source as usize].input]);
         let path =
             if self.inputs.len() > 1 { input.map(|input| input.path.as_str()) } else { None };
@@ -205,12 +209,12 @@ impl File {
 /// Counts a line that was left out. True if it is one of the first for its reason.
 pub(crate) fn leave_out(all: &mut Vec<LeftOut>, why: Unread, line: u32) -> bool {
     const FEW: usize = 3;
-    let place = all.partition_point(|left_out| left_out.why < why);
-    if all.get(place).is_none_or(|left_out| left_out.why != why) {
-        all.insert(place, LeftOut { why, count: 0, first: Vec::new() });
+    let position = all.partition_point(|left_out| left_out.why < why);
+    if all.get(position).is_none_or(|left_out| left_out.why != why) {
+        all.insert(position, LeftOut { why, count: 0, first: Vec::new() });
     }
 
-    let left_out = &mut all[place];
+    let left_out = &mut all[position];
     left_out.count += 1;
     let is_early = left_out.first.len() < FEW;
     if is_early {

@@ -17,6 +17,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use core::ops::Range;
 use sim::Sorted;
 
 /// The user's choices for reading a log.
@@ -55,6 +56,8 @@ pub struct Log {
 
 /// The most lines that are kept to suggest a pattern.
 const MAX_UNREAD: usize = 500;
+/// The most bytes of headings and line breaks that are added to the text that was given.
+const MAX_ADDED_BYTES: usize = 16 << 20;
 
 impl Log {
     /// Starts a log of these files. An input is known by its position here.
@@ -93,21 +96,23 @@ impl Log {
     pub fn resume(trace: &Trace, options: Options) -> Self {
         let old = &trace.file;
         let mut log = Self::empty(options);
-        for (place, source) in old.sources.iter().enumerate() {
+        for (position, source) in old.sources.iter().enumerate() {
             log.add_source(&source.path, source.label.clone(), source.input);
-            log.file().sources[place].decoder = source.decoder.clone();
-            log.parts.insert((source.input, source.path.clone()), place);
+            log.file().sources[position].decoder = source.decoder.clone();
+            log.parts.insert((source.input, source.path.clone()), position);
         }
 
         log.file().inputs.clone_from(&old.inputs);
         log.file().notes.clone_from(&old.notes);
 
         let mut rest = old.text.as_str();
-        for (place, span) in old.spans.iter().enumerate() {
-            let count = old.spans.get(place + 1).map_or(old.count, |next| next.first) - span.first;
-            let text;
-            (text, rest) =
-                rest.split_at(rest.split_inclusive('\n').take(count as usize).map(str::len).sum());
+        for (position, span) in old.spans.iter().enumerate() {
+            let count =
+                old.spans.get(position + 1).map_or(old.count, |next| next.first) - span.first;
+            let length = rest.split_inclusive('\n').take(count as usize).map(str::len).sum();
+            let (text, after) = rest.split_at(length);
+            rest = after;
+
             let Some(source) = span.source.map(|source| source as usize) else { continue };
             if old.sources[source].resets.contains(&span.first) {
                 log.reset(source);
@@ -178,28 +183,19 @@ impl Log {
 
     /// Reads text in which a heading of `tail` may start another file.
     fn push_with_headings(&mut self, input: usize, text: &str) {
-        // `contains` is several times as fast as a search for all positions.
-        let marked = if text.contains("==> ") { text } else { "" };
-        let headings: Vec<(usize, &str)> = marked
-            .match_indices("==> ")
-            .filter(|(at, _)| *at == 0 || text.as_bytes()[at - 1] == b'\n')
-            .filter_map(|(at, _)| Some((at, text[at..].split_inclusive('\n').next()?)))
-            .filter(|(_, line)| heading::path(line).is_some())
-            .collect();
-
-        let paths: Vec<&str> =
-            headings.iter().filter_map(|(_, line)| heading::path(line)).collect();
+        let headings = file_headings(text);
+        let paths: Vec<&str> = headings.iter().map(|(_, path)| *path).collect();
         if paths.len() > Limit::Clusters.most() {
             self.file().limit = Some(Limit::Clusters);
             return;
         }
 
         let mut from = 0;
-        for (((at, line), path), label) in headings.iter().zip(&paths).zip(labels(&paths)) {
-            self.push_part(input, &text[from..*at]);
+        for ((line, path), label) in headings.into_iter().zip(labels(&paths)) {
+            self.push_part(input, &text[from..line.start]);
             self.select_part(input, path, label);
             self.file().inputs[input].lines += 1;
-            from = at + line.len();
+            from = line.end;
         }
         self.push_part(input, &text[from..]);
     }
@@ -288,7 +284,7 @@ impl Log {
         reader.parts.select(source);
         let mut above = carried.as_str();
         let mut count = 0;
-        let before = reader.reports.len();
+        let reports_before = reader.reports.len();
         for whole in text.split_inclusive('\n') {
             let line = whole.trim_end_matches(['\n', '\r']);
             let mut is_kept = !options.discards_others;
@@ -308,18 +304,41 @@ impl Log {
             if is_kept {
                 file.push(whole, Some(source as u32), first + count);
             }
-            above = if line.starts_with([' ', '\t']) { above } else { line };
+            if !line.starts_with([' ', '\t']) {
+                above = line;
+            }
             count += 1;
-            file.limit = exceeded(reader, file);
+
+            file.limit = exceeded_limit(reader, file);
             if file.limit.is_some() {
                 break;
             }
         }
 
         file.sources[source].above = above.into();
-        file.sources[source].has_events |= before < reader.reports.len();
+        file.sources[source].has_events |= reader.reports.len() > reports_before;
         count
     }
+}
+
+/// The lines that `tail` prints between files, as their byte ranges with their paths.
+fn file_headings(text: &str) -> Vec<(Range<usize>, &str)> {
+    // `contains` is several times as fast as a search for all positions.
+    let mut headings = Vec::new();
+    if !text.contains("==> ") {
+        return headings;
+    }
+
+    for (start, _) in text.match_indices("==> ") {
+        let starts_line = start == 0 || text.as_bytes()[start - 1] == b'\n';
+        if starts_line
+            && let Some(line) = text[start..].split_inclusive('\n').next()
+            && let Some(path) = heading::path(line)
+        {
+            headings.push((start..start + line.len(), path));
+        }
+    }
+    headings
 }
 
 /// Parses a line that is not empty. True if its text is needed later.
@@ -351,15 +370,16 @@ fn read_line(
     leave_out(left_out, why, file.count) || needs_pattern || heading.is_some()
 }
 
-fn exceeded(reader: &Reader, file: &File) -> Option<Limit> {
+fn exceeded_limit(reader: &Reader, file: &File) -> Option<Limit> {
     let events = reader.reports.len() + reader.changes + reader.messages.len();
     if events.max(reader.names.len()) > Limit::Events.most() {
         Some(Limit::Events)
     } else if reader.parts.clusters().len() > Limit::Clusters.most() {
         Some(Limit::Clusters)
+    } else if file.text.len() > Limit::Bytes.most() + MAX_ADDED_BYTES {
+        Some(Limit::Bytes)
     } else {
-        // Headings and line breaks are added to the text that was given.
-        (Limit::Bytes.most() + (16 << 20) < file.text.len()).then_some(Limit::Bytes)
+        None
     }
 }
 
@@ -401,8 +421,13 @@ impl Trace {
 
 /// Returns the position of the most notable cluster, like [`Trace::most`].
 pub fn most<'a>(all: impl Iterator<Item = &'a Trace>) -> usize {
-    let rank = |(place, trace): &(usize, &Trace)| {
-        (!trace.broken.is_empty(), !trace.leaders.is_empty(), trace.records(), usize::MAX - place)
+    let rank = |(position, trace): &(usize, &Trace)| {
+        (
+            !trace.broken.is_empty(),
+            !trace.leaders.is_empty(),
+            trace.records(),
+            usize::MAX - position,
+        )
     };
-    all.enumerate().max_by_key(rank).map_or(0, |(place, _)| place)
+    all.enumerate().max_by_key(rank).map_or(0, |(position, _)| position)
 }

@@ -8,9 +8,11 @@ use crate::cluster::{clocks, runs};
 use crate::line::Reader;
 use crate::line::message::{Message, flights};
 use crate::line::names::{Roster, Slot};
-use crate::text::stamp::{Unit, Written};
+use crate::line::report::Report;
+use crate::text::stamp::{Timestamp, Unit};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use raft::NodeId;
 use sim::{History, Sorted, Time};
 
 /// The state needed to append events to a trace.
@@ -39,11 +41,10 @@ impl Appender {
         events: &mut [Event],
     ) -> Self {
         let reader = context.reader;
-        let clock_offsets = clocks::ahead(events, &reader.reports);
+        let clock_offsets = clocks::offsets(events, &reader.reports);
         if !clock_offsets.is_empty() {
             for event in events.iter_mut() {
-                event.time -=
-                    event.server.and_then(|server| clock_offsets.get(&server)).unwrap_or(&0);
+                event.time -= clock_offset(&clock_offsets, event.server);
             }
             sort(events);
         }
@@ -52,6 +53,7 @@ impl Appender {
             .iter()
             .filter_map(|(server, by)| Some((builder.roster.id(*server)?, *by)))
             .collect();
+
         let first = events.first().map_or(0, |event| event.time);
         let start = if (0..=MAX_START).contains(&first) { 0 } else { first };
         trace.history = messages(reader, events, &builder.roster, start);
@@ -60,7 +62,7 @@ impl Appender {
 
         let mut appender = Self { builder, speakers, clock_offsets, start };
         for event in events {
-            let (report, naming) = appender.speakers.settle(&reader.reports[event.place as usize]);
+            let (report, naming) = appender.speakers.settle(event.report(&reader.reports));
             let event = Event { time: event.time - start, ..*event };
             appender.builder.add_report(trace, context, (&report, &event, naming));
         }
@@ -74,32 +76,25 @@ impl Appender {
         context: Context<'_>,
         event: Event,
     ) -> bool {
-        let report = &context.reader.reports[event.place as usize];
+        let report = event.report(&context.reader.reports);
         let roster = &self.builder.roster;
         let is_known = self.speakers.knows(report);
         let (report, naming) = self.speakers.settle(report);
 
         let id = report
             .server
-            .and_then(|server| roster.id(server).filter(|id| roster.name(*id).is_some()));
-        let last = id.and_then(|id| trace.life(id).last()).map(|moment| moment.state.term);
-        let term_decreases =
-            report.own_term().is_some_and(|term| last.is_none_or(|last| term < last));
+            .and_then(|server| roster.id(server))
+            .filter(|id| roster.name(*id).is_some());
+        let is_new_server = report.server.is_some() && id.is_none();
+        let has_new_candidate =
+            report.vote.flatten().is_some_and(|candidate| !roster.knows(candidate));
+        if !is_known || is_new_server || has_new_candidate || may_start_run(trace, &report, id) {
+            return false;
+        }
 
-        let offset = report.server.and_then(|server| self.clock_offsets.get(&server)).unwrap_or(&0);
-        let time = event.time - offset - self.start;
+        let time = event.time - clock_offset(&self.clock_offsets, report.server) - self.start;
         let end = trace.end().0 as i64;
-
-        let has_new_server = report.server.is_some() && id.is_none()
-            || report.vote.flatten().is_some_and(|candidate| !roster.knows(candidate));
-        let may_start_run = runs::is_election(&report)
-            && report.own_term().is_some_and(|term| term <= runs::first_term(&report));
-        if !is_known
-            || has_new_server
-            || may_start_run
-            || id.is_some() && term_decreases
-            || time < end - MAX_LAG
-        {
+        if time < end - MAX_LAG {
             return false;
         }
 
@@ -109,6 +104,21 @@ impl Appender {
     }
 }
 
+fn clock_offset(offsets: &Sorted<Slot, i64>, server: Option<Slot>) -> i64 {
+    server.and_then(|server| offsets.get(&server)).copied().unwrap_or(0)
+}
+
+/// True if a report shows an election in one of the first terms, or a term below its server's last.
+fn may_start_run(trace: &Trace, report: &Report, server: Option<NodeId>) -> bool {
+    let Some(term) = report.own_term() else { return false };
+    if runs::is_election(report) && term <= runs::first_term(report) {
+        return true;
+    }
+
+    let Some(server) = server else { return false };
+    trace.life(server).last().is_none_or(|last| term < last.state.term)
+}
+
 /// Returns a history with the messages of these events.
 fn messages(reader: &Reader, events: &[Event], roster: &Roster, start: i64) -> History {
     let mut sent: Vec<(Time, &Message)> = Vec::new();
@@ -116,15 +126,17 @@ fn messages(reader: &Reader, events: &[Event], roster: &Roster, start: i64) -> H
     if !reader.messages.is_empty() {
         for event in events {
             let time = Time((event.time - start) as u64);
-            sent.extend(reader.messages_of(event.place).iter().map(|message| (time, message)));
+            sent.extend(
+                reader.messages_of(event.report_index).iter().map(|message| (time, message)),
+            );
         }
     }
 
-    let of_written = |written| match written {
-        Written::Seconds(stamp) => {
+    let time_of = |written| match written {
+        Timestamp::Seconds(stamp) => {
             u64::try_from(stamp.microseconds(Unit::Seconds) - start).ok().map(Time)
         }
-        Written::Number(_) | Written::Again(..) => None,
+        Timestamp::Number(_) | Timestamp::Cyclic(..) => None,
     };
-    History::of(Vec::new(), Vec::new(), flights(&sent, roster, of_written))
+    History::of(Vec::new(), Vec::new(), flights(&sent, roster, time_of))
 }

@@ -151,26 +151,25 @@ impl Assembly {
         for report in &reader.reports {
             self.products.note(reader, report);
         }
-        let kept = (0..).zip(&reader.reports).filter(|(_, report)| self.includes(reader, report));
-        let places = kept.map(|(place, _)| place).collect();
-        let events;
-        (self.times, events) = Times::of(reader, places, unit.or(reader.unit));
+        let included =
+            (0..).zip(&reader.reports).filter(|(_, report)| self.includes(reader, report));
+        let report_indexes = included.map(|(index, _)| index).collect();
+        let (times, events) = Times::of(reader, report_indexes, unit.or(reader.unit));
+        self.times = times;
 
         self.targets = alloc::vec![Target::Ignored; reader.parts.clusters().len()];
-        let mut spare = MAX_MISSING;
+        let mut spare_entries = MAX_MISSING;
         for members in members(reader, events, context.assumed.contains(&Assumption::OneRun)) {
-            let number = members.number as usize;
-            let is_part = members.is_part;
-            let last = members
-                .events
-                .last()
-                .map(|event| reader.reports[event.place as usize].cluster as usize);
-            let before = self.traces.len();
-            self.add_runs(context, members, &mut spare)?;
+            let last_cluster =
+                members.events.last().map(|event| event.report(&reader.reports).cluster);
+            let is_whole = !members.is_part && last_cluster == Some(members.number);
+            let traces_before = self.traces.len();
+            self.add_runs(context, members, &mut spare_entries)?;
 
-            let is_appendable = !is_part && last == Some(number) && before < self.traces.len();
-            if let Some(last) = last {
-                self.targets[last] = if is_appendable {
+            // Later lines of that cluster continue its last run.
+            if let Some(cluster) = last_cluster {
+                let is_appendable = is_whole && self.traces.len() > traces_before;
+                self.targets[cluster as usize] = if is_appendable {
                     Target::Trace(self.traces.len() - 1)
                 } else {
                     Target::Split
@@ -180,67 +179,61 @@ impl Assembly {
         Ok(())
     }
 
-    /// Adds a trace for each run of a cluster.
+    /// Adds a trace for each run of a cluster. `spare_entries` is the number of unknown entries that may still be
+    /// inserted.
     fn add_runs(
         &mut self,
         context: Context<'_>,
         members: Members,
-        spare: &mut usize,
+        spare_entries: &mut usize,
     ) -> Result<(), Limit> {
         let Members { number, name, follows_test, mut events, .. } = members;
         let reader = context.reader;
-        let report = |event: &Event| &reader.reports[event.place as usize];
-        let speakers = Rc::new(Speakers::of(events.iter().map(report), reader)?);
+        let reports = &reader.reports;
+
+        let speakers =
+            Rc::new(Speakers::of(events.iter().map(|event| event.report(reports)), reader)?);
         for event in &mut events {
-            event.server = speakers.owner(report(event));
+            event.server = speakers.owner(event.report(reports));
         }
-
         merge(&mut events, reader, self.times.is_timeless);
+
         let is_single_run = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
-        let mut starts =
-            if is_single_run { Vec::new() } else { runs::boundaries(&mut events, &reader.reports) };
+        let starts = if is_single_run {
+            Vec::from([0])
+        } else {
+            run_starts(&mut events, reports, follows_test)
+        };
+        let silent_servers = match reader.silent.get(&number) {
+            Some(servers) if self.products.is_empty() && starts.len() == 1 => servers.as_slice(),
+            Some(_) | None => &[],
+        };
 
-        // The first lines after a heading may still come from the previous test. They belong to no run.
-        let starts_with_leftovers = follows_test
-            && starts.first().is_some_and(|end| may_be_leftovers(&events[..*end], &reader.reports));
-        if !starts_with_leftovers {
-            starts.insert(0, 0);
-        }
-
-        let ends = starts.iter().copied().skip(1).chain([events.len()]);
-        for (run, (start, end)) in (1..).zip(starts.iter().copied().zip(ends)) {
+        for (index, &start) in starts.iter().enumerate() {
+            let end = starts.get(index + 1).copied().unwrap_or(events.len());
             let events = &mut events[start..end];
             if !is_single_run {
-                runs::mark_repeated_election(events, &reader.reports);
+                runs::mark_repeated_election(events, reports);
             }
-
-            let silent = if self.products.is_empty() && starts.len() == 1 {
-                reader.silent.get(&number)
-            } else {
-                None
-            };
-            let roster = speakers.roster(reader, events, silent.map_or(&[], Vec::as_slice))?;
+            let roster = speakers.roster(reader, events, silent_servers)?;
 
             let mut trace =
                 Trace { names: roster.named.clone(), name: name.clone(), ..Trace::empty() };
             if starts.len() > 1 {
-                let prefix =
-                    name.as_ref().map(|name| alloc::format!("{name}, ")).unwrap_or_default();
-                trace.run = Some(run);
-                trace.name = Some(alloc::format!("{prefix}run {run}"));
+                number_run(&mut trace, index + 1);
             }
+            trace.has_file_names = speakers.has_file_names;
+            trace.entries.spare = *spare_entries;
 
             let mut builder = Builder::new(roster, reader.is_paxos);
             builder.doubts.files = speakers.files;
-            trace.has_file_names = speakers.has_file_names;
-            let follows_run = follows_test || run > 1;
-            builder.doubts.previous =
-                if follows_run { Some(self.last_leader(reader)) } else { None };
-            trace.entries.spare = *spare;
+            if follows_test || index > 0 {
+                builder.doubts.previous = Some(self.last_leader(reader));
+            }
 
             let appender =
                 Appender::build(&mut trace, context, builder, Rc::clone(&speakers), events);
-            *spare = trace.entries.spare;
+            *spare_entries = trace.entries.spare;
             if trace.records() > 0 {
                 self.traces.push(Rc::new(trace));
                 self.appenders.push(appender);
@@ -267,7 +260,7 @@ impl Assembly {
         }
 
         let mut events = Vec::new();
-        for (place, report) in
+        for (index, report) in
             (self.reports_seen as u32..).zip(&reader.reports[self.reports_seen..])
         {
             let changes_clock = self.times.is_timeless && report.stamp.is_some();
@@ -275,7 +268,7 @@ impl Assembly {
                 return false;
             }
             if self.includes(reader, report) {
-                events.push(Event::new(place, place, self.times.next(reader, report)));
+                events.push(Event::new(index, index, self.times.next(reader, report)));
             }
         }
 
@@ -285,7 +278,7 @@ impl Assembly {
 
     /// Passes an event to the trace of its cluster. Returns false if that takes a full assembly.
     fn try_append(&mut self, context: Context<'_>, event: Event) -> bool {
-        let report = &context.reader.reports[event.place as usize];
+        let report = event.report(&context.reader.reports);
         match self.targets.get(report.cluster as usize) {
             None | Some(Target::Split) => false,
             Some(Target::Ignored) => !counts_without_group(report),
@@ -297,11 +290,33 @@ impl Assembly {
     }
 }
 
+/// The index of the first event of each run.
+fn run_starts(events: &mut [Event], reports: &[Report], follows_test: bool) -> Vec<usize> {
+    let mut starts = runs::boundaries(events, reports);
+
+    // The first lines after a heading may still come from the previous test. They belong to no run.
+    let starts_with_leftovers = follows_test
+        && starts.first().is_some_and(|end| may_be_leftovers(&events[..*end], reports));
+    if !starts_with_leftovers {
+        starts.insert(0, 0);
+    }
+    starts
+}
+
+/// Marks a trace as one of several runs of its cluster.
+fn number_run(trace: &mut Trace, run: usize) {
+    trace.run = Some(run as u32);
+    trace.name = Some(match &trace.name {
+        Some(cluster) => alloc::format!("{cluster}, run {run}"),
+        None => alloc::format!("run {run}"),
+    });
+}
+
 /// True if these events are few, and no server wins an election in them.
 fn may_be_leftovers(events: &[Event], reports: &[Report]) -> bool {
     events.len() <= MAX_LEFTOVERS
         && !events.iter().any(|event| {
-            let report = &reports[event.place as usize];
-            report.standing == Some(RoleKind::Leader) && report.basis == Basis::Event
+            let report = event.report(reports);
+            report.role == Some(RoleKind::Leader) && report.basis == Basis::Event
         })
 }

@@ -2,6 +2,7 @@
 
 use crate::cluster::check::{Checks, Suspect};
 use crate::cluster::doubt::{Doubts, Naming};
+use crate::cluster::entries::slice;
 use crate::cluster::event::Event;
 use crate::cluster::findings::{Quote, Scope, Statement, end_failures, end_requests};
 use crate::cluster::leaders::{Current, Leaders};
@@ -15,9 +16,10 @@ use crate::format::symptom::Symptom;
 use crate::line::Reader;
 use crate::line::names::{Roster, Slot};
 use crate::line::report::{Basis, Origin, Report};
+use crate::text::scan::Value;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
-use sim::{RoleKind, Span, Time};
+use sim::{RoleKind, Span, Time, Violation};
 
 /// The parts of a log that all clusters share.
 #[derive(Clone, Copy)]
@@ -64,11 +66,10 @@ impl Builder {
         context: Context<'_>,
         (report, event, naming): (&Report, &Event, Naming),
     ) {
-        let id = |slot: Option<Slot>| self.roster.id(slot?);
-        let time = Time(event.time as u64);
-        let server = id(report.server);
-        let peer = id(report.peer);
-        self.note_symptom(trace, context, report, time);
+        self.note_symptom(trace, context, report, Time(event.time as u64));
+
+        let server = report.server.and_then(|slot| self.roster.id(slot));
+        let peer = report.peer.and_then(|slot| self.roster.id(slot));
         let Some(server) = server.filter(|id| usize::from(id.number()) < self.servers.len()) else {
             return;
         };
@@ -78,13 +79,9 @@ impl Builder {
         let before = trace.lives[number].last().copied();
         let old = before.map_or(State::UNKNOWN, |before| before.state);
 
-        // These lines say only that the server does not lead. A candidate stays one.
-        let denies = [Symptom::LostLeader, Symptom::NoQuorum, Symptom::LostLeadership];
-        let is_vague = report.standing == Some(RoleKind::Follower)
-            && old.standing != RoleKind::Leader
-            && report.symptom.is_some_and(|symptom| denies.contains(&symptom));
-        let without_role = is_vague.then(|| Report { standing: None, ..report.clone() });
-        let report = without_role.as_ref().unwrap_or(report);
+        // A candidate stays one after a line which says only that it does not lead.
+        let keeps_role = only_denies_leadership(report) && old.standing != RoleKind::Leader;
+        let report = if keeps_role { &Report { role: None, ..report.clone() } } else { report };
 
         let (now, proof) = self.advance(trace, context, (report, event), server, &old);
         let led_term = proof.leads.map(|_| now.state.term);
@@ -101,7 +98,7 @@ impl Builder {
         record_origin(trace, context, report, naming);
         trace.stated.resize_with(self.servers.len(), Default::default);
         trace.stated[number].note(report, &now);
-        count(&mut trace.counts, report, now.starts);
+        update_counts(&mut trace.counts, report, now.starts);
     }
 
     /// Computes the state of a server after a line, and what that line proves.
@@ -133,12 +130,12 @@ impl Builder {
         }
 
         if let Some(range) = &report.log {
-            trace.entries.holder = (Some(server), record);
-            let length_only =
-                log.take(&mut trace.entries, context.text, range, report.from.index());
-            if let Some(last) = length_only {
-                new.last = last;
+            // A line lists the entries, or gives only their number.
+            if let Some(length) = Value(slice(context.text, range)).number() {
+                new.last = Index(length);
             } else {
+                trace.entries.holder = (Some(server), record);
+                log.read(&mut trace.entries, context.text, range, report.from.index());
                 new.log = log.place;
                 new.last = trace.entries.last(log.place);
             }
@@ -191,7 +188,7 @@ impl Builder {
             }
 
             // A winner no longer waits for votes.
-            if let (Some(RoleKind::Leader), Some(winner)) = (report.standing, server) {
+            if let (Some(RoleKind::Leader), Some(winner)) = (report.role, server) {
                 end_requests(findings, winner);
             }
             if let Some(statement) = &statement {
@@ -210,8 +207,8 @@ impl Builder {
     ) {
         let shown = self.shown_leadership(trace, context, (report, now), term);
         trace.has_own_terms |= report.own_term().is_some_and(|term| term > Term(0));
-        let Some((place, server)) = shown else { return };
-        let term = trace.leaders[place].term;
+        let Some((index, server)) = shown else { return };
+        let term = trace.leaders[index].term;
 
         // A server that only describes itself as a leader, without a term, may be a stale one.
         let knows_current_term = self.outages.leader.is_some_and(|leader| leader.term.is_some());
@@ -221,12 +218,12 @@ impl Builder {
         }
 
         let quote = Quote { line: report.line, time: now.time };
-        self.outages.elect(
+        self.outages.note_leader(
             &mut trace.outages,
-            Current { place, server, term },
+            Current { leadership: index, server, term },
             (now.server, quote),
         );
-        trace.leader = self.outages.leader.map(|leader| leader.place);
+        trace.leader = self.outages.leader.map(|leader| leader.leadership);
     }
 
     /// Finds or adds the leadership that a line shows. Returns its position in `trace.leaders`, and its server
@@ -246,25 +243,24 @@ impl Builder {
             && report.symptom == Some(Symptom::NewLeader)
             && report.term.term().is_none()
         {
-            let lacks_leader = trace.leader.is_none()
-                || trace.outages.last().is_some_and(|outage| outage.end.is_none());
+            let lacks_leader = trace.leader.is_none() || trace.open_outage().is_some();
             let name = context.reader.names.get(leader);
-            let place = self.leaders.announce(&mut trace.leaders, (name, now), lacks_leader)?;
-            return Some((place, self.roster.id(leader)));
+            let index = self.leaders.announce(&mut trace.leaders, (name, now), lacks_leader)?;
+            return Some((index, self.roster.id(leader)));
         }
 
         // The line's own server leads.
         if leads && (named.is_none() || named == report.server) {
             let own_term = report.own_term().filter(|term| *term > Term(0));
-            if report.standing.is_none() && own_term.is_none() {
+            if report.role.is_none() && own_term.is_none() {
                 return None;
             }
 
             let name = self.roster.name(now.server).unwrap_or_default();
-            let is_win = report.standing.is_some() && report.basis == Basis::Event;
-            let place =
+            let is_win = report.role.is_some() && report.basis == Basis::Event;
+            let index =
                 self.leaders.claim(&mut trace.leaders, (name, now), (term.or(own_term), is_win));
-            return Some((place, Some(now.server)));
+            return Some((index, Some(now.server)));
         }
 
         if !leads {
@@ -290,13 +286,13 @@ impl Builder {
         // A name without a term adds nothing to a log that has terms.
         let id = self.roster.id(leader);
         let name = id.and_then(|id| self.roster.name(id));
-        if term.is_none() && name.is_none() && trace.has_own_terms && report.standing.is_none() {
+        if term.is_none() && name.is_none() && trace.has_own_terms && report.role.is_none() {
             return None;
         }
 
         let name = name.unwrap_or(context.reader.names.get(leader));
-        let place = self.leaders.record_named_leader(&mut trace.leaders, (name, now), term)?;
-        Some((place, id))
+        let index = self.leaders.record_named_leader(&mut trace.leaders, (name, now), term)?;
+        Some((index, id))
     }
 
     /// Sorts what the checks have found into violations and warnings.
@@ -304,46 +300,72 @@ impl Builder {
         if trace.judged.len() != self.checks.judged.len() {
             trace.judged.clone_from(&self.checks.judged);
         }
+
         for Suspect { broken, mut assumptions } in self.checks.found.drain(..) {
-            let sim::Violation { property, term, .. } = broken.violation;
-            let known = || {
-                trace
-                    .suspects
-                    .iter()
-                    .filter(|suspect| suspect.broken.violation.property == property)
-            };
-            let is_done = |suspect: &Suspect| {
-                suspect.assumptions.is_empty() && suspect.broken.violation.term == term
-            };
-            if known().any(is_done)
-                || known().filter(|suspect| suspect.assumptions.is_empty()).count() == MAX_SUSPECTS
-            {
+            let earlier = EarlierSuspects::of(&trace.suspects, &broken.violation);
+            if earlier.has_violation_in_term || earlier.violations == MAX_SUSPECTS {
                 continue;
             }
 
             if !context.reader.is_simulated {
-                let more = self.doubts.assumptions(&broken);
-                assumptions.retain(|assumption| !more.contains(assumption));
-                assumptions.splice(..0, more);
-                if assumptions.is_empty() && self.doubts.rests_on_guess(&broken) {
-                    assumptions.push(Assumption::Wording);
-                }
+                self.doubts.add_assumptions(&broken, &mut assumptions);
             }
             assumptions.retain(|assumption| !context.assumed.contains(assumption));
 
-            let is_known = known().any(|suspect| suspect.broken.violation.term == term);
-            let is_far = assumptions.len() > MAX_ASSUMPTIONS;
-            if !assumptions.is_empty() && (is_known || is_far || known().count() >= MAX_SUSPECTS) {
+            let is_warning = !assumptions.is_empty();
+            let is_noise = earlier.has_any_in_term
+                || earlier.count >= MAX_SUSPECTS
+                || assumptions.len() > MAX_ASSUMPTIONS;
+            if is_warning && is_noise {
                 continue;
             }
 
-            if assumptions.is_empty() && known().all(|suspect| !suspect.assumptions.is_empty()) {
+            // The story tells only the first violation of each property.
+            if !is_warning && earlier.violations == 0 {
                 story::add_violation(trace, now, broken.violation);
                 trace.broken.push(broken.clone());
             }
             trace.suspects.push(Suspect { broken, assumptions });
         }
     }
+}
+
+/// The violations and warnings that a trace already has for the property of a new one.
+#[derive(Default)]
+struct EarlierSuspects {
+    count: usize,
+    /// The number of those that need no assumption.
+    violations: usize,
+    has_any_in_term: bool,
+    has_violation_in_term: bool,
+}
+
+impl EarlierSuspects {
+    fn of(suspects: &[Suspect], new: &Violation) -> Self {
+        let mut earlier = Self::default();
+        for Suspect { broken, assumptions } in suspects {
+            if broken.violation.property != new.property {
+                continue;
+            }
+
+            let is_violation = assumptions.is_empty();
+            let is_in_term = broken.violation.term == new.term;
+            earlier.count += 1;
+            earlier.violations += usize::from(is_violation);
+            earlier.has_any_in_term |= is_in_term;
+            earlier.has_violation_in_term |= is_in_term && is_violation;
+        }
+        earlier
+    }
+}
+
+/// True if the line implies the role of follower only because its server does not lead.
+fn only_denies_leadership(report: &Report) -> bool {
+    report.role == Some(RoleKind::Follower)
+        && matches!(
+            report.symptom,
+            Some(Symptom::LostLeader | Symptom::NoQuorum | Symptom::LostLeadership)
+        )
 }
 
 /// Records how a line was read, which decides how far the trace can be trusted.
@@ -353,13 +375,13 @@ fn record_origin(trace: &mut Trace, context: Context<'_>, report: &Report, namin
     trace.has_guesses = trace.has_prose && !context.assumed.contains(&Assumption::Wording);
     trace.has_product |= report.origin == Origin::Product;
     trace.has_known_roles |=
-        matches!(report.origin, Origin::Product | Origin::Format) && report.standing.is_some();
+        matches!(report.origin, Origin::Product | Origin::Format) && report.role.is_some();
 }
 
-fn count(counts: &mut Counts, report: &Report, starts: bool) {
-    counts.roles += usize::from(report.standing.is_some() || report.term.term().is_some());
+fn update_counts(counts: &mut Counts, report: &Report, starts: bool) {
+    counts.roles += usize::from(report.role.is_some() || report.term.term().is_some());
     counts.votes += usize::from(report.vote.is_some());
-    counts.starts += usize::from(starts || report.standing == Some(RoleKind::Down));
+    counts.starts += usize::from(starts || report.role == Some(RoleKind::Down));
     counts.logs += usize::from(report.log.is_some());
     counts.commits += usize::from(report.commit.index().is_some());
 }
@@ -367,13 +389,13 @@ fn count(counts: &mut Counts, report: &Report, starts: bool) {
 /// True if the line shows that its server has started. `old` is the server's state before it.
 fn shows_start(old: &State, report: &Report, infers_starts: bool) -> bool {
     let is_stated = report.starts || report.symptom == Some(Symptom::Start);
-    let has_role = report.standing.is_some_and(|role| role != RoleKind::Down);
+    let has_role = report.role.is_some_and(|role| role != RoleKind::Down);
     let is_up_again = old.standing == RoleKind::Down && has_role;
 
     // Not every program says that it starts, but a follower forgets its commit index only then.
     let has_forgotten_commits = report.commit.index() == Some(Index(0))
         && old.commit > Index(0)
-        && report.standing.unwrap_or(old.standing) == RoleKind::Follower;
+        && report.role.unwrap_or(old.standing) == RoleKind::Follower;
 
     is_stated || is_up_again || (infers_starts && has_forgotten_commits)
 }
@@ -392,7 +414,9 @@ fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool
     }
 
     // Term 0 at a start is no fallen term: the server has not read its disk yet.
-    if let Some(term) = report.term.term().filter(|term| !(starts && *term == Term(0))) {
+    if let Some(term) = report.term.term()
+        && !(starts && term == Term(0))
+    {
         if term > old.term {
             new.vote = None;
             if new.standing == RoleKind::Leader {
@@ -403,7 +427,7 @@ fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool
     }
 
     let asks = report.basis == Basis::Asks && new.standing != RoleKind::Leader;
-    new.standing = report.standing.unwrap_or(if asks { RoleKind::Candidate } else { new.standing });
+    new.standing = report.role.unwrap_or(if asks { RoleKind::Candidate } else { new.standing });
     if new.standing == RoleKind::Down {
         new = State { standing: RoleKind::Down, ..new.restarted() };
     }

@@ -153,7 +153,8 @@ struct First {
 pub(crate) struct Checks {
     /// The first vote of each server in each term, and the first leader under `None`.
     firsts: Vec<First>,
-    places: ByTerm,
+    /// The index of each in `firsts`.
+    first_indexes: ByTerm,
     /// The committed entries; the first has index 1.
     committed: Vec<Committed>,
     /// The last start of each server.
@@ -196,6 +197,7 @@ impl Checks {
         if self.is_paxos {
             return;
         }
+
         let Some(log) = proof.log else { return };
         if let Some(source) = proof.leader_log {
             self.check_append_only(entries, (&old, source), now);
@@ -244,13 +246,13 @@ impl Checks {
     }
 
     /// Returns the first leader or vote of a term. A certain one replaces one that needs an assumption.
-    fn first(&mut self, key: (Option<NodeId>, Term), new: First) -> First {
-        let place = *self.places.entry(key).or_insert(self.firsts.len());
-        if place == self.firsts.len() {
+    fn first_in_term(&mut self, key: (Option<NodeId>, Term), new: First) -> First {
+        let index = *self.first_indexes.entry(key).or_insert(self.firsts.len());
+        if index == self.firsts.len() {
             self.firsts.push(new);
         }
 
-        let first = &mut self.firsts[place];
+        let first = &mut self.firsts[index];
         if first.term.assumptions().next().is_some() && first.server == new.server {
             return core::mem::replace(first, new);
         }
@@ -260,32 +262,41 @@ impl Checks {
     /// The start of a server between two of its records, if there was one.
     fn start_between(&self, server: NodeId, from: u64, to: u64) -> Option<(u64, Fact)> {
         let start = self.starts.get(&server).copied()?;
-        (from < start && start < to).then_some((start, Fact::Starts))
+        if from < start && start < to { Some((start, Fact::Starts)) } else { None }
     }
 
     fn check_election_safety(&mut self, now: &Moment, term: Support, basis: Basis) {
         self.mark_checked(Property::ElectionSafety);
-        let first = self
-            .first((None, now.state.term), First { server: now.server, record: now.record, term });
+        let first = self.first_in_term(
+            (None, now.state.term),
+            First { server: now.server, record: now.record, term },
+        );
 
         // A server that forgot its term can win the same election twice.
-        let start = self.start_between(now.server, first.record, now.record);
-        let start =
-            if first.server == now.server && basis != Basis::Description { start } else { None };
-        if first.server != now.server || start.is_some() {
-            let about = (Property::ElectionSafety, Some(first.server), Index(0));
-            let evidence =
-                [Some((first.record, Fact::Leads)), start, Some((now.record, Fact::Leads))];
-            let sources = [first.term, term].map(|source| (source, Fact::InTerm(now.state.term)));
-            self.report(now, about, &evidence, &sources, start.map(|_| Cause::NotOnDisk));
+        let is_same_server = first.server == now.server;
+        let wins_again = is_same_server && basis != Basis::Description;
+        let restart = if wins_again {
+            self.start_between(now.server, first.record, now.record)
+        } else {
+            None
+        };
+        if is_same_server && restart.is_none() {
+            return;
         }
+
+        let about = (Property::ElectionSafety, Some(first.server), Index(0));
+        let evidence =
+            [Some((first.record, Fact::Leads)), restart, Some((now.record, Fact::Leads))];
+        let sources = [first.term, term].map(|source| (source, Fact::InTerm(now.state.term)));
+        let cause = if restart.is_some() { Some(Cause::NotOnDisk) } else { None };
+        self.report(now, about, &evidence, &sources, cause);
     }
 
     fn check_one_vote(&mut self, now: &Moment, term: Support) {
         let Some(vote) = now.state.vote else { return };
         self.mark_checked(Property::OneVotePerTerm);
         let key = (Some(now.server), now.state.term);
-        let first = self.first(key, First { server: vote, record: now.record, term });
+        let first = self.first_in_term(key, First { server: vote, record: now.record, term });
         if first.server == vote {
             return;
         }
@@ -336,8 +347,10 @@ impl Checks {
         now: &Moment,
     ) {
         let new = &now.state;
-        let leads = |state: &State| state.standing == RoleKind::Leader;
-        if !leads(old) || !leads(new) || old.term != new.term || old.log == Place::EMPTY {
+        let still_leads = old.standing == RoleKind::Leader
+            && new.standing == RoleKind::Leader
+            && old.term == new.term;
+        if !still_leads || old.log == Place::EMPTY {
             return;
         }
 
@@ -347,13 +360,14 @@ impl Checks {
             return;
         }
 
-        let end = entries.last(new.log);
         // A log that became shorter may have been compacted, or printed only in part.
+        let new_last = entries.last(new.log);
         let is_known = entries.get(old.log).term != Term(0);
-        let index = entries
-            .first_conflict(old.log, new.log)
-            .or((end < last && is_known).then(|| end.next()));
-        let Some(index) = index else { return };
+        let index = match entries.first_conflict(old.log, new.log) {
+            Some(conflict) => conflict,
+            None if new_last < last && is_known => new_last.next(),
+            None => return,
+        };
 
         let evidence = [Some((now.record, entry_fact(entries, new.log, index)))];
         let sources = [(source, entry_fact(entries, old.log, index))];
@@ -371,7 +385,7 @@ impl Checks {
         self.mark_checked(Property::LogMatching);
         let divergence = entries.first_conflict(old.log, log);
         let shared = divergence.map_or(entries.last(old.log), |index| Index(index.0 - 1));
-        let Some((first, other)) = entries.other(log, shared) else { return };
+        let Some((first, other)) = entries.last_duplicate(log, shared) else { return };
         let Some(index) = entries.first_conflict(first, other) else { return };
 
         let (server, record) = entries.get(first).holder;
@@ -403,39 +417,51 @@ impl Checks {
         let Some(entry) = entries.at(state.log, commit) else { return };
 
         self.mark_checked(Property::StateMachineSafety);
-        let both = commit.min(Index(self.committed.len() as u64));
-        if let Some(theirs) = both.0.checked_sub(1).map(|place| self.committed[place as usize]) {
-            let ours = entries.up_to(entry, both);
-            let divergence = if theirs.entry != ours {
-                entries.first_conflict(theirs.entry, ours)
-            } else {
-                None
-            };
-            if let Some(index) = divergence {
-                let first = self.committed[index.0 as usize - 1];
-                let theirs = entry_fact(entries, first.entry, index);
-                let ours = entry_fact(entries, state.log, index);
-                let line = |record, log: Support, entry_fact| {
-                    Some((
-                        record,
-                        if log.record == record { entry_fact } else { Fact::Commits(index) },
-                    ))
-                };
-                let evidence = [line(first.record, first.log, theirs), line(now.record, log, ours)];
-                let about = (Property::StateMachineSafety, Some(first.server), index);
-                self.report(now, about, &evidence, &[(first.log, theirs), (log, ours)], None);
-                return;
-            }
+        let shared = commit.min(Index(self.committed.len() as u64));
+        if shared > Index(0)
+            && let Some(index) = entries.first_conflict(self.committed_at(shared).entry, entry)
+        {
+            self.report_conflicting_commit(entries, (now, log), index);
+            return;
         }
 
-        for index in both.0 + 1..=commit.0 {
+        // This server is the first to commit the remaining entries.
+        for index in shared.0 + 1..=commit.0 {
             if let Some(entry) = entries.at(state.log, Index(index)) {
-                let term = state.term;
-                let record = now.record;
-                let server = now.server;
-                self.committed.push(Committed { entry, term, record, server, log });
+                self.committed.push(Committed {
+                    entry,
+                    term: state.term,
+                    record: now.record,
+                    server: now.server,
+                    log,
+                });
             }
         }
+    }
+
+    fn committed_at(&self, index: Index) -> Committed {
+        self.committed[index.0 as usize - 1]
+    }
+
+    /// Reports that a server commits another entry at this index than the first server did.
+    fn report_conflicting_commit(
+        &mut self,
+        entries: &Entries,
+        (now, log): (&Moment, Support),
+        index: Index,
+    ) {
+        let first = self.committed_at(index);
+        let theirs = entry_fact(entries, first.entry, index);
+        let ours = entry_fact(entries, now.state.log, index);
+
+        // A line that also lists the log is quoted for its entry.
+        let first_fact =
+            if first.log.record == first.record { theirs } else { Fact::Commits(index) };
+        let second_fact = if log.record == now.record { ours } else { Fact::Commits(index) };
+        let evidence = [Some((first.record, first_fact)), Some((now.record, second_fact))];
+
+        let about = (Property::StateMachineSafety, Some(first.server), index);
+        self.report(now, about, &evidence, &[(first.log, theirs), (log, ours)], None);
     }
 
     /// A new leader has every entry that was committed in an earlier term.
@@ -454,12 +480,14 @@ impl Checks {
         let earlier = self.committed.partition_point(|committed| committed.term < now.state.term);
         let Some(last) = earlier.checked_sub(1).map(|last| self.committed[last]) else { return };
         self.mark_checked(Property::LeaderCompleteness);
-        let shared = entries.last(log).min(entries.last(last.entry));
-        let index = entries.first_conflict(log, last.entry);
-        let index = index.or((shared < entries.last(last.entry)).then(|| shared.next()));
-        let Some(index) = index else { return };
 
-        let lost = self.committed[index.0 as usize - 1];
+        let index = match entries.first_conflict(log, last.entry) {
+            Some(conflict) => conflict,
+            None if entries.last(log) < entries.last(last.entry) => entries.last(log).next(),
+            None => return,
+        };
+
+        let lost = self.committed_at(index);
         let term = entries.get(lost.entry).term;
         let cause = if term < lost.term { Cause::CountedOldTerm } else { Cause::StaleCandidate };
         let ours = entry_fact(entries, log, index);

@@ -22,60 +22,89 @@ const MAX_EVENTS: usize = 10_000;
 /// Values of a term or a commit index, each with the time of its first line; both ascend.
 type Firsts = Vec<(u64, i64)>;
 
-/// The first lines of a server with each term, and with each commit index; both ascend.
+/// The first lines of a server with each term, and with each commit index.
 #[derive(Clone, Debug, Default)]
-struct Events([Firsts; 2]);
+struct Milestones {
+    terms: Firsts,
+    commits: Firsts,
+}
 
-/// Returns the servers whose clocks are wrong, and by how many microseconds they are ahead of most others.
-pub(crate) fn ahead(all: &[Event], reports: &[Report]) -> Sorted<Slot, i64> {
-    let mut events: Sorted<Slot, Events> = Sorted::new();
-    for Event { server, place, time, .. } in all {
-        let Some(server) = server else { continue };
-        let report = &reports[*place as usize];
-
+impl Milestones {
+    fn add(&mut self, report: &Report, time: i64) {
         // Candidates that do not hear each other reach the same terms at unrelated times.
         let campaigns = matches!(report.basis, Basis::Asks | Basis::Begins)
-            || matches!(report.standing, Some(RoleKind::Candidate | RoleKind::PreCandidate));
-        let term = if campaigns { None } else { report.term.term() };
-        let estimates = [term.map(|term| term.0), report.commit.index().map(|commit| commit.0)];
-        for (list, value) in events.entry(*server, Events::default).0.iter_mut().zip(estimates) {
-            let last = list.last().map_or(0, |(last, _)| *last);
-            if let Some(value) = value.filter(|value| last < *value && list.len() < MAX_EVENTS) {
-                list.push((value, *time));
-            }
+            || matches!(report.role, Some(RoleKind::Candidate | RoleKind::PreCandidate));
+        if !campaigns && let Some(term) = report.term.term() {
+            push_if_greater(&mut self.terms, term.0, time);
+        }
+        if let Some(commit) = report.commit.index() {
+            push_if_greater(&mut self.commits, commit.0, time);
         }
     }
 
-    let length = |events: &&Events| events.0.iter().map(Vec::len).sum::<usize>();
-    let Some(reference) = events.values().max_by_key(length) else { return Sorted::new() };
-    let ahead =
-        || events.iter().filter_map(|(server, own)| Some((*server, offset(own, reference)?)));
-
-    // Trust the majority of the clocks, which need not include the reference.
-    let usual = median(ahead().map(|(_, ahead)| ahead)).unwrap_or(0);
-    let shifts = ahead().map(|(server, ahead)| (server, ahead - usual));
-    shifts.filter(|(_, shift)| (MIN_OFFSET..=MAX_OFFSET).contains(&shift.abs())).collect()
+    const fn len(&self) -> usize {
+        self.terms.len() + self.commits.len()
+    }
 }
 
-/// The median offset between the events that both servers report, unless it varies too much to be clock skew.
-fn offset(ours: &Events, theirs: &Events) -> Option<i64> {
-    let of_kind = |(ours, theirs): (&Firsts, &Firsts)| -> Vec<i64> {
-        // A server's first value may come from its disk, or from before the excerpt.
-        let shared = ours.iter().skip(1).filter_map(|(event, time)| {
-            let place = theirs.binary_search_by_key(event, |(event, _)| *event).ok()?;
-            (place > 0).then(|| time - theirs[place].1)
-        });
-        shared.collect()
-    };
+fn push_if_greater(firsts: &mut Firsts, value: u64, time: i64) {
+    let last = firsts.last().map_or(0, |(last, _)| *last);
+    if value > last && firsts.len() < MAX_EVENTS {
+        firsts.push((value, time));
+    }
+}
 
-    let offsets: Vec<i64> = ours.0.iter().zip(&theirs.0).flat_map(of_kind).collect();
-    if offsets.len() < MIN_SHARED_EVENTS {
+/// Returns the servers whose clocks are wrong, and by how many microseconds they are ahead of most others.
+pub(crate) fn offsets(events: &[Event], reports: &[Report]) -> Sorted<Slot, i64> {
+    let mut milestones: Sorted<Slot, Milestones> = Sorted::new();
+    for event in events {
+        if let Some(server) = event.server {
+            milestones.entry(server, Milestones::default).add(event.report(reports), event.time);
+        }
+    }
+
+    // The server with the most milestones is the reference.
+    let Some(reference) = milestones.values().max_by_key(|own| own.len()) else {
+        return Sorted::new();
+    };
+    let mut from_reference = Vec::new();
+    for (server, own) in milestones.iter() {
+        if let Some(offset) = offset_between(own, reference) {
+            from_reference.push((*server, offset));
+        }
+    }
+
+    // The majority of the clocks is right, although it need not include the reference.
+    let usual = median(from_reference.iter().map(|(_, offset)| *offset)).unwrap_or(0);
+    let from_majority = from_reference.into_iter().map(|(server, offset)| (server, offset - usual));
+    from_majority.filter(|(_, offset)| (MIN_OFFSET..=MAX_OFFSET).contains(&offset.abs())).collect()
+}
+
+/// The median offset between the milestones that both servers report, unless it varies too much to be clock skew.
+fn offset_between(ours: &Milestones, theirs: &Milestones) -> Option<i64> {
+    let mut delays = delays_between(&ours.terms, &theirs.terms);
+    delays.extend(delays_between(&ours.commits, &theirs.commits));
+    if delays.len() < MIN_SHARED_EVENTS {
         return None;
     }
 
-    let middle = median(offsets.iter().copied())?;
-    let spread = median(offsets.iter().map(|offset| (offset - middle).abs()))?;
-    (spread <= middle.abs() / 4 || middle.abs() < MIN_OFFSET).then_some(middle)
+    let offset = median(delays.iter().copied())?;
+    let spread = median(delays.iter().map(|delay| (delay - offset).abs()))?;
+    let is_consistent = spread <= offset.abs() / 4;
+    if is_consistent || offset.abs() < MIN_OFFSET { Some(offset) } else { None }
+}
+
+/// For each value that both servers reach, the time by which ours reaches it later.
+fn delays_between(ours: &Firsts, theirs: &Firsts) -> Vec<i64> {
+    // A server's first value may come from its disk, or from before the excerpt.
+    let mut delays = Vec::new();
+    for (value, time) in ours.iter().skip(1) {
+        if let Ok(index @ 1..) = theirs.binary_search_by_key(value, |(value, _)| *value) {
+            let (_, their_time) = theirs[index];
+            delays.push(time - their_time);
+        }
+    }
+    delays
 }
 
 fn median(values: impl Iterator<Item = i64>) -> Option<i64> {

@@ -135,13 +135,19 @@ impl Doubts {
         }
     }
 
-    /// True if a violation needs a free-form line that does not itself state its server and its term.
-    pub(crate) fn rests_on_guess(&self, broken: &Broken) -> bool {
-        broken
-            .evidence
-            .iter()
-            .filter_map(|evidence| self.witness(evidence.record))
-            .any(|witness| witness.is_guess)
+    /// Puts the assumptions about servers, runs and wording before those that a suspect has already.
+    pub(crate) fn add_assumptions(&self, broken: &Broken, assumptions: &mut Vec<Assumption>) {
+        let witnesses: Vec<Witness> =
+            broken.evidence.iter().filter_map(|evidence| self.witness(evidence.record)).collect();
+
+        let needed = self.assumptions(broken, &witnesses);
+        assumptions.retain(|assumption| !needed.contains(assumption));
+        assumptions.splice(..0, needed);
+
+        // A guess alone must not make a violation.
+        if assumptions.is_empty() && witnesses.iter().any(|witness| witness.is_guess) {
+            assumptions.push(Assumption::Wording);
+        }
     }
 
     fn witness(&self, record: u64) -> Option<Witness> {
@@ -149,17 +155,14 @@ impl Doubts {
     }
 
     /// Returns the assumptions about servers and runs that a violation needs.
-    pub(crate) fn assumptions(&self, broken: &Broken) -> Vec<Assumption> {
-        let witnesses: Vec<Witness> =
-            broken.evidence.iter().filter_map(|evidence| self.witness(evidence.record)).collect();
+    fn assumptions(&self, broken: &Broken, witnesses: &[Witness]) -> Vec<Assumption> {
         let mut needed = Vec::new();
-
-        if self.may_span_two_runs(broken, &witnesses) {
+        if self.may_span_two_runs(broken, witnesses) {
             needed.push(Assumption::OneRun);
         }
 
         // Two wins of a term are a violation whichever servers won.
-        let are_rivals = are_rival_leaders(broken, &witnesses);
+        let are_rivals = are_rival_leaders(broken, witnesses);
         let relies_on_file = witnesses.iter().any(|witness| {
             witness.naming == Naming::File
                 && !(are_rivals && witness.is_event)
@@ -213,25 +216,27 @@ impl Doubts {
     /// True if two servers seem to be in different clusters: no chain of mentions connects them, although
     /// both mention others, or although both have only just bootstrapped.
     fn are_strangers(&self, one: &Witness, other: &Witness, term: Term) -> bool {
-        let are_apart = one.writer != other.writer || self.terms.values().count() == 2;
-        let one = one.server;
-        let other = other.server;
+        let neighbours = self.connected(one.server);
+        if neighbours.contains(&other.server) {
+            return false;
+        }
+        if neighbours.len() > 1 && self.connected(other.server).len() > 1 {
+            return true;
+        }
 
-        let ours = self.connected(one);
-        // A bootstrap has several lines: at least a follower's or a candidate's, and the leader's.
-        let has_history = |server: Slot| {
-            self.witnesses
-                .iter()
-                .take(1_000)
-                .filter(|witness| witness.server == server)
-                .nth(1)
-                .is_some()
-        };
         // A server that is its own cluster wins without anybody else entering its term.
-        let are_alone =
-            are_apart && self.terms.values().filter(|highest| term <= **highest).count() == 2;
-        let are_new = term <= BOOTSTRAP && are_alone && has_history(one) && has_history(other);
-        !ours.contains(&other) && (are_new || ours.len() > 1 && self.connected(other).len() > 1)
+        let are_apart = one.writer != other.writer || self.terms.values().count() == 2;
+        let servers_in_term = self.terms.values().filter(|highest| **highest >= term).count();
+        let have_bootstrapped =
+            self.has_early_lines(one.server) && self.has_early_lines(other.server);
+        term <= BOOTSTRAP && are_apart && servers_in_term == 2 && have_bootstrapped
+    }
+
+    /// True if a server has several lines near the start. A bootstrap has at least a follower's or a candidate's,
+    /// and the leader's.
+    fn has_early_lines(&self, server: Slot) -> bool {
+        let early = self.witnesses.iter().take(1_000);
+        early.filter(|witness| witness.server == server).count() > 1
     }
 
     /// A server, and all that a chain of mentions connects it to.

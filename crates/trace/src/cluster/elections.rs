@@ -36,9 +36,9 @@ impl Elections {
     /// True if the line starts another election. A pre-vote and the vote after it count as one.
     pub(super) fn starts(&mut self, report: &Report, (old, now): (&State, &Moment)) -> bool {
         let is_announcement = report.basis == Basis::Begins;
-        let is_stated = (report.standing.is_some_and(is_campaigning)
-            || report.basis == Basis::Asks)
-            && is_campaigning(now.state.standing);
+        let mentions_campaign =
+            report.role.is_some_and(is_campaigning) || report.basis == Basis::Asks;
+        let is_stated = mentions_campaign && is_campaigning(now.state.standing);
         let expires = report.symptom == Some(Symptom::ElectionTimeout);
         if !is_announcement && !is_stated && !expires {
             return false;
@@ -55,10 +55,11 @@ impl Elections {
             return false;
         }
 
+        // The announcement and the candidate's role are two lines about one election.
         let is_same = attempt.counted.is_some_and(|(time, was_announcement)| {
             was_announcement != is_announcement && now.time.0 <= time.0 + NEAR
         });
-        attempt.counted = (!is_same).then_some((now.time, is_announcement));
+        attempt.counted = if is_same { None } else { Some((now.time, is_announcement)) };
         !is_same
     }
 }

@@ -19,10 +19,10 @@ impl Place {
 
 /// An entry that some server had.
 #[derive(Clone, Debug)]
-pub(crate) struct Written {
+pub(crate) struct StoredEntry {
     pub(crate) index: Index,
     pub(crate) term: Term,
-    /// The place of its command in the text; empty if the text does not say it.
+    /// The bytes of its command in the text; empty if the text omits it.
     pub(crate) command: Range<u32>,
     /// The server that had it first, and its record.
     pub(crate) holder: Holder,
@@ -37,7 +37,7 @@ pub(crate) type Holder = (Option<NodeId>, u64);
 /// The entries of all logs.
 #[derive(Clone, Debug)]
 pub(crate) struct Entries {
-    all: Vec<Written>,
+    all: Vec<StoredEntry>,
     /// The first entry of each index and term, in the order of appearance.
     first: Sorted<(Index, Term), Place>,
     /// The entries that have the index and the term of another, by the entry before them.
@@ -53,7 +53,8 @@ impl Entries {
         let holder = (None, 0);
         let before = Place::EMPTY;
         let skip = Place::EMPTY;
-        let none = Written { index: Index(0), term: Term(0), command: 0..0, holder, before, skip };
+        let none =
+            StoredEntry { index: Index(0), term: Term(0), command: 0..0, holder, before, skip };
         Self {
             all: Vec::from([none]),
             first: Sorted::new(),
@@ -63,7 +64,7 @@ impl Entries {
         }
     }
 
-    pub(crate) fn get(&self, place: Place) -> &Written {
+    pub(crate) fn get(&self, place: Place) -> &StoredEntry {
         &self.all[place.0 as usize]
     }
 
@@ -85,16 +86,22 @@ impl Entries {
     /// The entry of a log at this index.
     pub(crate) fn at(&self, log: Place, index: Index) -> Option<Place> {
         let found = self.up_to(log, index);
-        (Index(0) < index && self.last(found) == index).then_some(found)
+        if index > Index(0) && self.last(found) == index { Some(found) } else { None }
     }
 
     /// The first index at which two logs differ, up to the end of the shorter; none if they do not, or
     /// if one of them is not known there.
     pub(crate) fn first_conflict(&self, one: Place, other: Place) -> Option<Index> {
         let index = self.first_difference(one, other)?;
-        let is_known =
-            |log| self.at(log, index).is_some_and(|entry| self.get(entry).term > Term(0));
-        (is_known(one) && is_known(other)).then_some(index)
+        if self.is_known_at(one, index) && self.is_known_at(other, index) {
+            Some(index)
+        } else {
+            None
+        }
+    }
+
+    fn is_known_at(&self, log: Place, index: Index) -> bool {
+        self.at(log, index).is_some_and(|entry| self.get(entry).term > Term(0))
     }
 
     fn first_difference(&self, one: Place, other: Place) -> Option<Index> {
@@ -114,7 +121,7 @@ impl Entries {
         divergence
     }
 
-    /// Returns the log with one more entry. `command` is a range of `text`.
+    /// Returns the log with one more entry, which is stored only if no equal log exists. `command` is a range of `text`.
     pub(crate) fn append(
         &mut self,
         log: Place,
@@ -123,26 +130,19 @@ impl Entries {
         text: &str,
     ) -> Place {
         let index = self.last(log).next();
-        let describe =
-            |range: &Range<u32>| text.get(range.start as usize..range.end as usize).unwrap_or("");
-        let is_same_entry = |place: &Place| {
-            let entry = self.get(*place);
-            entry.before == log && describe(&entry.command) == describe(&command)
-        };
-
-        let first = self.first.get(&(index, term)).copied();
-        if let Some(known) = first.filter(is_same_entry) {
-            return known;
-        }
-        let others = self.others.get(&(log, term));
-        if let Some(known) = others.and_then(|others| others.iter().copied().find(is_same_entry)) {
-            return known;
+        let first = self.first(index, term);
+        let others = self.others.get(&(log, term)).into_iter().flatten().copied();
+        for known in first.into_iter().chain(others) {
+            let entry = self.get(known);
+            if entry.before == log && slice(text, &entry.command) == slice(text, &command) {
+                return known;
+            }
         }
 
         let place = Place(self.all.len() as u32);
         let skip = self.skip(log);
         let holder = self.holder;
-        self.all.push(Written { index, term, command, holder, before: log, skip });
+        self.all.push(StoredEntry { index, term, command, holder, before: log, skip });
         if first.is_none() {
             self.first.insert((index, term), place);
         } else {
@@ -170,8 +170,9 @@ impl Entries {
         self.first.get(&(index, term)).copied()
     }
 
-    /// The last entry of `log` behind `shared` that is not the first of its index and term.
-    pub(crate) fn other(&self, log: Place, shared: Index) -> Option<(Place, Place)> {
+    /// Finds the last entry of `log` after index `shared` that differs from the first one with its index and term.
+    /// Returns that first one, and the entry.
+    pub(crate) fn last_duplicate(&self, log: Place, shared: Index) -> Option<(Place, Place)> {
         let mut here = log;
         while !self.others.is_empty() && shared < self.last(here) {
             let entry = self.get(here);
@@ -192,6 +193,11 @@ impl Entries {
         let farther = self.get(near).skip;
         if length(before, near) == length(near, farther) { farther } else { before }
     }
+}
+
+/// These bytes of the log's text.
+pub(crate) fn slice<'a>(text: &'a str, range: &Range<u32>) -> &'a str {
+    text.get(range.start as usize..range.end as usize).unwrap_or("")
 }
 
 #[cfg(test)]

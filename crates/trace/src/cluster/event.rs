@@ -2,7 +2,8 @@
 
 use crate::line::Reader;
 use crate::line::names::Slot;
-use crate::text::stamp::Written;
+use crate::line::report::Report;
+use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
 use sim::Sorted;
 
@@ -11,8 +12,7 @@ use sim::Sorted;
 pub(crate) struct Event {
     /// The time in microseconds.
     pub(crate) time: i64,
-    /// The position of the report.
-    pub(crate) place: u32,
+    pub(crate) report_index: u32,
     /// The position in the order of the files.
     pub(crate) index: u32,
     /// The greatest term so far in its file. It orders events of different files that have the same time.
@@ -25,8 +25,25 @@ pub(crate) struct Event {
 }
 
 impl Event {
-    pub(crate) const fn new(place: u32, index: u32, time: i64) -> Self {
-        Self { time, place, index, rank: 0, server: None, is_set_back: false, is_boundary: false }
+    pub(crate) const fn new(report_index: u32, index: u32, time: i64) -> Self {
+        Self {
+            time,
+            report_index,
+            index,
+            rank: 0,
+            server: None,
+            is_set_back: false,
+            is_boundary: false,
+        }
+    }
+
+    pub(crate) const fn report<'a>(&self, reports: &'a [Report]) -> &'a Report {
+        &reports[self.report_index as usize]
+    }
+
+    /// The name that all rotations of the event's file share.
+    pub(crate) fn stream(&self, reader: &Reader) -> Slot {
+        reader.parts.stream(self.report(&reader.reports).source)
     }
 }
 
@@ -37,27 +54,10 @@ pub(crate) const FEWEST_BETWEEN: usize = 6;
 
 /// Merges events, which are in the order of their files, by time. Without timestamps, terms give the order.
 pub(crate) fn merge(events: &mut [Event], reader: &Reader, is_timeless: bool) {
-    let report = |event: &Event| &reader.reports[event.place as usize];
-    let stream = |event: &Event| reader.parts.stream(report(event).source);
-    let first = events.first().map(stream);
-    if events.iter().any(|event| Some(stream(event)) != first) {
-        let mut greatest: Sorted<Slot, u32> = Sorted::new();
-        for event in events.iter_mut() {
-            let rank = greatest.entry(stream(event), || 0);
-            let term =
-                report(event).own_term().map_or(0, |term| term.0.min(u32::MAX.into()) as u32);
-            *rank = term.max(*rank);
-            event.rank = *rank;
-        }
-
+    if has_several_streams(events, reader) {
+        rank_by_term(events, reader);
         if is_timeless {
-            for event in events.iter_mut() {
-                event.time = 0;
-            }
-            sort(events);
-            for (event, place) in events.iter_mut().zip(0..) {
-                event.time = place * 1_000;
-            }
+            invent_times(events);
         }
     }
 
@@ -67,25 +67,54 @@ pub(crate) fn merge(events: &mut [Event], reader: &Reader, is_timeless: bool) {
     sort(events);
 }
 
+/// True if the events come from more than one file, apart from rotations.
+pub(crate) fn has_several_streams(events: &[Event], reader: &Reader) -> bool {
+    let Some(first) = events.first().map(|event| event.stream(reader)) else { return false };
+    events.iter().any(|event| event.stream(reader) != first)
+}
+
+/// Gives each event the greatest term so far in its file.
+fn rank_by_term(events: &mut [Event], reader: &Reader) {
+    let mut greatest_terms: Sorted<Slot, u32> = Sorted::new();
+    for event in events {
+        let term = event.report(&reader.reports).own_term().unwrap_or_default();
+        let greatest = greatest_terms.entry(event.stream(reader), || 0);
+        *greatest = u32::try_from(term.0).unwrap_or(u32::MAX).max(*greatest);
+        event.rank = *greatest;
+    }
+}
+
+/// Puts events one millisecond apart, in the order of their ranks.
+fn invent_times(events: &mut [Event]) {
+    for event in events.iter_mut() {
+        event.time = 0;
+    }
+    sort(events);
+
+    for (event, position) in events.iter_mut().zip(0..) {
+        event.time = position * 1_000;
+    }
+}
+
 pub(crate) fn sort(events: &mut [Event]) {
     events.sort_unstable_by_key(|event| (event.time, event.rank, event.index));
 }
 
 /// Keeps the lines of each server in the order of its file where its clock was set back.
 fn keep_own_order(events: &mut [Event], reader: &Reader) {
-    // The last time of each server as written, and the latest one.
+    // The last timestamp of each server, and the last one that was not set back.
     let mut clocks: Sorted<(u32, Option<Slot>), (i64, i64)> = Sorted::new();
-    let mut changes = Vec::new();
-    let mut steps = 0;
+    let mut corrections = Vec::new();
+    let mut steps_back = 0;
 
-    for (place, event) in events.iter().enumerate() {
-        let report = &reader.reports[event.place as usize];
+    for (position, event) in events.iter().enumerate() {
+        let report = event.report(&reader.reports);
         let (last, latest) =
             clocks.entry((report.source, event.server), || (event.time, event.time));
-        let is_date = !matches!(report.stamp, Some(Written::Number(_)));
+        let is_date = !matches!(report.stamp, Some(Timestamp::Number(_)));
         if is_date && (1..SET_BACK).contains(&(*latest - event.time)) {
-            steps += usize::from(event.time < *last);
-            changes.push((place, *latest));
+            steps_back += usize::from(event.time < *last);
+            corrections.push((position, *latest));
         } else {
             *latest = event.time;
         }
@@ -93,10 +122,10 @@ fn keep_own_order(events: &mut [Event], reader: &Reader) {
     }
 
     // Lines that are in no order at all are sorted by their timestamps.
-    if steps * FEWEST_BETWEEN <= events.len().max(FEWEST_BETWEEN) {
-        for (place, time) in changes {
-            events[place].time = time;
-            events[place].is_set_back = true;
+    if steps_back * FEWEST_BETWEEN <= events.len().max(FEWEST_BETWEEN) {
+        for (position, time) in corrections {
+            events[position].time = time;
+            events[position].is_set_back = true;
         }
     }
 }

@@ -94,11 +94,12 @@ impl Finding {
         self.slide(quote.time);
     }
 
+    /// Drops the lines that are too old for a period that starts now.
     fn slide(&mut self, now: Time) {
         while self.window.pop_front_if(|quote| quote.time.0 + BEFORE < now.0).is_some() {}
     }
 
-    /// Drops the lines that are too old for a period that starts now. True if the finding still counts.
+    /// Keeps only the part that counts for a period that starts now. True if there is one.
     pub(super) fn trim_to_recent(&mut self, now: Time) -> bool {
         self.slide(now);
         // A peer is unreachable from the first line on.
@@ -136,6 +137,13 @@ impl Finding {
     #[must_use]
     pub fn may_last_until(&self, time: Time) -> bool {
         self.is_lasting || time.0 <= self.last.time.0 + BEFORE
+    }
+
+    /// True if this is the peer's rejection of the vote requests in another finding.
+    pub(crate) fn is_rejection_of(&self, requests: &Self) -> bool {
+        self.symptom.is_rejection()
+            && self.reporter == requests.peer
+            && self.peer == requests.reporter
     }
 
     /// True if the peer is unreachable, or has left several vote requests without an answer.

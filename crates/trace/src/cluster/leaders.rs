@@ -13,8 +13,8 @@ use sim::{RoleKind, Sorted, Time};
 /// The leadership that is in force, or was last.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Current {
-    /// Its position among the leaderships.
-    pub(crate) place: usize,
+    /// Its index among the leaderships.
+    pub(crate) leadership: usize,
     /// The leader; none if it has no line of its own.
     pub(crate) server: Option<NodeId>,
     pub(crate) term: Option<Term>,
@@ -41,7 +41,7 @@ pub(crate) struct Leaders {
     /// The first leadership of each term.
     by_term: ByTerm,
     /// For each leadership: true if only another server names it.
-    is_heard: Vec<bool>,
+    is_hearsay: Vec<bool>,
     /// The leadership of each server, while it leads.
     of_server: Sorted<NodeId, usize>,
     /// The server and the time of the line that added the last leadership.
@@ -59,7 +59,7 @@ impl Leaders {
         self.of_server.remove(&server);
     }
 
-    /// Notes that a server says that it leads, and returns the position of that leadership. `is_win` is true
+    /// Notes that a server says that it leads, and returns the index of that leadership. `is_win` is true
     /// if the line reports an election, and not only a state.
     pub(crate) fn claim(
         &mut self,
@@ -67,45 +67,56 @@ impl Leaders {
         (name, now): (&str, &Moment),
         (term, is_win): (Option<Term>, bool),
     ) -> usize {
-        if let Some(place) = self.of_server.get(&now.server).copied() {
+        // The line may continue the server's current leadership.
+        if let Some(index) = self.of_server.get(&now.server).copied() {
             // A win without a term is a new leadership if another server has won in between.
-            let is_again = is_win && place + 1 < leaderships.len();
-            match (leaderships[place].term, term) {
-                (None, Some(term)) if !is_again => {
-                    leaderships[place].term = Some(term);
-                    self.by_term.entry((None, term)).or_insert(place);
-                    return place;
+            let is_new_win = is_win && index + 1 < leaderships.len();
+            match (leaderships[index].term, term) {
+                (None, Some(term)) if !is_new_win => {
+                    leaderships[index].term = Some(term);
+                    self.by_term.entry((None, term)).or_insert(index);
+                    return index;
                 }
-                (_, None) if !is_again => return place,
-                (Some(known), Some(term)) if known == term => return place,
+                (_, None) if !is_new_win => return index,
+                (Some(known), Some(term)) if known == term => return index,
                 _ => {}
             }
         }
 
-        let is_near = self
+        // The leader's own line replaces what another server has said about it.
+        let claimed = Leadership { term, server: name.into(), record: now.record };
+        let index = match self.matching(leaderships, &claimed, now) {
+            Some(index) if self.is_hearsay[index] => {
+                leaderships[index] =
+                    Leadership { term: term.or(leaderships[index].term), ..claimed };
+                self.is_hearsay[index] = false;
+                index
+            }
+            Some(_) | None => self.add(leaderships, claimed, now, false),
+        };
+        self.of_server.insert(now.server, index);
+        index
+    }
+
+    /// The index of the leadership that a claim may be about: that of its term, or else the last one, if that has
+    /// the same name or was announced just before.
+    fn matching(
+        &self,
+        leaderships: &[Leadership],
+        claimed: &Leadership,
+        now: &Moment,
+    ) -> Option<usize> {
+        if let Some(term) = claimed.term {
+            return self.of_term(term);
+        }
+
+        let last = leaderships.last()?;
+        let is_just_announced = self
             .last
             .is_some_and(|(reporter, time)| reporter != now.server && now.time.0 - time.0 < NEAR);
         let is_same_leader =
-            |known: &Leadership| known.server == name || known.term.is_none() && is_near;
-        let heard = match term {
-            Some(term) => self.of_term(term),
-            None => leaderships
-                .last()
-                .filter(|known| is_same_leader(known))
-                .map(|_| leaderships.len() - 1),
-        };
-
-        let own = Leadership { term, server: name.into(), record: now.record };
-        let place = match heard.filter(|place| self.is_heard[*place]) {
-            Some(place) => {
-                leaderships[place] = Leadership { term: term.or(leaderships[place].term), ..own };
-                self.is_heard[place] = false;
-                place
-            }
-            None => self.add(leaderships, own, now, false),
-        };
-        self.of_server.insert(now.server, place);
-        place
+            last.server == claimed.server || last.term.is_none() && is_just_announced;
+        if is_same_leader { Some(leaderships.len() - 1) } else { None }
     }
 
     /// Notes that a server names its leader, and returns the position of that leadership if it is certain.
@@ -131,20 +142,14 @@ impl Leaders {
         }
 
         // A leader that has its own lines may be known under another name there.
-        if term.is_none()
-            && self
-                .of_server
-                .iter()
-                .any(|(id, position)| *id != now.server && Some(*position) == last)
-        {
+        let is_claimed_by_other =
+            self.of_server.iter().any(|(id, index)| *id != now.server && Some(*index) == last);
+        if term.is_none() && is_claimed_by_other {
             return None;
         }
-        Some(self.add(
-            leaderships,
-            Leadership { term, server: name.into(), record: now.record },
-            now,
-            true,
-        ))
+
+        let named = Leadership { term, server: name.into(), record: now.record };
+        Some(self.add(leaderships, named, now, true))
     }
 
     /// Notes that a server announces a leader, perhaps by a name that no other line uses. Returns the position of
@@ -160,10 +165,13 @@ impl Leaders {
             return None;
         }
 
-        let is_echo = self.last.is_some_and(|(_, time)| now.time.0 < time.0 + NEAR)
-            && leaderships.last().map(|known| &known.server) != previous.as_ref();
-        let is_known = leaderships.last().is_some_and(|known| known.server == name);
-        if !is_echo && !is_known && previous.as_ref().is_some_and(|earlier| earlier != name) {
+        // An announcement just after an election repeats its result, perhaps under another name.
+        let last_leader = leaderships.last().map(|known| known.server.as_str());
+        let follows_election = self.last.is_some_and(|(_, time)| now.time.0 < time.0 + NEAR);
+        let is_echo = follows_election && last_leader != previous.as_deref();
+
+        let has_changed = previous.as_ref().is_some_and(|earlier| earlier != name);
+        if has_changed && !is_echo && last_leader != Some(name) {
             let new = Leadership { term: None, server: name.into(), record: now.record };
             return Some(self.add(leaderships, new, now, true));
         }
@@ -175,8 +183,8 @@ impl Leaders {
     /// The position of the first leadership of a term.
     fn of_term(&self, term: Term) -> Option<usize> {
         // Most terms are new, which needs no search.
-        self.by_term.last_key_value().filter(|((_, last), _)| term <= *last)?;
-        self.by_term.get(&(None, term)).copied()
+        let ((_, highest), _) = self.by_term.last_key_value()?;
+        if term > *highest { None } else { self.by_term.get(&(None, term)).copied() }
     }
 
     fn add(
@@ -184,13 +192,13 @@ impl Leaders {
         leaderships: &mut Vec<Leadership>,
         new: Leadership,
         now: &Moment,
-        is_heard: bool,
+        is_hearsay: bool,
     ) -> usize {
         if let Some(term) = new.term {
             self.by_term.entry((None, term)).or_insert(leaderships.len());
         }
         self.last = Some((now.server, now.time));
-        self.is_heard.push(is_heard);
+        self.is_hearsay.push(is_hearsay);
         leaderships.push(new);
         leaderships.len() - 1
     }

@@ -1,8 +1,9 @@
 //! Parses the log entries that a line lists.
 
-use crate::cluster::entries::{Entries, Place};
+use crate::cluster::entries::{Entries, Place, slice};
 use crate::text::field::Field;
-use crate::text::scan::{Value, elements};
+use crate::text::scan::{Members, Value, elements};
+use crate::text::words::{is_one_of, offset_in};
 use core::ops::Range;
 use raft::{Index, Term};
 
@@ -12,9 +13,10 @@ const MAX_MISSING: u64 = 100_000;
 /// A server's log, and the text that last listed it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownLog {
+    /// The last entry, which identifies the log.
     pub(crate) place: Place,
-    /// The place of the last array in the text, if it was the whole log.
-    whole: Option<Range<u32>>,
+    /// The bytes of the last list in the text, if it was the whole log.
+    last_whole_list: Option<Range<u32>>,
 }
 
 /// An entry as a line writes it.
@@ -26,60 +28,56 @@ struct Element {
 }
 
 impl KnownLog {
-    /// Reads the entries at `range` in the text, the first of which has the index `from`. If the text gives only
-    /// their number, returns that.
-    pub(crate) fn take(
+    /// Updates the log from the list at `range` in the text. `from` is the index of its first entry; without one, the
+    /// list is the whole log.
+    pub(crate) fn read(
         &mut self,
         entries: &mut Entries,
         text: &str,
         range: &Range<u32>,
         from: Option<Index>,
-    ) -> Option<Index> {
-        let slice = |range: &Range<u32>| &text[range.start as usize..range.end as usize];
-        let listed = slice(range);
-        if let Some(count) = Value(listed).number() {
-            return Some(Index(count));
+    ) {
+        let list = slice(text, range);
+        let is_whole_log = from.is_none();
+        let previous_list = self.last_whole_list.take();
+        if is_whole_log {
+            self.last_whole_list = Some(range.clone());
         }
 
         // A program that prints its whole log mostly repeats itself, so only the new suffix is parsed.
-        let same = match &self.whole {
-            Some(previous) if from.is_none() => repeated_prefix(slice(previous), listed),
-            Some(_) | None => None,
-        };
-
-        let (rest, mut log) = match same {
-            Some(before) => (range.start as usize + before.len(), Some(self.place)),
-            None => (range.start as usize + 1, None),
-        };
-        let rest = text[rest..range.end as usize].trim_start_matches([',', ' ']);
-
-        let mut is_first = same.is_none();
-        for value in elements(rest) {
-            let element = Element::of(value, text);
-            // Some keep an empty entry at index 0, so that the first real one has index 1.
-            if core::mem::take(&mut is_first) {
-                if element.term == Term(0) && element.index.unwrap_or(0) == 0 && from.is_none() {
-                    log = Some(Place::EMPTY);
-                    continue;
-                }
-                let first = element.index.or(from.map(|from| from.0)).unwrap_or(1);
-                log = self.before(entries, Index(first));
-            }
-            let Some(here) = log else { break };
-            log = Some(entries.append_or_adopt(here, element.term, element.command, text));
+        if is_whole_log
+            && let Some(previous) = previous_list
+            && let Some(repeated) = repeated_prefix(slice(text, &previous), list)
+        {
+            self.extend(entries, text, parse_elements(&list[repeated.len()..], text));
+            return;
         }
 
-        // An empty log, or nothing from an index on.
-        if is_first {
-            log = self.before(entries, from.unwrap_or(Index(1)));
+        let mut listed = parse_elements(&list["[".len()..], text).peekable();
+        let first = listed.peek();
+        if is_whole_log && first.is_some_and(Element::is_placeholder) {
+            self.place = Place::EMPTY;
+            self.extend(entries, text, listed.skip(1));
+            return;
         }
-        self.place = log.unwrap_or(self.place);
-        self.whole = if from.is_none() { Some(range.clone()) } else { None };
-        None
+
+        // The list is ignored if too many entries before it are unknown.
+        let stated_index = first.and_then(|first| first.index).map(Index);
+        if let Some(prefix) = self.prefix_before(entries, stated_index.or(from).unwrap_or(Index(1)))
+        {
+            self.place = prefix;
+            self.extend(entries, text, listed);
+        }
     }
 
-    /// The log up to the entry before `first`. Unknown entries get term 0.
-    fn before(&self, entries: &mut Entries, first: Index) -> Option<Place> {
+    fn extend(&mut self, entries: &mut Entries, text: &str, listed: impl Iterator<Item = Element>) {
+        for element in listed {
+            self.place = entries.append_or_adopt(self.place, element.term, element.command, text);
+        }
+    }
+
+    /// The log up to the entry before `first`. Unknown entries get term 0; none if there are too many.
+    fn prefix_before(&self, entries: &mut Entries, first: Index) -> Option<Place> {
         let end = Index(first.0.saturating_sub(1));
         let missing = end.0.saturating_sub(entries.last(self.place).0);
         if missing > MAX_MISSING {
@@ -95,35 +93,52 @@ impl KnownLog {
 impl Element {
     /// Reads `{"term":1,"command":"x=1"}`, `[1,"x=1"]` or `1`.
     fn of(value: Value<'_>, text: &str) -> Self {
-        let place = |value: &str| {
-            let from = (value.as_ptr() as usize - text.as_ptr() as usize) as u32;
-            from..from + value.len() as u32
+        if let Some(members) = value.members() {
+            return Self::of_object(members, text);
+        }
+        let Some(mut parts) = value.elements() else {
+            return Self { term: Term(value.number().unwrap_or(0)), ..Self::default() };
         };
 
+        let term = Term(parts.next().and_then(Value::number).unwrap_or(0));
+        let command = parts.next().map(|command| range_in(text, command.text()));
+        Self { index: None, term, command: command.unwrap_or_default() }
+    }
+
+    fn of_object(members: Members<'_>, text: &str) -> Self {
         let mut element = Self::default();
-        if let Some(members) = value.members() {
-            let mut rank = usize::MAX;
-            for (name, value) in members {
-                let is = |known: &str| name.eq_ignore_ascii_case(known);
-                if is("t") || Field::named(name) == Some(Field::Term) {
-                    element.term = Term(value.number().unwrap_or(0));
-                } else if is("index") || is("idx") {
-                    element.index = value.number();
-                } else if let Some(place_of_name) = COMMANDS.iter().position(|known| is(known))
-                    && place_of_name < rank
-                {
-                    rank = place_of_name;
-                    element.command = place(value.text());
-                }
+        let mut best_rank = usize::MAX;
+        for (name, value) in members {
+            if name.eq_ignore_ascii_case("t") || Field::named(name) == Some(Field::Term) {
+                element.term = Term(value.number().unwrap_or(0));
+            } else if is_one_of(name, &["index", "idx"]) {
+                element.index = value.number();
+            } else if let Some(rank) =
+                COMMANDS.iter().position(|known| name.eq_ignore_ascii_case(known))
+                && rank < best_rank
+            {
+                best_rank = rank;
+                element.command = range_in(text, value.text());
             }
-        } else if let Some(mut parts) = value.elements() {
-            element.term = Term(parts.next().and_then(Value::number).unwrap_or(0));
-            element.command = parts.next().map(|command| place(command.text())).unwrap_or_default();
-        } else {
-            element.term = Term(value.number().unwrap_or(0));
         }
         element
     }
+
+    /// True for the empty entry that some programs keep at index 0, so that the first real one has index 1.
+    fn is_placeholder(&self) -> bool {
+        self.term == Term(0) && self.index.unwrap_or(0) == 0
+    }
+}
+
+/// The entries in the rest of a list, which is a slice of `text`.
+fn parse_elements(rest: &str, text: &str) -> impl Iterator<Item = Element> {
+    elements(rest).map(move |value| Element::of(value, text))
+}
+
+/// The bytes that `part` takes in `text`.
+fn range_in(text: &str, part: &str) -> Range<u32> {
+    let start = offset_in(text, part) as u32;
+    start..start + part.len() as u32
 }
 
 /// The names of an entry's command; earlier ones count more.

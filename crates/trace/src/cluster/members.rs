@@ -4,7 +4,7 @@
 //! without a name. Files that each start at the first terms with several of the same servers are
 //! separate clusters.
 
-use crate::cluster::event::Event;
+use crate::cluster::event::{Event, has_several_streams};
 use crate::format::symptom::Symptom;
 use crate::line::Reader;
 use crate::line::names::{Slot, numbered};
@@ -19,14 +19,14 @@ use sim::{RoleKind, Sorted};
 /// A product prints many sentences about leases, peers and old states. Only its known lines count.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Products {
-    /// By the place of a stream's name or a server's name: true if a line of a product states its role.
+    /// By the slot of a stream's name or a server's name: true if a line of a product states its role.
     has_role: Vec<bool>,
 }
 
 impl Products {
     /// Notes a report. True if it identifies a product in a new file or on a new server.
     pub(crate) fn note(&mut self, reader: &Reader, report: &Report) -> bool {
-        if report.origin != Origin::Product || report.standing.is_none() {
+        if report.origin != Origin::Product || report.role.is_none() {
             return false;
         }
 
@@ -34,7 +34,7 @@ impl Products {
         let names = [Some(reader.parts.stream(report.source)), report.server].into_iter().flatten();
         let mut is_new = false;
         for name in names {
-            is_new |= !core::mem::replace(&mut self.has_role[name.place()], true);
+            is_new |= !core::mem::replace(&mut self.has_role[name.index()], true);
         }
         is_new
     }
@@ -45,13 +45,17 @@ impl Products {
             return true;
         }
 
-        let has = |name: Slot| self.has_role.get(name.place()).is_some_and(|has_role| *has_role);
-        let is_known = report.server.is_some_and(has);
-        let is_elsewhere = !has(reader.parts.stream(report.source));
+        let is_known = report.server.is_some_and(|server| self.contains(server));
+        let is_elsewhere = !self.contains(reader.parts.stream(report.source));
         if report.origin == Origin::Record {
             return is_known || is_elsewhere || states_role(report);
         }
         report.own_term().is_some() && (is_known && report.basis == Basis::Event || is_elsewhere)
+    }
+
+    /// True if a product was recognized in the file or on the server of this name.
+    fn contains(&self, name: Slot) -> bool {
+        self.has_role.get(name.index()) == Some(&true)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -71,7 +75,7 @@ pub(crate) struct Members {
 }
 
 fn states_role(report: &Report) -> bool {
-    report.standing.is_some() && report.term.term().is_some()
+    report.role.is_some() && report.term.term().is_some()
 }
 
 /// True if the report counts even without a group, in a log that has groups.
@@ -84,7 +88,7 @@ pub(crate) fn counts_without_group(report: &Report) -> bool {
 
 /// True if a server that has just been created could print this line.
 fn is_initial_state(report: &Report) -> bool {
-    report.standing != Some(RoleKind::Leader) && report.own_term().is_none_or(|term| term.0 == 0)
+    report.role != Some(RoleKind::Leader) && report.own_term().is_none_or(|term| term.0 == 0)
 }
 
 /// Groups events into clusters. With `is_one_run`, no file counts as a run of its own.
@@ -92,14 +96,7 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
     let mut parts = reader.parts.clone();
     let cluster_of = parts.assign(&reader.reports);
     let clusters = parts.clusters();
-    let mut events_by_cluster: Vec<Vec<Event>> = alloc::vec![Vec::new(); clusters.len()];
-    if let [only] = events_by_cluster.as_mut_slice() {
-        *only = events;
-    } else {
-        for event in events {
-            events_by_cluster[cluster_of[event.place as usize] as usize].push(event);
-        }
-    }
+    let events_by_cluster = distribute(events, &cluster_of, clusters.len());
 
     let mut used = Vec::new();
     for (cluster, events) in clusters.iter().zip(&events_by_cluster) {
@@ -114,7 +111,7 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
 
     let mut members = Vec::new();
     for (number, (cluster, events)) in (0..).zip(clusters.iter().zip(events_by_cluster)) {
-        let mut reports = events.iter().map(|event| &reader.reports[event.place as usize]);
+        let mut reports = events.iter().map(|event| event.report(&reader.reports));
 
         // Servers that are created before the heading of their test print their initial state.
         let is_preamble = has_tests && cluster.test == 0 && parts.name(*cluster).is_none();
@@ -130,9 +127,10 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
 
         let name = parts.name(*cluster).map(|name| reader.names.get(name).into());
         let follows_test = first_test != Some(cluster.test);
-        let mut split = if cluster.group.is_none() { by_kind(reader, &events) } else { None };
+        let mut split =
+            if cluster.group.is_none() { split_by_container(reader, &events) } else { None };
         if split.is_none() && !is_one_run {
-            split = by_file(reader, &events);
+            split = split_by_file(reader, &events);
         }
 
         let Some(split) = split else {
@@ -150,6 +148,19 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
     members
 }
 
+/// The events of each cluster. `cluster_of` has the cluster of each report.
+fn distribute(events: Vec<Event>, cluster_of: &[u32], cluster_count: usize) -> Vec<Vec<Event>> {
+    if cluster_count == 1 {
+        return Vec::from([events]);
+    }
+
+    let mut by_cluster = alloc::vec![Vec::new(); cluster_count];
+    for event in events {
+        by_cluster[cluster_of[event.report_index as usize] as usize].push(event);
+    }
+    by_cluster
+}
+
 /// The events of one cluster number, split into several clusters with their names.
 type Split<'a> = Option<Vec<(&'a str, Vec<Event>)>>;
 
@@ -158,11 +169,12 @@ const MAX_PAIRS: usize = 200;
 
 /// Splits by the kind of container, where several have servers of the same name: `zero1` and `alpha1` each
 /// run a server 1, of two clusters.
-fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
+fn split_by_container<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
     let placements = placements(reader, events);
     let has_namesakes = placements.iter().any(|&(server, container)| {
         placements.iter().any(|&(other, other_container)| {
-            other == server && kind(reader, other_container) != kind(reader, container)
+            other == server
+                && container_kind(reader, other_container) != container_kind(reader, container)
         })
     });
     if !has_namesakes {
@@ -171,14 +183,14 @@ fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
 
     let mut split: Vec<(&str, Vec<Event>)> = Vec::new();
     for (_, container) in placements {
-        let name = kind(reader, container);
+        let name = container_kind(reader, container);
         if split.iter().any(|(known, _)| *known == name) {
             continue;
         }
 
         let own_events = events.iter().filter(|event| {
-            let writer = reader.reports[event.place as usize].writer;
-            writer.is_none_or(|writer| kind(reader, writer) == name)
+            let writer = event.report(&reader.reports).writer;
+            writer.is_none_or(|writer| container_kind(reader, writer) == name)
         });
         split.push((name, own_events.copied().collect()));
     }
@@ -186,7 +198,7 @@ fn by_kind<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
 }
 
 /// The name of a container without its number: `zero` for `zero-1`.
-fn kind(reader: &Reader, container: Slot) -> &str {
+fn container_kind(reader: &Reader, container: Slot) -> &str {
     let (stem, _) = numbered(reader.names.get(container));
     stem.trim_end_matches(['-', '_'])
 }
@@ -195,8 +207,8 @@ fn kind(reader: &Reader, container: Slot) -> &str {
 fn placements(reader: &Reader, events: &[Event]) -> Vec<(Slot, Slot)> {
     let mut placements = Vec::new();
     for event in events {
-        let report = &reader.reports[event.place as usize];
-        let has_state = report.standing.is_some() || report.term.term().is_some();
+        let report = event.report(&reader.reports);
+        let has_state = report.role.is_some() || report.term.term().is_some();
         if report.basis != Basis::Event || report.is_word || !has_state {
             continue;
         }
@@ -212,40 +224,55 @@ fn placements(reader: &Reader, events: &[Event]) -> Vec<(Slot, Slot)> {
 
 /// Splits by file, where each file is a whole run: it starts at the first term, and has the same several
 /// servers as the others.
-fn by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
-    let report = |event: &Event| &reader.reports[event.place as usize];
-    let stream = |event: &Event| reader.parts.stream(report(event).source);
-    let first = stream(events.first()?);
-    if events.iter().all(|event| stream(event) == first) {
+fn split_by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
+    if !has_several_streams(events, reader) {
         return None;
     }
 
-    let mut files: Sorted<Slot, (Term, Vec<Slot>)> = Sorted::new();
-    for event in events {
-        let line = report(event);
-        let acts = matches!(line.basis, Basis::Event | Basis::State) && line.standing.is_some();
-        if let Some((server, term)) = line.server.zip(line.own_term())
-            && acts
-            && !line.is_word
-        {
-            let (_, servers) = files.entry(stream(event), || (term, Vec::new()));
-            if servers.len() < MAX_PAIRS && !servers.contains(&server) {
-                servers.push(server);
-            }
-        }
-    }
-
-    let (_, model) = files.values().next()?;
-    let is_run = |(term, servers): &(Term, Vec<Slot>)| {
-        term.0 <= 2 && servers.len() > 1 && servers.iter().any(|server| model.contains(server))
-    };
-    if files.values().count() < 2 || !files.values().all(is_run) {
+    let files = file_summaries(reader, events);
+    let first_file = files.values().next()?;
+    if files.values().count() < 2 || !files.values().all(|file| file.is_run_like(first_file)) {
         return None;
     }
 
     let mut split: Sorted<Slot, Vec<Event>> = Sorted::new();
     for event in events {
-        split.entry(stream(event), Vec::new).push(*event);
+        split.entry(event.stream(reader), Vec::new).push(*event);
     }
     Some(split.iter().map(|(name, events)| (reader.names.get(*name), events.clone())).collect())
+}
+
+/// The first term in a file, and the servers whose roles it states.
+#[derive(Clone)]
+struct FileSummary {
+    first_term: Term,
+    servers: Vec<Slot>,
+}
+
+impl FileSummary {
+    /// True if the file may hold a whole run of the cluster that `other` is about.
+    fn is_run_like(&self, other: &Self) -> bool {
+        let shares_server = self.servers.iter().any(|server| other.servers.contains(server));
+        self.first_term <= Term(2) && self.servers.len() > 1 && shares_server
+    }
+}
+
+fn file_summaries(reader: &Reader, events: &[Event]) -> Sorted<Slot, FileSummary> {
+    let mut files = Sorted::new();
+    for event in events {
+        let report = event.report(&reader.reports);
+        let has_own_role =
+            matches!(report.basis, Basis::Event | Basis::State) && report.role.is_some();
+        if !has_own_role || report.is_word {
+            continue;
+        }
+        let (Some(server), Some(term)) = (report.server, report.own_term()) else { continue };
+
+        let file = files
+            .entry(event.stream(reader), || FileSummary { first_term: term, servers: Vec::new() });
+        if file.servers.len() < MAX_PAIRS && !file.servers.contains(&server) {
+            file.servers.push(server);
+        }
+    }
+    files
 }

@@ -86,7 +86,7 @@ fn shows_election(leader: Option<Current>, report: &Report) -> bool {
     }
 
     let order = compare_term(leader, report);
-    match report.standing {
+    match report.role {
         Some(RoleKind::PreCandidate) => order.is_none_or(Ordering::is_ge),
         Some(RoleKind::Candidate) => order.is_none_or(Ordering::is_gt),
         // The term is the one before or after the start of the election, and both are past the leader's.

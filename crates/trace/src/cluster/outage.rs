@@ -161,14 +161,18 @@ pub(super) const LONGEST_TIMEOUT: u64 = 20_000_000;
 /// The time without a line after which a period is not taken to have continued.
 const LONG_SILENCE: u64 = 600_000_000;
 
+/// The last period, if it has not ended.
 fn open(outages: &mut [Outage]) -> Option<&mut Outage> {
     outages.last_mut().filter(|outage| outage.end.is_none())
 }
 
 /// Adds a slow operation to the ended periods during which it ran. A server logs it only once it has completed.
 pub(super) fn add_late_symptom(outages: &mut [Outage], statement: &Statement<'_>, took: Span) {
-    let ended = outages.iter_mut().rev().filter_map(|outage| Some((outage.end?.0.time, outage)));
-    for (_, outage) in ended.take_while(|(end, _)| *end + took > statement.quote.time) {
+    for outage in outages.iter_mut().rev() {
+        let Some((end, _)) = outage.end else { continue };
+        if end.time + took <= statement.quote.time {
+            break;
+        }
         statement.add_to(&mut outage.findings, Scope::Period);
     }
 }
@@ -201,50 +205,82 @@ impl Outages {
     }
 
     /// Notes a line that names a leader. `reporter` is its server.
-    pub(crate) fn elect(
+    pub(crate) fn note_leader(
         &mut self,
         outages: &mut Vec<Outage>,
         new: Current,
         (reporter, quote): (NodeId, Quote),
     ) {
-        let old = self.leader.filter(|old| old.place != new.place);
-        if old.and_then(|old| old.term).zip(new.term).is_some_and(|(old, new)| new < old) {
+        let is_same = self.leader.is_some_and(|old| old.leadership == new.leadership);
+
+        // A late line about an earlier term changes nothing.
+        if !is_same
+            && let Some(old_term) = self.leader.and_then(|old| old.term)
+            && new.term.is_some_and(|term| term < old_term)
+        {
             return;
         }
 
-        let same = if old.is_none() { self.leader } else { None };
-        // A follower may know its leader by another name, such as its address.
-        let known =
-            if new.server != Some(reporter) { same.and_then(|leader| leader.server) } else { None };
-        self.leader = Some(Current { server: known.or(new.server), ..new });
-        let is_same = same.is_some();
+        // A follower may know its leader by another name, such as its address, so only the leader's own line
+        // replaces a known server.
+        let server = match self.leader {
+            Some(old) if is_same && new.server != Some(reporter) => old.server.or(new.server),
+            Some(_) | None => new.server,
+        };
+        self.leader = Some(Current { server, ..new });
 
+        if is_same {
+            self.note_same_leader(outages, new, reporter, quote);
+        } else {
+            self.note_new_leader(outages, new, quote);
+        }
+    }
+
+    /// Ends the open period at a line that names a new leader.
+    fn note_new_leader(&mut self, outages: &mut Vec<Outage>, leader: Current, quote: Quote) {
         // A line that tells of a new term and names its leader shows no time without one.
-        if let Some(empty) =
-            outages.pop_if(|outage| !is_same && outage.end.is_none() && outage.start == quote)
+        if let Some(empty) = outages.pop_if(|outage| outage.end.is_none() && outage.start == quote)
         {
             self.recent = empty.findings;
         }
 
-        if let Some(open) = open(outages) {
-            // A follower that has not noticed anything yet still names the old leader.
-            let returns = open.server == reporter
-                && matches!(open.opening, Opening::TimedOut | Opening::Election);
-            if !is_same || returns && new.term.is_none_or(|term| self.highest_term <= term) {
-                open.end = Some((quote, new.place));
-                open.is_partial = open.is_partial || is_same;
-                self.recent =
-                    open.findings.iter().filter(|finding| finding.is_failure()).cloned().collect();
-            } else if new.term.is_none() && open.start.time.0 + OUTLIVES <= quote.time.0 {
-                open.leader_seen_at = Some(quote.time);
-            }
-        } else if !is_same {
-            let stops = |finding: &Finding| {
-                finding.symptom == Symptom::Stop && finding.server == new.server
-            };
-            self.recent
-                .retain(|finding| finding.is_failure() || stops(finding) && !finding.is_over);
+        match open(outages) {
+            Some(open) => self.end(open, leader, quote),
+            None => self.recent.retain(|finding| {
+                let is_leaders_stop =
+                    finding.symptom == Symptom::Stop && finding.server == leader.server;
+                finding.is_failure() || is_leaders_stop && !finding.is_over
+            }),
         }
+    }
+
+    /// Updates the open period at a line that names the previous leader again.
+    fn note_same_leader(
+        &mut self,
+        outages: &mut [Outage],
+        leader: Current,
+        reporter: NodeId,
+        quote: Quote,
+    ) {
+        let Some(open) = open(outages) else { return };
+
+        // A follower that has not noticed anything yet still names the old leader, so only the server that missed
+        // it can end the period.
+        let had_missed_leader = open.server == reporter
+            && matches!(open.opening, Opening::TimedOut | Opening::Election);
+        if had_missed_leader && leader.term.is_none_or(|term| term >= self.highest_term) {
+            open.is_partial = true;
+            self.end(open, leader, quote);
+        } else if leader.term.is_none() && quote.time.0 >= open.start.time.0 + OUTLIVES {
+            open.leader_seen_at = Some(quote.time);
+        }
+    }
+
+    /// Ends a period. Its unreachable peers still count for the next one.
+    fn end(&mut self, open: &mut Outage, leader: Current, quote: Quote) {
+        open.end = Some((quote, leader.leadership));
+        self.recent =
+            open.findings.iter().filter(|finding| finding.is_failure()).cloned().collect();
     }
 
     /// Notes the new state of a server. `peer` is the server that its symptom names.
@@ -333,12 +369,12 @@ impl Outages {
         let is_still_named = open.leader_seen_at.is_some();
         let is_in_later_term = leader.term.is_some() && report.own_term() > leader.term;
         let gives_up = now.server == open.server
-            && report.standing == Some(RoleKind::Follower)
+            && report.role == Some(RoleKind::Follower)
             && !is_in_later_term
             && !open.has_majority_campaigned;
         if gives_up && (is_still_named || leader.term.is_none()) {
             open.is_partial |= is_still_named;
-            open.end = Some((quote, leader.place));
+            open.end = Some((quote, leader.leadership));
         }
     }
 
@@ -349,25 +385,24 @@ impl Outages {
         report: &Report,
         (old, now): (&State, &Moment),
     ) {
-        let is_election = self.elections.starts(report, (old, now));
-        if let Some(open) = open(outages) {
-            let has_unlisted_leader = self.leader.is_none_or(|leader| leader.server.is_none());
-            open.count_candidate(now, self.servers + usize::from(has_unlisted_leader));
+        let starts_election = self.elections.starts(report, (old, now));
+        let Some(open) = open(outages) else { return };
 
-            open.elections += u32::from(is_election);
-            open.last_election = is_election.then_some(now.time).or(open.last_election);
-            if is_campaigning(now.state.standing)
-                || now.starts
-                || report.symptom == Some(Symptom::Stop)
-            {
-                open.disturbed_at = now.time;
-            }
-            let is_new_term = Term(0) < old.term && old.term < now.state.term;
-            if now.state.standing == RoleKind::Follower
-                && (is_new_term || is_campaigning(old.standing))
-            {
-                open.followed_at = Some(now.time);
-            }
+        let has_unlisted_leader = self.leader.is_none_or(|leader| leader.server.is_none());
+        open.count_candidate(now, self.servers + usize::from(has_unlisted_leader));
+        if starts_election {
+            open.elections += 1;
+            open.last_election = Some(now.time);
+        }
+
+        let role = now.state.standing;
+        if is_campaigning(role) || now.starts || report.symptom == Some(Symptom::Stop) {
+            open.disturbed_at = now.time;
+        }
+
+        let is_new_term = old.term > Term(0) && now.state.term > old.term;
+        if role == RoleKind::Follower && (is_new_term || is_campaigning(old.standing)) {
+            open.followed_at = Some(now.time);
         }
     }
 
@@ -391,7 +426,7 @@ impl Outages {
             shown_by: quote,
             server: now.server,
             opening,
-            previous: self.leader.map(|leader| leader.place),
+            previous: self.leader.map(|leader| leader.leadership),
             end: None,
             is_partial: false,
             has_gap: false,
@@ -420,7 +455,7 @@ impl Outages {
             // So do the refusals of its last requests.
             is_old && last_end.is_some_and(|end| time.0 <= end.0 + OUTLIVES)
         } else if symptom == Symptom::Slow {
-            // A follower's delay that is over cannot have cost the leader its office.
+            // A follower's delay that is over cannot have deposed the leader.
             let leader = self.leader.and_then(|leader| leader.server);
             is_old && leader.zip(finding.server).is_some_and(|(leader, server)| leader != server)
         } else {

@@ -150,7 +150,7 @@ pub(crate) struct Sources {
     /// The term in which the server is a candidate.
     candidacy: Option<(Term, Support)>,
     /// The term of the last line that states only a term. Any later role but candidate clears it.
-    alone: Option<(Term, Support)>,
+    bare_term: Option<(Term, Support)>,
     /// True if a line has stated that the server starts.
     reports_starts: bool,
     /// True if a line of the server has the field `start`.
@@ -164,47 +164,53 @@ impl Sources {
     /// Returns the term in which the server leads, if the line says that it does. Without a term in the line,
     /// it is the term in which the server was a candidate just before.
     pub(crate) fn leads_in(&mut self, report: &Report, record: u64) -> Option<(Term, Support)> {
-        let term = report.term.term().filter(|term| Term(0) < *term);
+        let term = report.term.term().filter(|term| *term > Term(0));
         let here = Support::certain(record);
         // Only a product is known to print a line for every election.
-        let before = here.assuming(report.origin != Origin::Product, Assumption::Unchanged);
+        let until_win = here.assuming(report.origin != Origin::Product, Assumption::Unchanged);
 
-        match (report.basis, report.standing) {
+        match (report.basis, report.role) {
             (Basis::Mention, _) => return None,
             (Basis::Begins, _) => {
                 // A program that prints its old term here printed it before.
-                let is_new = term.filter(|term| self.greatest < *term);
+                let new_term = term.filter(|term| *term > self.greatest);
                 self.candidacy =
-                    is_new.map(|term| (term, here.assuming(true, Assumption::OwnTerm)));
+                    new_term.map(|term| (term, here.assuming(true, Assumption::OwnTerm)));
                 return None;
             }
-            (Basis::Asks, _) => self.candidacy = term.map(|term| (term, before)),
+            (Basis::Asks, _) => self.candidacy = term.map(|term| (term, until_win)),
             // `bump term to 3`, `enter candidate state`, `enter leader state`.
             (_, Some(RoleKind::Candidate)) => {
-                self.candidacy = term.map(|term| (term, before)).or(self.alone)
+                self.candidacy = term.map(|term| (term, until_win)).or(self.bare_term)
             }
-            (_, Some(RoleKind::Leader)) => self.candidacy = self.candidacy.or(self.alone),
+            (_, Some(RoleKind::Leader)) => self.candidacy = self.candidacy.or(self.bare_term),
             (_, Some(_)) => self.candidacy = None,
             (_, None) => {}
         }
 
-        let says_more =
-            report.standing.is_some() || report.vote.is_some() || report.leader.is_some();
-        let continues = matches!(report.standing, None | Some(RoleKind::Candidate));
-        let alone = term.map(|term| (term, here.assuming(true, Assumption::Unchanged)));
-        let is_alone = !says_more && report.basis == Basis::Event;
-        if is_alone {
-            self.alone = alone.or(self.alone);
-        } else if !continues {
-            self.alone = None;
-        }
-
+        self.note_bare_term(report, term, here);
         self.greatest = self.greatest.max(term.unwrap_or_default());
-        if report.standing != Some(RoleKind::Leader) {
+
+        if report.role != Some(RoleKind::Leader) {
             return None;
         }
         let candidacy = self.candidacy.take();
         term.map(|term| (term, here)).or(candidacy)
+    }
+
+    /// Remembers the term of a line that states nothing else, until the server takes another role than candidate.
+    fn note_bare_term(&mut self, report: &Report, term: Option<Term>, here: Support) {
+        if report.role.is_some_and(|role| role != RoleKind::Candidate) {
+            self.bare_term = None;
+        }
+
+        let says_more = report.role.is_some() || report.vote.is_some() || report.leader.is_some();
+        if !says_more
+            && report.basis == Basis::Event
+            && let Some(term) = term
+        {
+            self.bare_term = Some((term, here.assuming(true, Assumption::Unchanged)));
+        }
     }
 
     /// Returns what the line proves, and notes the values that it states.
@@ -233,7 +239,7 @@ impl Sources {
         }
 
         let mut proof = Proof::default();
-        let term = self.take_term(report, now, here, is_complete);
+        let term = self.replace_term(report, now, here, is_complete);
         if !event.is_set_back {
             proof.term = term;
         }
@@ -274,18 +280,18 @@ impl Sources {
             return;
         }
 
-        for (place, number) in [line.report.commit, line.report.applied].into_iter().enumerate() {
+        for (kind, number) in [line.report.commit, line.report.applied].into_iter().enumerate() {
             if number.index().is_none() {
                 continue;
             }
-            if let Some(earlier) = self.indexes[place]
+            if let Some(earlier) = self.indexes[kind]
                 && line.follows(&earlier)
             {
                 let is_uncertain = self.may_have_restarted(&earlier, line);
-                proof.indexes[place] =
+                proof.indexes[kind] =
                     Some(earlier.support.assuming(is_uncertain, Assumption::NoRestart));
             }
-            self.indexes[place] = if line.now.starts { None } else { Some(line.here) };
+            self.indexes[kind] = if line.now.starts { None } else { Some(line.here) };
         }
     }
 
@@ -330,7 +336,7 @@ impl Sources {
     }
 
     /// Notes the term of a line, and returns the one before it.
-    fn take_term(
+    fn replace_term(
         &mut self,
         report: &Report,
         now: &Moment,
@@ -358,18 +364,21 @@ impl Sources {
             // A product that becomes a follower of term 0 has read its disk, and found nothing.
             let is_wiped = report.origin == Origin::Product
                 && report.basis == Basis::Event
-                && report.standing == Some(RoleKind::Follower)
+                && report.role == Some(RoleKind::Follower)
                 && before.index < here.index;
             return if is_wiped { Some((before.term, before.support)) } else { None };
         }
 
-        let is_role = report.standing.is_some() && report.basis != Basis::Description;
+        let is_role = report.role.is_some() && report.basis != Basis::Description;
         let is_own = is_role || report.basis == Basis::State || report.origin != Origin::General;
         let support = here.support.assuming(!is_own, Assumption::OwnTerm);
         let here = Source { support, term, ..here };
+
         self.led = if here.leads { Some(here) } else { self.led.filter(|led| led.term <= term) };
         let before = self.term.replace(here)?;
-        (before.index < here.index)
-            .then(|| (before.term, before.support.assuming(!is_own, Assumption::OwnTerm)))
+        if before.index >= here.index {
+            return None;
+        }
+        Some((before.term, before.support.assuming(!is_own, Assumption::OwnTerm)))
     }
 }

@@ -32,6 +32,7 @@ pub(crate) fn first_term(report: &Report) -> Term {
 /// The terms of the current run.
 #[derive(Default)]
 struct Run {
+    /// The last term of each server.
     last: Sorted<Slot, Term>,
     highest_term: Term,
     /// The first leaders.
@@ -53,10 +54,13 @@ enum Restart {
 
 impl Restart {
     fn of(report: &Report) -> Option<Self> {
-        let is_stated = report.starts || report.symptom == Some(Symptom::Start);
-        let is_possible =
-            report.standing == Some(RoleKind::Follower) && report.own_term().is_none();
-        if is_stated { Some(Self::Stated) } else { is_possible.then_some(Self::Possible) }
+        if report.starts || report.symptom == Some(Symptom::Start) {
+            Some(Self::Stated)
+        } else if report.role == Some(RoleKind::Follower) && report.own_term().is_none() {
+            Some(Self::Possible)
+        } else {
+            None
+        }
     }
 
     /// Notes the evidence in a line of this server.
@@ -83,54 +87,64 @@ struct Future {
     restarts: Sorted<Slot, Restart>,
 }
 
-/// Marks the weak boundaries, and returns the position at which each run after the first starts.
+/// The meaning of a line at which the terms seem to start again.
+enum Verdict {
+    /// A new run starts.
+    Boundary,
+    /// The evidence does not suffice to split the log, but a violation across this line is only a warning.
+    Doubtful,
+    Continuation,
+}
+
+/// A line with one of the first terms, which the run has already passed.
+#[derive(Clone, Copy)]
+struct Relapse {
+    term: Term,
+    /// True if the term is below the run's, and below the server's own if that has one.
+    is_lower: bool,
+    /// True if a truncation or a deletion precedes the line.
+    is_reset: bool,
+}
+
+/// Marks the weak boundaries, and returns the index at which each run after the first starts.
 pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize> {
     let mut run = Run::default();
     let mut starts = Vec::new();
+    // The budget keeps the cost of looking ahead linear.
     let mut budget = LOOKAHEAD + 8 * events.len();
-    for place in 0..events.len() {
-        let report = &reports[events[place].place as usize];
+
+    for index in 0..events.len() {
+        let report = events[index].report(reports);
         run.is_reset |= report.follows_reset || report.symptom == Some(Symptom::Deleted);
-        let Some(server) = events[place].server else { continue };
-        if Term(0) < run.highest_term {
+        let Some(server) = events[index].server else { continue };
+        if run.highest_term > Term(0) {
             Restart::note(&mut run.restarts, server, report);
         }
         let Some(term) = report.own_term() else { continue };
 
-        let is_reset = core::mem::take(&mut run.is_reset);
-        // A server that lags behind the others may raise its own term to one that they have passed.
-        let is_lower =
-            term < run.highest_term && run.last.get(&server).is_none_or(|last| term < *last);
-        let follows_restart = run.restarts.values().next().is_some() && is_election(report);
-        if term <= first_term(report)
-            && Term(0) < run.highest_term
-            && (is_lower || is_reset || follows_restart)
+        let end = events.len().min(index + LOOKAHEAD.min(budget));
+        if let Some(relapse) = run.relapse(server, term, report)
+            && let Some(future) = run.future(&events[index..end], reports, &mut budget)
         {
-            let ahead = &events[place..events.len().min(place + LOOKAHEAD.min(budget))];
-            if let Some(future) = run.future(ahead, reports, &mut budget) {
-                let start = start_of(events, place, reports)
-                    .max(starts.last().map_or(1, |start| start + 1));
-                let pause = events[start].time - events[start - 1].time;
-                let servers = run.last.values().count();
-                let stated = run.restarted(&future, Restart::Stated);
-                let is_rerun = future.leads_again && stated == servers;
-                if is_rerun || (is_lower || is_reset) && run.ends(&future, term, pause, is_reset) {
+            let earliest_start = starts.last().map_or(1, |start| start + 1);
+            let start = start_of_run(events, index, reports).max(earliest_start);
+            match run.judge(relapse, &future, pause_before(events, start)) {
+                Verdict::Boundary => {
                     starts.push(start);
                     run = Run::default();
-                } else if stated >= 2 && servers < 2 * stated
-                    || pause >= PAUSE && run.restarted(&future, Restart::Possible) == servers
-                {
-                    events[place].is_boundary = true;
-                } else if is_lower || is_reset {
-                    // One server that goes back at once, without starting an election, is a fault.
-                    let is_fault = term != Term(0) && pause < PAUSE && !future.leads_again;
-                    events[place].is_boundary = !is_fault;
                 }
+                Verdict::Doubtful => events[index].is_boundary = true,
+                Verdict::Continuation => {}
             }
         }
         run.note(server, term, report);
     }
     starts
+}
+
+/// The microseconds between an event and the previous one.
+const fn pause_before(events: &[Event], index: usize) -> i64 {
+    events[index].time - events[index - 1].time
 }
 
 /// Marks a run's first election as a weak boundary if its winner takes part in it again, after a pause or a fall of its
@@ -139,15 +153,15 @@ pub(crate) fn mark_repeated_election(events: &mut [Event], reports: &[Report]) {
     let (events, _) = events.split_at_mut(events.len().min(LOOKAHEAD));
 
     let wins = events.iter().filter(|event| {
-        let report = &reports[event.place as usize];
-        is_first_election(report) && report.standing == Some(RoleKind::Leader)
+        let report = event.report(reports);
+        is_first_election(report) && report.role == Some(RoleKind::Leader)
     });
     if !wins.take(MAX_LEADERS).any(|win| is_contested_again(win, events, reports)) {
         return;
     }
 
     for event in events {
-        event.is_boundary |= is_first_election(&reports[event.place as usize]);
+        event.is_boundary |= is_first_election(event.report(reports));
     }
 }
 
@@ -158,20 +172,20 @@ fn is_first_election(report: &Report) -> bool {
 
 /// True if the winner later votes or campaigns in the term that it has won, before it reports a restart.
 fn is_contested_again(win: &Event, events: &[Event], reports: &[Report]) -> bool {
-    let won_term = reports[win.place as usize].own_term();
+    let won_term = win.report(reports).own_term();
 
     for event in events {
         if event.server != win.server || event.index <= win.index {
             continue;
         }
-        let report = &reports[event.place as usize];
+        let report = event.report(reports);
         if Restart::of(report) == Some(Restart::Stated) {
             return false;
         }
 
         let is_after_break = event.is_set_back || !(0..PAUSE).contains(&(event.time - win.time));
         let takes_part = is_election(report)
-            && report.standing != Some(RoleKind::Leader)
+            && report.role != Some(RoleKind::Leader)
             && report.basis == Basis::Event;
         if is_after_break && takes_part && report.own_term() == won_term {
             return true;
@@ -182,52 +196,106 @@ fn is_contested_again(win: &Event, events: &[Event], reports: &[Report]) -> bool
 
 /// True if the line is about a candidacy, a vote or a victory.
 pub(crate) fn is_election(report: &Report) -> bool {
-    let campaigns = matches!(report.standing, Some(RoleKind::Candidate | RoleKind::Leader));
+    let campaigns = matches!(report.role, Some(RoleKind::Candidate | RoleKind::Leader));
     report.basis == Basis::Asks
         || report.basis == Basis::Event && (campaigns || report.vote.flatten().is_some())
 }
 
-/// Returns the first event of a run whose first term is at `place`. Among the preceding events without a term, it is
-/// the first of the servers' last starts, or else the one after the longest pause.
-fn start_of(events: &[Event], place: usize, reports: &[Report]) -> usize {
-    let has_no_term = |at: &usize| reports[events[*at].place as usize].own_term().is_none();
-    let first =
-        (place.saturating_sub(LOOKAHEAD / 10).max(1)..place).rev().take_while(has_no_term).last();
-    let range = first.unwrap_or(place)..=place;
+/// Returns the first event of a run whose first term is at this index. Among the preceding events without a term, it
+/// is the first of the servers' last starts, or else the one after the longest pause.
+fn start_of_run(events: &[Event], first_with_term: usize, reports: &[Report]) -> usize {
+    let limit = first_with_term.saturating_sub(LOOKAHEAD / 10).max(1);
+    let mut first = first_with_term;
+    while first > limit && events[first - 1].report(reports).own_term().is_none() {
+        first -= 1;
+    }
 
-    let mut seen = Sorted::default();
-    let is_start =
-        |at: &usize| Restart::of(&reports[events[*at].place as usize]) == Some(Restart::Stated);
-    let starts = range.clone().rev().filter(is_start);
-    let start = starts.take_while(|at| seen.insert(events[*at].server, ()).is_none()).last();
-    let paused = range.max_by_key(|at| events[*at].time - events[at - 1].time);
-    start.into_iter().chain(paused).min().unwrap_or(place)
+    let candidates = first..=first_with_term;
+    let after_pause = candidates.clone().max_by_key(|index| pause_before(events, *index));
+    let mut start = after_pause.unwrap_or(first_with_term);
+
+    // A server's second start from the end belongs to an earlier run.
+    let mut started = Sorted::new();
+    for index in candidates.rev() {
+        if Restart::of(events[index].report(reports)) != Some(Restart::Stated) {
+            continue;
+        }
+        if started.insert(events[index].server, ()).is_some() {
+            break;
+        }
+        start = start.min(index);
+    }
+    start
 }
 
 impl Run {
     fn note(&mut self, server: Slot, term: Term, report: &Report) {
         // Term 0 may be printed before the disk is read.
         let last = self.last.entry(server, || term);
-        *last = if term == Term(0) { *last } else { term };
-        self.highest_term = self.highest_term.max(term);
-        if Term(0) < term && Restart::of(report).is_none() {
-            self.restarts.remove(&server);
+        if term > Term(0) {
+            *last = term;
+            if Restart::of(report).is_none() {
+                self.restarts.remove(&server);
+            }
         }
+        self.highest_term = self.highest_term.max(term);
+        self.is_reset = false;
 
         let is_new = self.leaders.len() < MAX_LEADERS && !self.leaders.contains(&(term, server));
-        if report.standing == Some(RoleKind::Leader) && is_new {
+        if report.role == Some(RoleKind::Leader) && is_new {
             self.leaders.push((term, server));
+        }
+    }
+
+    /// The relapse that a server's line shows, if a new run may start there.
+    fn relapse(&self, server: Slot, term: Term, report: &Report) -> Option<Relapse> {
+        if self.highest_term == Term(0) || term > first_term(report) {
+            return None;
+        }
+
+        // A server that lags behind the others may raise its own term to one that they have passed.
+        let is_lower =
+            term < self.highest_term && self.last.get(&server).is_none_or(|last| term < *last);
+        let follows_restart = self.restarts.values().next().is_some() && is_election(report);
+        if is_lower || self.is_reset || follows_restart {
+            Some(Relapse { term, is_lower, is_reset: self.is_reset })
+        } else {
+            None
+        }
+    }
+
+    /// Judges a relapse by the events after it, and by the pause before the run that would start.
+    fn judge(&self, relapse: Relapse, future: &Future, pause: i64) -> Verdict {
+        let servers = self.last.values().count();
+        let restarted = self.restarted(future, Restart::Stated);
+        let goes_back = relapse.is_lower || relapse.is_reset;
+
+        let is_rerun = future.leads_again && restarted == servers;
+        if is_rerun || goes_back && self.ends(relapse, future, pause) {
+            return Verdict::Boundary;
+        }
+
+        let most_restarted = restarted >= 2 && 2 * restarted > servers;
+        let all_may_have_restarted =
+            pause >= PAUSE && self.restarted(future, Restart::Possible) == servers;
+        // One server that goes back at once, without starting an election, is a fault.
+        let is_fault = relapse.term != Term(0) && pause < PAUSE && !future.leads_again;
+        if most_restarted || all_may_have_restarted || goes_back && !is_fault {
+            Verdict::Doubtful
+        } else {
+            Verdict::Continuation
         }
     }
 
     /// Examines the next events. Returns none if a server continues this run.
     fn future(&self, events: &[Event], reports: &[Report], budget: &mut usize) -> Option<Future> {
         let mut future = Future { restarts: self.restarts.clone(), ..Future::default() };
-        let (mut seen, mut blank): (Sorted<Slot, ()>, Sorted<Slot, ()>) = Default::default();
+        let mut seen: Sorted<Slot, ()> = Sorted::new();
+        let mut blank: Sorted<Slot, ()> = Sorted::new();
 
         for event in events {
             *budget -= 1;
-            let report = &reports[event.place as usize];
+            let report = event.report(reports);
             let Some(server) = event.server else { continue };
             if seen.get(&server).is_none() && !future.leads_again {
                 Restart::note(&mut future.restarts, server, report);
@@ -238,7 +306,7 @@ impl Run {
                 future.blank += usize::from(blank.insert(server, ()).is_none());
                 continue;
             }
-            if report.standing == Some(RoleKind::Leader) && term <= self.highest_term {
+            if report.role == Some(RoleKind::Leader) && term <= self.highest_term {
                 future.leads_again = true;
                 future.has_rival |=
                     self.leaders.iter().any(|(led, leader)| *led == term && *leader != server);
@@ -248,9 +316,10 @@ impl Run {
                 && seen.insert(server, ()).is_none()
             {
                 // A server that was silent in the first terms of a new run may appear with a high one.
-                let is_new = self.highest_term <= first_term(report)
+                let is_late_starter = self.highest_term <= first_term(report)
                     && future.restarts.get(&server).is_some();
-                if *last <= term && first_term(report) < term && future.fallen < 2 && !is_new {
+                let keeps_term = term >= *last && term > first_term(report);
+                if keeps_term && future.fallen < 2 && !is_late_starter {
                     return None;
                 }
                 future.fallen += usize::from(term < *last);
@@ -262,11 +331,12 @@ impl Run {
     /// The number of this run's servers with at least this evidence of a restart.
     fn restarted(&self, future: &Future, least: Restart) -> usize {
         let all = self.last.iter().filter_map(|(server, _)| future.restarts.get(server));
-        all.filter(|restart| least <= **restart).count()
+        all.filter(|restart| **restart >= least).count()
     }
 
-    /// True if the evidence suffices to start a new run with this term.
-    fn ends(&self, future: &Future, term: Term, pause: i64, is_reset: bool) -> bool {
+    /// True if the evidence suffices to start a new run at this relapse.
+    fn ends(&self, relapse: Relapse, future: &Future, pause: i64) -> bool {
+        let Relapse { term, is_reset, .. } = relapse;
         let is_blank = term == Term(0);
         let is_alone = self.last.values().count() == 1;
         match future.fallen {

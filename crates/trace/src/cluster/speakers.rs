@@ -9,6 +9,7 @@ use crate::cluster::event::Event;
 use crate::file::Limit;
 use crate::format::symptom::Symptom;
 use crate::line::Reader;
+use crate::line::message::Message;
 use crate::line::names::{Names, Roster, Slot, are_alike, numbered};
 use crate::line::report::{Basis, Number, Origin, Report};
 use crate::text::words::{has_digit, is_number, is_one_of};
@@ -19,10 +20,15 @@ use sim::{RoleKind, Sorted};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Usage {
     writer: Option<Slot>,
+    /// The server that the sentence is about.
     server: Option<Slot>,
+    /// True if that name is a plain word, and so perhaps no name.
     is_word: bool,
+    /// True if the line describes the server (`S1 is leader`), and reports no action of it.
     is_description: bool,
+    /// True if the line reports a symptom, and no state.
     is_only_symptom: bool,
+    /// True if the line has the format of a known product.
     is_product: bool,
 }
 
@@ -39,25 +45,51 @@ impl Usage {
             is_product: report.origin == Origin::Product,
         }
     }
+
+    /// True if the line has only a symptom, and names no server.
+    const fn is_anonymous_symptom(self) -> bool {
+        self.is_only_symptom && self.server.is_none()
+    }
 }
 
 /// The most different usages in a cluster. More need more servers than are allowed.
 const MAX_USAGES: usize = 8_192;
+
+/// The different usages in these reports, in the order of their appearance.
+fn distinct_usages<'a>(reports: impl Iterator<Item = &'a Report>) -> Result<Vec<Usage>, Limit> {
+    /// The most usages for which comparing them all is faster than a search. A small cluster has no more.
+    const MAX_SCANNED: usize = 8;
+
+    let mut usages = Vec::new();
+    let mut seen = Sorted::new();
+    for usage in reports.map(Usage::of) {
+        if usages.len() <= MAX_SCANNED && usages.contains(&usage) {
+            continue;
+        }
+
+        if seen.insert(usage, ()).is_none() {
+            usages.push(usage);
+        }
+        if usages.len() > MAX_USAGES {
+            return Err(Limit::Servers);
+        }
+    }
+    Ok(usages)
+}
 
 /// True if plain words are names: they differ within a file and between files, or nothing else can name a
 /// server, not even a file.
 fn words_are_names(usages: &[Usage], has_names: bool) -> bool {
     /// The most plain words that are compared. A cluster has fewer servers.
     const MAX_WORDS: usize = 64;
-    let words = || usages.iter().filter(|usage| usage.is_word).take(MAX_WORDS);
-    let Some(first) = words().next() else { return true };
-    let is_shared =
-        |one: &Usage| words().any(|usage| usage.server == one.server && usage.writer != one.writer);
-    if words().any(|usage| usage.server != first.server) {
-        !words().any(is_shared)
-    } else {
-        !has_names && !is_shared(first)
-    }
+    let words: Vec<&Usage> = usages.iter().filter(|usage| usage.is_word).take(MAX_WORDS).collect();
+    let Some(first) = words.first() else { return true };
+
+    let words_differ = words.iter().any(|usage| usage.server != first.server);
+    let writers_share_word = words.iter().any(|one| {
+        words.iter().any(|other| other.server == one.server && other.writer != one.writer)
+    });
+    !writers_share_word && (words_differ || !has_names)
 }
 
 /// The servers that a writer's sentences are about.
@@ -69,6 +101,32 @@ struct Subjects {
     described: Vec<Slot>,
     /// True if a known product names the acting server. Its ids need not resemble the names of the files.
     is_product: bool,
+}
+
+impl Subjects {
+    fn add(&mut self, usage: Usage) {
+        let Some(server) = usage.server else { return };
+        self.is_product |= usage.is_product;
+
+        let servers = if usage.is_description { &mut self.described } else { &mut self.acting };
+        if !servers.contains(&server) {
+            servers.push(server);
+        }
+    }
+
+    /// True if the acting servers are several names of one. It may have an address, a number and a name, but only
+    /// one of each.
+    fn are_names_of_one_server(&self, names: &Names) -> bool {
+        let mut kinds = Vec::new();
+        for server in &self.acting {
+            let kind = Kind::of(names.get(*server));
+            if kinds.contains(&kind) {
+                return false;
+            }
+            kinds.push(kind);
+        }
+        kinds.len() > 1
+    }
 }
 
 /// The relation of a writer to the servers that it names.
@@ -102,96 +160,89 @@ pub(crate) struct Speakers {
 }
 
 impl Speakers {
+    /// Infers from all reports of a cluster which server each writer is, and which names belong to one server.
     pub(crate) fn of<'a>(
         reports: impl Iterator<Item = &'a Report>,
         reader: &Reader,
     ) -> Result<Self, Limit> {
-        let mut speakers = Self::default();
-        let mut usages = Vec::new();
-        for usage in reports.map(Usage::of) {
-            // A small cluster has so few usages that comparing them all is faster than a search.
-            let is_known = usages.len() <= 8 && usages.contains(&usage);
-            if !is_known && speakers.usages.get(&usage).is_none() {
-                speakers.usages.insert(usage, ());
-                usages.push(usage);
-            }
-            if usages.len() > MAX_USAGES {
-                return Err(Limit::Servers);
-            }
-        }
+        let usages = distinct_usages(reports)?;
+        let has_names = usages.iter().any(|usage| usage.server.is_some() && !usage.is_word);
+        let mut speakers = Self {
+            usages: usages.iter().map(|usage| (*usage, ())).collect(),
+            has_names,
+            words_are_names: words_are_names(&usages, has_names || reader.parts.has_several()),
+            ..Self::default()
+        };
 
-        speakers.has_names = usages.iter().any(|usage| usage.server.is_some() && !usage.is_word);
-        speakers.words_are_names =
-            words_are_names(&usages, speakers.has_names || reader.parts.has_several());
-        // A symptom alone makes its writer a server only if there is no other.
-        let has_states =
-            usages.iter().any(|usage| !usage.is_only_symptom || usage.server.is_some());
-        usages.retain(|usage| !usage.is_only_symptom || usage.server.is_some() || !has_states);
-
-        let mut all: Sorted<Slot, Subjects> = Sorted::new();
-        for usage in usages.into_iter().map(|usage| speakers.without_word(usage)) {
-            let Some(writer) = usage.writer else { continue };
-            let subjects = all.entry(writer, Subjects::default);
-            subjects.is_product |= usage.is_product && usage.server.is_some();
-            let list =
-                if usage.is_description { &mut subjects.described } else { &mut subjects.acting };
-            list.extend(usage.server.filter(|server| !list.contains(server)));
-        }
-
-        speakers.relate(&all, reader);
+        let subjects_by_writer = speakers.subjects_by_writer(&usages);
+        speakers.relate(&subjects_by_writer, reader);
         speakers.find_witnesses(reader);
         speakers.link_addresses(reader);
         Ok(speakers)
     }
 
+    /// The servers that each writer's lines are about.
+    fn subjects_by_writer(&self, usages: &[Usage]) -> Sorted<Slot, Subjects> {
+        // An anonymous symptom makes its writer a server only if the log has no other lines.
+        let has_other_lines = usages.iter().any(|usage| !usage.is_anonymous_symptom());
+
+        let mut by_writer = Sorted::new();
+        for usage in usages {
+            if usage.is_anonymous_symptom() && has_other_lines {
+                continue;
+            }
+
+            let usage = self.without_word(*usage);
+            if let Some(writer) = usage.writer {
+                by_writer.entry(writer, Subjects::default).add(usage);
+            }
+        }
+        by_writer
+    }
+
     /// Decides for each writer whether it is one server or holds the lines of several.
-    fn relate(&mut self, all: &Sorted<Slot, Subjects>, reader: &Reader) {
-        let Self { writers, aliases, misnamed, files, has_file_names, .. } = self;
+    fn relate(&mut self, subjects_by_writer: &Sorted<Slot, Subjects>, reader: &Reader) {
         let names = &reader.names;
-        let is_alone = all.values().count() == 1;
-        for (writer, subjects) in all.iter() {
-            // One server may have an address, a number and a name, but only one of each.
-            let kinds = || subjects.acting.iter().map(|slot| Kind::of(names.get(*slot)));
-            let is_one = kinds()
-                .enumerate()
-                .all(|(place, kind)| !kinds().take(place).any(|other| other == kind));
-            let own =
-                if is_one && subjects.acting.len() > 1 { subjects.acting.first() } else { None };
-            if let Some(own) = own {
-                for other in &subjects.acting {
-                    aliases.insert(*other, *own);
+        let is_only_writer = subjects_by_writer.values().count() == 1;
+
+        for (&writer, subjects) in subjects_by_writer.iter() {
+            let relation = if subjects.are_names_of_one_server(names) {
+                let server = subjects.acting[0];
+                for alias in &subjects.acting {
+                    self.aliases.insert(*alias, server);
+                }
+                Writer::Is(server)
+            } else {
+                relation(writer, subjects, is_only_writer, names)
+            };
+
+            let is_file = reader.parts.is_file(writer);
+            self.writers.insert(writer, (relation, is_file));
+
+            if is_file && let Writer::Is(server) = relation {
+                self.files += 1;
+                let is_named =
+                    subjects.acting.contains(&writer) || subjects.described.contains(&writer);
+                self.has_file_names |= server == writer && !is_named;
+                if is_same(names.get(writer), names.get(server)) == Some(false) {
+                    self.misnamed.push(writer);
                 }
             }
-
-            let relation = own.map_or_else(
-                || relation(*writer, subjects, is_alone, names),
-                |own| Writer::Is(*own),
-            );
-            let is_file = reader.parts.is_file(*writer);
-            if let Writer::Is(own) = relation
-                && is_file
-                && is_same(names.get(*writer), names.get(own)) == Some(false)
-            {
-                misnamed.push(*writer);
-            }
-
-            *files += usize::from(is_file && relation != Writer::HasMany);
-            let is_named = subjects.acting.contains(writer) || subjects.described.contains(writer);
-            *has_file_names |= is_file && relation == Writer::Is(*writer) && !is_named;
-            writers.insert(*writer, (relation, is_file));
         }
     }
 
     /// If only one writer states roles, lists the similar writers that report symptoms alone.
     fn find_witnesses(&mut self, reader: &Reader) {
         let mut writers = self.writers.iter();
-        let (Some((only, (_, is_file))), None) = (writers.next(), writers.next()) else { return };
-        let is_peer = |writer: &Slot| {
-            reader.parts.is_file(*writer) == *is_file
-                && (*is_file || are_alike(reader.names.get(*writer), reader.names.get(*only)))
-        };
-        let all = self.usages.iter().filter_map(|(usage, ())| usage.writer);
-        self.witnesses = all.filter(|writer| writer != only).filter(is_peer).collect();
+        let (Some((&only, &(_, is_file))), None) = (writers.next(), writers.next()) else { return };
+
+        for writer in self.usages.iter().filter_map(|(usage, ())| usage.writer) {
+            let is_same_sort = reader.parts.is_file(writer) == is_file;
+            let is_similar = is_file || are_alike(reader.names.get(writer), reader.names.get(only));
+            if writer != only && is_same_sort && is_similar {
+                self.witnesses.push(writer);
+            }
+        }
     }
 
     /// Makes each id that a line ties to an address another name of it, unless a server goes by that id.
@@ -277,26 +328,28 @@ impl Speakers {
         report.vote = report.vote.map(|vote| vote.map(|vote| self.server(vote)));
 
         if subject.is_some() && subject != own {
-            if report.standing == Some(RoleKind::Leader) {
+            if report.role == Some(RoleKind::Leader) {
                 report.leader = subject.or(report.leader);
             }
-            report.standing = None;
+            report.role = None;
             report.vote = None;
             report.log = None;
             report.commit = Number::default();
             report.applied = Number::default();
             report.basis = Basis::Mention;
+
             // The writer has not stopped or refused a vote if it says that another server has.
             let is_general = report.origin == Origin::General && report.peer.is_some();
-            report.symptom =
-                report.symptom.filter(|symptom| *symptom != Symptom::Stop && !is_general);
+            if is_general || report.symptom == Some(Symptom::Stop) {
+                report.symptom = None;
+            }
         }
 
         // A server that refuses a vote because it is the leader itself states its role.
         if report.symptom == Some(Symptom::RejectedLeader) && own.is_some() && report.leader == own
         {
             // The term in such a line may be the candidate's.
-            report.standing = Some(RoleKind::Leader);
+            report.role = Some(RoleKind::Leader);
             report.term = Number::default();
             report.basis = Basis::State;
         }
@@ -311,40 +364,19 @@ impl Speakers {
         events: &[Event],
         silent: &[(Slot, bool)],
     ) -> Result<Roster, Limit> {
-        // Each name, with true if it has a line of its own.
-        let mut servers: Sorted<Slot, bool> = Sorted::new();
-        for event in events {
-            let report = &reader.reports[event.place as usize];
-            if let Some(server) = event.server.or_else(|| self.resolve(report).1) {
-                servers.insert(server, true);
-            }
-            let ends = reader.messages_of(event.place).iter().flat_map(|message| message.ends());
-            for other in report.vote.flatten().map(|vote| self.server(vote)).into_iter().chain(ends)
-            {
-                if servers.values().nth(MAX_USAGES).is_none() {
-                    servers.entry(other, || false);
-                }
-            }
-        }
-
+        let mut servers = self.mentioned_servers(reader, events);
         let speaking: Vec<Slot> =
             servers.iter().filter(|(_, has_lines)| **has_lines).map(|(name, _)| *name).collect();
-        if speaking.len() > Limit::Servers.most() {
+        let Some(room) = Limit::Servers.most().checked_sub(speaking.len()) else {
             return Err(Limit::Servers);
-        }
-
-        let is_alike = |(name, is_file): &&(Slot, bool)| {
-            let name = reader.names.get(self.server(*name));
-            let is_like = |other: &Slot| {
-                reader.parts.is_file(*other) == *is_file
-                    && are_alike(name, reader.names.get(*other))
-            };
-            speaking.iter().any(is_like) && (!is_file || has_digit(name))
         };
+
         if !self.writers.is_empty() {
-            let room = Limit::Servers.most() - speaking.len();
-            for (name, _) in silent.iter().filter(is_alike).take(room) {
-                servers.insert(self.server(*name), true);
+            let candidates = silent.iter().map(|&(writer, is_file)| (self.server(writer), is_file));
+            let similar = candidates
+                .filter(|&(server, is_file)| resembles_any(server, is_file, &speaking, reader));
+            for (server, _) in similar.take(room) {
+                servers.insert(server, true);
             }
         }
 
@@ -352,6 +384,39 @@ impl Speakers {
             servers.iter().map(|(name, has_lines)| (*name, *has_lines)).collect();
         Ok(Roster::of(&reader.names, &servers))
     }
+
+    /// The servers that these events name, each with true if it has a line of its own.
+    fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> Sorted<Slot, bool> {
+        let mut servers = Sorted::new();
+        for event in events {
+            let report = event.report(&reader.reports);
+            if let Some(server) = event.server.or_else(|| self.resolve(report).1) {
+                servers.insert(server, true);
+            }
+
+            let candidate = report.vote.flatten().map(|vote| self.server(vote));
+            let message_ends =
+                reader.messages_of(event.report_index).iter().flat_map(Message::ends);
+            for other in candidate.into_iter().chain(message_ends) {
+                let is_full = servers.values().nth(MAX_USAGES).is_some();
+                if !is_full {
+                    servers.entry(other, || false);
+                }
+            }
+        }
+        servers
+    }
+}
+
+/// True if a name has the form of one of these servers, and both or neither are files. A file also needs a number.
+fn resembles_any(server: Slot, is_file: bool, others: &[Slot], reader: &Reader) -> bool {
+    let name = reader.names.get(server);
+    if is_file && !has_digit(name) {
+        return false;
+    }
+    others.iter().any(|&other| {
+        reader.parts.is_file(other) == is_file && are_alike(name, reader.names.get(other))
+    })
 }
 
 /// The kind of a server's name.
@@ -377,29 +442,30 @@ impl Kind {
 
 /// Chooses the server that a writer is. `is_alone` is true if the cluster has no other writer.
 fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) -> Writer {
-    let same =
-        |other: Slot| writer == other || is_same(names.get(writer), names.get(other)) == Some(true);
-    let differs = |other: Slot| {
-        writer != other && is_same(names.get(writer), names.get(other)) == Some(false)
+    let compare = |server: Slot| {
+        if server == writer { Some(true) } else { is_same(names.get(writer), names.get(server)) }
     };
 
-    match subjects.acting.as_slice() {
-        [] => match subjects.described.as_slice() {
-            [one] if !differs(*one) => Writer::Is(*one),
-            all => match all.iter().find(|other| same(**other)) {
-                Some(own) => Writer::Is(*own),
-                None if is_alone && all.len() > 1 && !all.iter().any(|other| differs(*other)) => {
-                    Writer::HasMany
-                }
-                None => Writer::Is(writer),
-            },
-        },
-        [one] if is_alone || subjects.is_product || !differs(*one) => Writer::Is(*one),
-        [_] => Writer::Is(writer),
-        _ if is_alone => Writer::HasMany,
-        all => {
-            all.iter().find(|other| same(**other)).map_or(Writer::HasMany, |own| Writer::Is(*own))
-        }
+    // Of the servers that a writer describes, it is the only one or the one with its name.
+    if subjects.acting.is_empty() {
+        let described = &subjects.described;
+        let may_be_any = described.iter().all(|server| compare(*server) != Some(false));
+        return match described.iter().find(|server| compare(**server) == Some(true)) {
+            Some(namesake) => Writer::Is(*namesake),
+            None if may_be_any && described.len() == 1 => Writer::Is(described[0]),
+            None if may_be_any && described.len() > 1 && is_alone => Writer::HasMany,
+            None => Writer::Is(writer),
+        };
+    }
+
+    if let [server] = subjects.acting[..] {
+        let is_that_server = is_alone || subjects.is_product || compare(server) != Some(false);
+        return Writer::Is(if is_that_server { server } else { writer });
+    }
+
+    match subjects.acting.iter().find(|server| compare(**server) == Some(true)) {
+        Some(namesake) if !is_alone => Writer::Is(*namesake),
+        Some(_) | None => Writer::HasMany,
     }
 }
 
@@ -408,20 +474,29 @@ fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) ->
 fn is_same(one: &str, other: &str) -> Option<bool> {
     const NOUNS: [&str; 11] =
         ["s", "n", "node", "server", "peer", "replica", "raft", "member", "broker", "id", "voter"];
-    let (first, one) = numbered(one);
-    let (second, other) = numbered(other);
-    let (one, other) = one.zip(other)?;
-    let word = |name: &str| name.trim_end_matches(['-', '_', ' ', '#']).to_ascii_lowercase();
-    let first = word(first);
-    let second = word(second);
+    const MIN_PORT: u64 = 1_000;
 
-    let is_noun = |word: &str| is_one_of(word, &NOUNS);
-    let is_bare = first.is_empty() || second.is_empty();
-    let comparable = first == second || is_bare || is_noun(&first) && is_noun(&second);
-    let is_plain = !has_digit(&first) && !has_digit(&second);
+    let (word, number) = word_and_number(one)?;
+    let (other_word, other_number) = word_and_number(other)?;
+
     // A port says nothing about the number in a file's name.
-    let is_port = |number: u64| number >= 1_000;
-    (comparable && is_plain && is_port(one) == is_port(other)).then_some(one == other)
+    if (number >= MIN_PORT) != (other_number >= MIN_PORT) {
+        return None;
+    }
+
+    let has_bare_number = word.is_empty() || other_word.is_empty();
+    let are_synonyms = is_one_of(word, &NOUNS) && is_one_of(other_word, &NOUNS);
+    let are_comparable = word.eq_ignore_ascii_case(other_word) || has_bare_number || are_synonyms;
+    if are_comparable { Some(number == other_number) } else { None }
+}
+
+/// Splits `node-1` into `node` and 1; none unless the name's only digits are at its end.
+fn word_and_number(name: &str) -> Option<(&str, u64)> {
+    let (prefix, number) = numbered(name);
+    if has_digit(prefix) {
+        return None;
+    }
+    Some((prefix.trim_end_matches(['-', '_', ' ', '#']), number?))
 }
 
 #[cfg(test)]
@@ -436,8 +511,8 @@ mod tests {
         for (writer, subject, verb) in lines {
             let basis = if *verb == "is" { Basis::Description } else { Basis::Event };
             let (writer, server) = (slot(writer), slot(subject));
-            let standing = Some(RoleKind::Leader);
-            reports.push(Report { writer, server, basis, standing, ..Report::default() });
+            let role = Some(RoleKind::Leader);
+            reports.push(Report { writer, server, basis, role, ..Report::default() });
         }
         let speakers = Speakers::of(reports.iter(), &reader).expect("few servers");
         reports.iter_mut().for_each(|report| *report = speakers.settle(report).0);

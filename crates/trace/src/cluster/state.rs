@@ -72,10 +72,10 @@ impl Stated {
     pub(crate) fn note(&mut self, report: &Report, now: &Moment) {
         let is_own = !matches!(report.basis, Basis::Mention | Basis::Begins);
         let states = [
-            is_own && report.standing.is_some()
+            is_own && report.role.is_some()
                 || now.state.standing != RoleKind::Follower
                 || now.starts,
-            report.own_term().is_some() || Term(0) < now.state.term,
+            report.own_term().is_some() || now.state.term > Term(0),
             is_own && report.vote.is_some() || now.state.vote.is_some(),
             is_own && report.commit.index().is_some(),
             is_own && report.applied.index().is_some(),

@@ -42,18 +42,13 @@ impl Trace {
     pub(crate) fn final_status(&self) -> Status {
         let by_roles = self.status_by_roles();
         let Some(refusal) = self.lasting_refusal() else { return by_roles };
+        let Status::Leader(index) = by_roles else { return Status::Followed };
 
-        let agrees = |place: usize| {
-            let leadership = &self.leaders[place];
-            // The log may have several names for a leader, so only one without lines of its own can be outdated.
-            refusal.leader.as_ref().is_none_or(|leader| *leader == leadership.server)
-                || self.names.iter().any(|(_, name)| *name == leadership.server)
-        };
-        if matches!(by_roles, Status::Leader(place) if agrees(place)) {
-            by_roles
-        } else {
-            Status::Followed
-        }
+        // The log may have several names for a leader, so only one without lines of its own can be outdated.
+        let leader = &self.leaders[index].server;
+        let names_other_leader = refusal.leader.as_ref().is_some_and(|named| named != leader);
+        let is_outdated = names_other_leader && self.id_of(leader).is_none();
+        if is_outdated { Status::Followed } else { by_roles }
     }
 
     /// The latest refusal which shows that the cluster has a leader, and that the candidate is cut off from it.
@@ -107,17 +102,19 @@ impl Trace {
         /// The time for which a candidate's last requests may still arrive.
         const IN_FLIGHT: Span = Span::ms(5_000);
 
-        let candidate = self.names.iter().find(|(_, name)| refusal.refused() == Some(name));
-        let Some((id, _)) = candidate else { return refusal.is_over };
-        let life = self.life(*id);
-        let campaign = life.iter().rposition(|moment| is_campaigning(moment.state.standing));
-        let next = campaign.and_then(|position| life.get(position + 1));
+        if refusal.is_over {
+            return true;
+        }
+        let Some(candidate) = refusal.refused().and_then(|name| self.id_of(name)) else {
+            return false;
+        };
 
-        refusal.is_over
-            || next.is_some_and(|next| {
-                let follows = next.state.standing == RoleKind::Follower && !next.starts;
-                follows && refusal.last.time <= next.time + IN_FLIGHT
-            })
+        let life = self.life(candidate);
+        let last_campaign = life.iter().rposition(|moment| is_campaigning(moment.state.standing));
+        let Some(next) = last_campaign.and_then(|index| life.get(index + 1)) else { return false };
+
+        let follows = next.state.standing == RoleKind::Follower && !next.starts;
+        follows && refusal.last.time <= next.time + IN_FLIGHT
     }
 
     /// The status that follows from the servers' roles and the last leaderless period.
@@ -126,9 +123,7 @@ impl Trace {
         if self.has_prose && self.leaders.is_empty() {
             return Status::Unknown;
         }
-        let Some(open) =
-            self.outages.last().filter(|outage| outage.end.is_none() && !outage.is_partial)
-        else {
+        let Some(open) = self.open_outage().filter(|outage| !outage.is_partial) else {
             return self.leader.map_or(Status::Unknown, Status::Leader);
         };
 

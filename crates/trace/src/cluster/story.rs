@@ -1,6 +1,6 @@
 //! The story of an imported log: the events that two successive states of a server prove.
 
-use crate::cluster::entries::Place;
+use crate::cluster::entries::{Place, slice};
 use crate::cluster::state::{Moment, State};
 use crate::cluster::trace::Trace;
 use crate::text::field::Field;
@@ -106,7 +106,7 @@ impl Line<'_> {
         }
     }
 
-    /// A shorter log alone proves nothing, because a line may print only a part of it.
+    /// Adds an event for each overwritten entry. A shorter log alone proves nothing, because a line may print only a part of it.
     fn overwrites(&mut self, old: &State) {
         let log = self.now.state.log;
         let Some(conflict) = self.trace.entries.first_conflict(old.log, log) else { return };
@@ -149,11 +149,10 @@ impl Line<'_> {
             return None;
         }
 
-        let content =
-            match self.text.get(written.command.start as usize..written.command.end as usize) {
-                Some("") | None => Content::Unknown,
-                Some(command) => Content::Text(command.into()),
-            };
+        let content = match slice(self.text, &written.command) {
+            "" => Content::Unknown,
+            command => Content::Text(command.into()),
+        };
         Some(Entry { index, term: written.term, content })
     }
 }

@@ -4,7 +4,7 @@ use crate::cluster::event::{Event, FEWEST_BETWEEN};
 use crate::line::Reader;
 use crate::line::names::Slot;
 use crate::line::report::Report;
-use crate::text::stamp::{Cycle, DAY, Stamp, Unit, Written, civil, days};
+use crate::text::stamp::{Cycle, DAY, Stamp, Timestamp, Unit, civil, days};
 use alloc::vec::Vec;
 
 /// The conversion of timestamps into microseconds, with the state of each clock.
@@ -28,42 +28,64 @@ pub(crate) struct Times {
     /// True if a counter that falls far is a restart, and not a line out of order.
     follows_restarts: bool,
     restarts: usize,
-    /// The state of each stream and of each server's clock, by the place of its name.
+    /// The state of each stream and of each server's clock, by the slot of its name.
     streams: Vec<Option<Stream>>,
     clocks: Vec<Option<Clock>>,
 }
 
+/// The times of one file and its rotations.
 #[derive(Clone, Copy, Debug)]
 struct Stream {
     /// The last time as written.
     last: i64,
+    /// The greatest time so far, with its shift.
     latest: i64,
+    /// The shift of the last line's clock.
     shift: i64,
 }
 
+impl Stream {
+    const fn starting_at(time: i64) -> Self {
+        Self { last: time, latest: time, shift: 0 }
+    }
+
+    /// The shift for a server's first line. It runs on the clock of the last line, unless it starts a concatenated
+    /// file, and so goes back to the previous day or year.
+    const fn shift_of_new_clock(&self, written: i64, is_cyclic: bool) -> i64 {
+        let fits_unshifted =
+            (written - self.latest).abs() < (written + self.shift - self.latest).abs();
+        if is_cyclic && fits_unshifted { 0 } else { self.shift }
+    }
+}
+
+/// The clock of one server.
 #[derive(Clone, Copy, Debug)]
 struct Clock {
     stream: Slot,
     /// The last time as written.
     last: i64,
+    /// The amount that is added to its times, for the midnights and restarts that it has passed.
     shift: i64,
 }
 
+/// The greatest shift, which leaves room to add a time.
+const MAX_SHIFT: i64 = 1 << 59;
 /// The least that a clock falls in a restart, in microseconds.
 const MIN_RESTART_DROP: i64 = 50_000;
 const SECOND: i64 = 1_000_000;
 
 impl Times {
-    /// Returns the events of these reports, oldest first within each file. `unit` is that of numbers, if it
-    /// is known.
+    /// Returns the events of the reports at these indexes, oldest first within each file. `unit` is that of
+    /// numbers, if it is known.
     pub(crate) fn of(
         reader: &Reader,
-        mut places: Vec<u32>,
+        mut indexes: Vec<u32>,
         unit: Option<Unit>,
     ) -> (Self, Vec<Event>) {
-        let report = |place: &u32| &reader.reports[*place as usize];
-        let mut times = Self::guess(places.iter().filter_map(|place| report(place).stamp), unit);
-        for file in places.chunk_by_mut(|one, next| report(one).source == report(next).source) {
+        let report = |index: &u32| &reader.reports[*index as usize];
+        let mut times = Self::guess(indexes.iter().filter_map(|index| report(index).stamp), unit);
+
+        for file in indexes.chunk_by_mut(|one, next| report(one).source == report(next).source) {
             if times.mostly_fall(file.iter().map(report)) {
                 file.reverse();
                 times.is_newest_first = true;
@@ -72,85 +94,91 @@ impl Times {
 
         // Lines before the first timestamp of a stream get that timestamp.
         times.streams.resize(reader.names.len(), None);
-        for report in places.iter().map(report) {
-            let stream = reader.parts.stream(report.source).place();
+        for report in indexes.iter().map(report) {
+            let stream = reader.parts.stream(report.source).index();
             if times.streams[stream].is_none() {
-                let first = times.written(report);
-                times.streams[stream] = first.map(|last| Stream { last, latest: last, shift: 0 });
+                times.streams[stream] = times.written(report).map(Stream::starting_at);
             }
         }
 
-        let run = |mut times: Self| {
-            let event = |(place, index): (&u32, u32)| {
-                Event::new(*place, index, times.next(reader, report(place)))
-            };
-            let events: Vec<Event> = places.iter().zip(0..).map(event).collect();
-            (times, events)
-        };
-        let (with_restarts, events) = run(Self { follows_restarts: true, ..times.clone() });
         // Frequent drops mean that the lines are unordered, not that servers restarted.
-        let is_ordered =
-            with_restarts.restarts * FEWEST_BETWEEN <= places.len().max(FEWEST_BETWEEN);
-        if is_ordered { (with_restarts, events) } else { run(times) }
+        let mut with_restarts = Self { follows_restarts: true, ..times.clone() };
+        let events = with_restarts.events(reader, &indexes);
+        if with_restarts.restarts * FEWEST_BETWEEN <= indexes.len().max(FEWEST_BETWEEN) {
+            return (with_restarts, events);
+        }
+
+        let events = times.events(reader, &indexes);
+        (times, events)
     }
 
-    /// Guesses the unit and the reference date from all timestamps.
-    fn guess(stamps: impl Iterator<Item = Written>, unit: Option<Unit>) -> Self {
-        let mut total = 0;
-        let mut numbers = 0;
-        let mut fractions = false;
-        let mut anchor = None;
-        let mut range: Option<(Stamp, Stamp)> = None;
-        let mut first_cyclic: Option<Stamp> = None;
+    fn events(&mut self, reader: &Reader, report_indexes: &[u32]) -> Vec<Event> {
+        let mut events = Vec::with_capacity(report_indexes.len());
+        for (&report_index, position) in report_indexes.iter().zip(0..) {
+            let time = self.next(reader, &reader.reports[report_index as usize]);
+            events.push(Event::new(report_index, position, time));
+        }
+        events
+    }
 
-        for written in stamps {
-            total += 1;
-            match written {
-                Written::Number(stamp) => {
-                    numbers += 1;
-                    fractions = fractions || stamp.has_fraction();
-                    range =
-                        Some(range.map_or((stamp, stamp), |(least, max)| {
-                            (least.min(stamp), max.max(stamp))
-                        }));
+    /// Guesses the unit and the reference date from all timestamps. `unit` is that of bare numbers, if it is known.
+    fn guess(timestamps: impl Iterator<Item = Timestamp>, unit: Option<Unit>) -> Self {
+        let mut times = Self::default();
+        let mut count = 0;
+        let mut number_count = 0;
+        let mut number_range: Option<(Stamp, Stamp)> = None;
+        let mut has_fractions = false;
+
+        for timestamp in timestamps {
+            count += 1;
+            match timestamp {
+                Timestamp::Number(stamp) => {
+                    number_count += 1;
+                    has_fractions |= stamp.has_fraction();
+                    let (min, max) = number_range.unwrap_or((stamp, stamp));
+                    number_range = Some((min.min(stamp), max.max(stamp)));
                 }
-                Written::Seconds(stamp) if stamp.is_unix() => anchor = anchor.or(Some(stamp)),
-                Written::Again(stamp, _) => first_cyclic = first_cyclic.or(Some(stamp)),
-                Written::Seconds(_) => {}
+                Timestamp::Seconds(stamp) if stamp.is_unix() => {
+                    times.anchor.get_or_insert_with(|| stamp.microseconds(Unit::Seconds));
+                }
+                Timestamp::Cyclic(stamp, _) => {
+                    times.first_cyclic.get_or_insert_with(|| stamp.microseconds(Unit::Seconds));
+                }
+                Timestamp::Seconds(_) => {}
             }
         }
+        times.is_timeless = count == 0;
 
-        // One kind of time counts: numbers since a start cannot be compared with dates.
-        let range = if total <= 2 * numbers { range } else { None };
-        Self {
-            unit: range
-                .map(|(least, max)| unit.unwrap_or(Unit::of(least, max, numbers, fractions))),
-            is_unit_guessed: unit.is_none() && range.is_some_and(|(least, _)| !least.is_unix()),
-            is_timeless: total == 0,
-            first_cyclic: first_cyclic.map(|stamp| stamp.microseconds(Unit::Seconds)),
-            anchor: anchor.map(|anchor| anchor.microseconds(Unit::Seconds)),
-            ..Self::default()
+        // Numbers since a start cannot be compared with dates, so they count only if they are at least half of all.
+        if let Some((min, max)) = number_range
+            && 2 * number_count >= count
+        {
+            times.unit = unit.or(Some(Unit::of(min, max, number_count, has_fractions)));
+            times.is_unit_guessed = unit.is_none() && !min.is_unix();
         }
+        times
     }
 
-    /// The time in the line, in microseconds.
+    /// The time in the line, in microseconds; none if it cannot be compared with the others.
     fn written(&self, report: &Report) -> Option<i64> {
         if self.is_timeless {
             return Some(i64::from(report.line) * 1_000);
         }
 
-        let seconds = |stamp: Stamp| stamp.microseconds(Unit::Seconds);
         match (report.stamp?, self.unit) {
-            (Written::Number(stamp), Some(unit)) => Some(stamp.microseconds(unit)),
-            (Written::Number(stamp), None) => {
-                stamp.is_unix().then(|| stamp.microseconds(Unit::of(stamp, stamp, 1, false)))
+            (Timestamp::Number(stamp), Some(unit)) => Some(stamp.microseconds(unit)),
+            (Timestamp::Number(stamp), None) if stamp.is_unix() => {
+                Some(stamp.microseconds(Unit::of(stamp, stamp, 1, false)))
             }
-            (Written::Seconds(stamp), Some(_)) => {
-                (stamp.is_unix() && !self.is_unit_guessed).then(|| seconds(stamp))
+            (Timestamp::Seconds(stamp), None) => Some(stamp.microseconds(Unit::Seconds)),
+            (Timestamp::Seconds(stamp), Some(_)) if stamp.is_unix() && !self.is_unit_guessed => {
+                Some(stamp.microseconds(Unit::Seconds))
             }
-            (Written::Seconds(stamp), None) => Some(seconds(stamp)),
-            (Written::Again(stamp, cycle), None) => Some(self.complete(seconds(stamp), cycle)),
-            (Written::Again(..), Some(_)) => None,
+            (Timestamp::Cyclic(stamp, cycle), None) => {
+                Some(self.complete(stamp.microseconds(Unit::Seconds), cycle))
+            }
+            (Timestamp::Number(_), None)
+            | (Timestamp::Seconds(_) | Timestamp::Cyclic(..), Some(_)) => None,
         }
     }
 
@@ -174,65 +202,67 @@ impl Times {
                 days(year + u64::from(cycles), month, date).unwrap_or(0) as i64 * day + time % day
             }
         };
-        later_by(u8::from(later_by(0) < earliest))
+        if later_by(0) >= earliest { later_by(0) } else { later_by(1) }
     }
 
     /// True if the timestamps fall more often than they rise, apart from midnight and restarts.
     fn mostly_fall<'a>(&self, reports: impl Iterator<Item = &'a Report>) -> bool {
-        let mut before = None;
-        let mut balance = 0;
-        for here in reports.filter_map(|report| self.written(report)) {
-            let before = before.replace(here).unwrap_or(here);
-            let is_restart = here < before / 2 && before - here > MIN_RESTART_DROP;
-            let is_long = is_restart || Cycle::Day.microseconds() / 2 < before - here;
-            balance += i64::from(before < here) - i64::from(here < before && !is_long);
+        let mut times = reports.filter_map(|report| self.written(report));
+        let Some(mut previous) = times.next() else { return false };
+
+        let mut rises = 0;
+        let mut falls = 0;
+        for time in times {
+            let is_midnight = previous - time > Cycle::Day.microseconds() / 2;
+            if time > previous {
+                rises += 1;
+            } else if time < previous && !is_midnight && !is_restart(previous, time) {
+                falls += 1;
+            }
+            previous = time;
         }
-        balance < 0
+        falls > rises
     }
 
     /// Returns the time of the next report. It keeps rising where a clock begins anew: at midnight and at New
     /// Year if the lines do not say the day or the year, and after a restart if they count from the start.
     pub(crate) fn next(&mut self, reader: &Reader, report: &Report) -> i64 {
         let written = self.written(report);
-        self.is_date_guessed |=
-            self.anchor.is_some() && matches!(report.stamp, Some(Written::Again(..)));
+        let is_cyclic = matches!(report.stamp, Some(Timestamp::Cyclic(..)));
+        self.is_date_guessed |= is_cyclic && self.anchor.is_some();
         self.timeless += usize::from(written.is_none());
 
         self.streams.resize(reader.names.len(), None);
         self.clocks.resize(reader.names.len(), None);
         let name = reader.parts.stream(report.source);
-        if self.streams[name.place()].is_none() {
-            let last = written.or(self.anchor).unwrap_or(0);
-            self.streams[name.place()] = Some(Stream { last, latest: last, shift: 0 });
-        }
-        let Some(stream) = &mut self.streams[name.place()] else { return 0 };
+        let first_time = written.or(self.anchor).unwrap_or(0);
+        let stream = self.streams[name.index()].get_or_insert(Stream::starting_at(first_time));
         let Some(written) = written else { return stream.last + stream.shift };
 
         let server = if report.is_word { None } else { report.server };
         let owner = server.or(report.writer).unwrap_or(name);
-        let known = self.clocks[owner.place()].filter(|clock| clock.stream == name);
-        // A new server runs on the clock of the last line, unless its lines start a concatenated file.
-        let is_earlier =
-            (written - stream.latest).abs() < (written + stream.shift - stream.latest).abs();
-        let is_cyclic = matches!(report.stamp, Some(Written::Again(..)));
-        let shift = if is_cyclic && is_earlier { 0 } else { stream.shift };
-        let mut clock = known.unwrap_or(Clock { stream: name, last: written, shift });
+        let mut clock = match self.clocks[owner.index()] {
+            Some(clock) if clock.stream == name => clock,
+            Some(_) | None => Clock {
+                stream: name,
+                last: written,
+                shift: stream.shift_of_new_clock(written, is_cyclic),
+            },
+        };
 
-        let fallen = clock.last - written;
         match report.stamp {
-            Some(Written::Again(_, cycle)) if cycle.microseconds() / 2 < fallen => {
-                clock.shift = (clock.shift + cycle.microseconds()).min(1 << 59);
+            Some(Timestamp::Cyclic(_, cycle))
+                if clock.last - written > cycle.microseconds() / 2 =>
+            {
+                clock.shift = (clock.shift + cycle.microseconds()).min(MAX_SHIFT);
             }
-            // A smaller drop is a line that was written out of order.
-            Some(Written::Number(_))
-                if self.follows_restarts
-                    && written < clock.last / 2
-                    && fallen > MIN_RESTART_DROP =>
+            Some(Timestamp::Number(_))
+                if self.follows_restarts && is_restart(clock.last, written) =>
             {
                 // Servers that restart together count once.
                 let is_together = clock.shift < stream.shift
                     && (stream.last..=stream.last + MIN_RESTART_DROP).contains(&written);
-                clock.shift = (stream.latest - written).min(1 << 59);
+                clock.shift = (stream.latest - written).min(MAX_SHIFT);
                 self.restarts += usize::from(!is_together);
             }
             Some(_) | None => {}
@@ -240,7 +270,12 @@ impl Times {
 
         let time = written + clock.shift;
         *stream = Stream { last: written, latest: stream.latest.max(time), shift: clock.shift };
-        self.clocks[owner.place()] = Some(Clock { last: written, ..clock });
+        self.clocks[owner.index()] = Some(Clock { last: written, ..clock });
         time
     }
+}
+
+/// True if a counter has started again. A smaller drop is a line that was written out of order.
+const fn is_restart(previous: i64, time: i64) -> bool {
+    time < previous / 2 && previous - time > MIN_RESTART_DROP
 }

@@ -4,41 +4,58 @@ use crate::cluster::trace::Trace;
 use crate::line::prose::is_term;
 use crate::text::date::Date;
 use crate::text::field::Field;
-use crate::text::stamp::Written;
+use crate::text::stamp::Timestamp;
+use crate::text::words::has_digit;
 
 impl Trace {
     /// The part of a line that is its timestamp.
     pub(crate) fn written_time(&self, line: u32) -> Option<&str> {
         let text = self.line(line);
-        let date = text[Date::range(text)].trim_matches(['[', ']', ',', ':', '"']);
-        // Old etcd prints `raft2026/01/02`.
-        let date = date.strip_prefix("raft").unwrap_or(date);
-
-        let field = || {
-            let field = &text[self.place_of(line, Field::Time)?];
-            let value = |at: usize| field[at..].trim_matches(['"', '\'', ' ', '{', '}']);
-            let starts =
-                core::iter::once(0).chain(field.match_indices([':', '=']).map(|(at, _)| at + 1));
-            starts
-                .take(3)
-                .map(value)
-                .find(|value| Written::read(value).is_some() && !is_term(text, value))
-        };
-        let first = text.trim_start_matches(['[', ' ']).split([' ', ']']).next();
-        let leading = if Written::at_start(text).is_some() { first } else { None };
 
         // In JSON, the word that has the time may begin with the last word of a message.
-        if let Some(field) = text.contains("{\"").then(field).flatten() {
-            return Some(field);
+        if text.contains("{\"")
+            && let Some(time) = self.time_field(line)
+        {
+            return Some(time);
         }
-
-        let is_plain = date.contains(|character: char| character.is_ascii_digit())
-            && !date.contains(['"', '{', '=']);
-        // glog puts the number of a thread behind the time.
-        let has_thread = date.starts_with(['I', 'W', 'E', 'D'])
-            && date[1..].starts_with(|character: char| character.is_ascii_digit());
-        let thread = date.rsplit_once(' ').filter(|(_, last)| has_thread && !last.contains(':'));
-        let date = thread.map_or(date, |(date, _)| date.trim_end());
-        if is_plain { Some(date) } else { field().or(leading) }
+        plain_date(text).or_else(|| self.time_field(line)).or_else(|| leading_time(text))
     }
+
+    /// The value of a line's time field. It follows up to two names, as in `"t":{"$date":"…"}`.
+    fn time_field(&self, line: u32) -> Option<&str> {
+        let text = self.line(line);
+        let field = &text[self.place_of(line, Field::Time)?];
+
+        let after_names = field.match_indices([':', '=']).map(|(at, _)| at + 1).take(2);
+        for start in core::iter::once(0).chain(after_names) {
+            let value = field[start..].trim_matches(['"', '\'', ' ', '{', '}']);
+            if Timestamp::read(value).is_some() && !is_term(text, value) {
+                return Some(value);
+            }
+        }
+        None
+    }
+}
+
+/// The date among the first words of a line, unless it is a part of a field.
+fn plain_date(line: &str) -> Option<&str> {
+    let date = line[Date::range(line)].trim_matches(['[', ']', ',', ':', '"']);
+    // Old etcd prints `raft2026/01/02`.
+    let date = date.strip_prefix("raft").unwrap_or(date);
+    if !has_digit(date) || date.contains(['"', '{', '=']) {
+        return None;
+    }
+
+    // glog puts the number of a thread after the time.
+    let is_glog = matches!(date.as_bytes(), [b'I' | b'W' | b'E' | b'D', b'0'..=b'9', ..]);
+    match date.rsplit_once(' ') {
+        Some((time, thread)) if is_glog && !thread.contains(':') => Some(time.trim_end()),
+        Some(_) | None => Some(date),
+    }
+}
+
+/// The first word of a line, if it is a time.
+fn leading_time(line: &str) -> Option<&str> {
+    let first_word = line.trim_start_matches(['[', ' ']).split([' ', ']']).next();
+    if Timestamp::at_start(line).is_some() { first_word } else { None }
 }

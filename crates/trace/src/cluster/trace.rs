@@ -13,6 +13,7 @@ use crate::line::values::MAX_DEPTH;
 use crate::text::field::Field;
 use crate::text::scan::{Pairs, Value};
 use crate::text::stamp::Unit;
+use crate::text::words::offset_from;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -170,16 +171,17 @@ impl Trace {
     /// The state after this record, from 1, of the server that it is about.
     #[must_use]
     pub fn moment(&self, record: u64) -> Option<&Moment> {
-        let (server, place) = *self.order.get(usize::try_from(record.checked_sub(1)?).ok()?)?;
-        self.life(server).get(place as usize)
+        let position = usize::try_from(record.checked_sub(1)?).ok()?;
+        let (server, index) = *self.order.get(position)?;
+        self.life(server).get(index as usize)
     }
 
     /// The last record at this time or before; 0 before the first.
     #[must_use]
     pub fn record_at(&self, time: Time) -> u64 {
-        let is_before =
-            |(server, place): &(NodeId, u32)| self.life(*server)[*place as usize].time <= time;
-        self.order.partition_point(is_before) as u64
+        self.order
+            .partition_point(|&(server, index)| self.life(server)[index as usize].time <= time)
+            as u64
     }
 
     /// The time of the last record.
@@ -275,9 +277,14 @@ impl Trace {
         let unread = self.file.unread.iter();
         let lines: Vec<(u32, &str)> = unread.map(|line| (*line, self.line(*line))).collect();
         let about_leader = lines.iter().find(|(_, line)| role(line) == Some(RoleKind::Leader));
-        let first =
-            if self.order.is_empty() { about_leader.or(lines.first()) } else { about_leader };
-        suggest(&lines, !self.order.is_empty()).or(first.map(|(line, _)| (*line, String::new())))
+        let has_records = !self.order.is_empty();
+        if let Some(suggestion) = suggest(&lines, has_records) {
+            return Some(suggestion);
+        }
+
+        let (number, _) =
+            if has_records { about_leader? } else { about_leader.or(lines.first())? };
+        Some((*number, String::new()))
     }
 
     /// The whole text.
@@ -300,38 +307,61 @@ impl Trace {
 
     fn parse_place(&self, line: u32, field: Field) -> Option<Range<usize>> {
         let line = self.line(line);
-        let object = line.find('{').map(|at| &line[at..]);
-        let members = object.and_then(|object| Value(object).members());
-        let found = members.and_then(|mut members| place_in(&mut members, field, 0));
-        let found = found.or_else(|| place_in(&mut Pairs::of(line), field, 0)).or_else(|| {
-            let fields = self.file.patterns.iter().find_map(|pattern| pattern.fields(line))?;
-            let (_, value) = fields.into_iter().find(|(found, _)| *found == field)?;
-            Some((value.0, value.0))
-        });
+        let (name, value) = find_in_object(line, field)
+            .or_else(|| find_field(&mut Pairs::of(line), field, 0))
+            .or_else(|| self.find_by_pattern(line, field))?;
 
-        let (from, to) = found?;
         // A constant such as `{role=leader}` is not in the line.
-        let offset = |text: &str| (text.as_ptr() as usize).checked_sub(line.as_ptr() as usize);
-        Some(offset(from)?..offset(to)? + to.len())
-            .filter(|place| line.get(place.clone()).is_some())
+        let range = offset_from(line, name)?..offset_from(line, value)? + value.len();
+        if line.get(range.clone()).is_some() { Some(range) } else { None }
+    }
+
+    /// The word that the first matching pattern captures for a field. It stands for both name and value.
+    fn find_by_pattern<'a>(&self, line: &'a str, field: Field) -> Option<(&'a str, &'a str)> {
+        let fields = self.file.patterns.iter().find_map(|pattern| pattern.fields(line))?;
+        let (_, value) = fields.into_iter().find(|(found, _)| *found == field)?;
+        Some((value.0, value.0))
+    }
+
+    /// The server of this name, if it has lines of its own.
+    pub(crate) fn id_of(&self, name: &str) -> Option<NodeId> {
+        self.names.iter().find(|(_, known)| known == name).map(|(id, _)| *id)
+    }
+
+    /// The name of the current leader, or of the last one.
+    pub(crate) fn leader_name(&self) -> Option<&String> {
+        Some(&self.leaders[self.leader?].server)
+    }
+
+    /// The leaderless period that continues at the end of the log.
+    pub(crate) fn open_outage(&self) -> Option<&Outage> {
+        self.outages.last().filter(|outage| outage.end.is_none())
     }
 }
 
-/// The name and the value of a field.
-fn place_in<'a>(
+/// The name and the value of a field in a line's object.
+fn find_in_object(line: &str, field: Field) -> Option<(&str, &str)> {
+    let mut members = Value(&line[line.find('{')?..]).members()?;
+    find_field(&mut members, field, 0)
+}
+
+/// The name and the value of a field among these members, or in the objects among them.
+fn find_field<'a>(
     members: &mut dyn Iterator<Item = (&'a str, Value<'a>)>,
     field: Field,
     depth: usize,
 ) -> Option<(&'a str, &'a str)> {
     for (name, value) in members {
-        let found = match value.members() {
-            Some(mut inner) if depth < MAX_DEPTH && !value.0.starts_with("{\"$date\"") => {
-                place_in(&mut inner, field, depth + 1)
+        let is_date = value.0.starts_with("{\"$date\"");
+        if let Some(mut inner) = value.members()
+            && depth < MAX_DEPTH
+            && !is_date
+        {
+            if let Some(found) = find_field(&mut inner, field, depth + 1) {
+                return Some(found);
             }
-            Some(_) | None => (Field::named(name) == Some(field)).then_some((name, value.0)),
-        };
-        if found.is_some() {
-            return found;
+        } else if Field::named(name) == Some(field) {
+            return Some((name, value.0));
         }
     }
     None

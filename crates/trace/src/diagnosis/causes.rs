@@ -13,6 +13,7 @@ use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
+use raft::NodeId;
 use sim::{Span, Time};
 
 /// The kinds of causes, in the order in which a headline names them.
@@ -72,12 +73,15 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
 
     sim::ascend(&mut causes, |cause| cause.rank);
     causes.dedup_by(|later, earlier| {
-        let is_slow = |cause: &OutageCause<'_>| cause.finding.symptom == Symptom::Slow;
-        let is_same_disk =
-            is_slow(later) && is_slow(earlier) && later.finding.server == earlier.finding.server;
-        (later.finding.quote == earlier.finding.quote || is_same_disk) && later.rank == Rank::Past
+        later.rank == Rank::Past && is_same_cause(later.finding, earlier.finding)
     });
     causes
+}
+
+/// True if two findings have the same line, or say that the same server is slow.
+fn is_same_cause(one: &Finding, other: &Finding) -> bool {
+    let are_slow = one.symptom == Symptom::Slow && other.symptom == Symptom::Slow;
+    one.quote == other.quote || are_slow && one.server == other.server
 }
 
 fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
@@ -115,10 +119,10 @@ fn ranked_findings<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<&'a Finding>
     });
 
     for finding in trace.symptoms.iter().filter(|finding| ends_its_log(trace, finding)) {
-        if !all
+        let is_listed = all
             .iter()
-            .any(|known| (known.symptom, known.server) == (finding.symptom, finding.server))
-        {
+            .any(|known| known.symptom == finding.symptom && known.server == finding.server);
+        if !is_listed {
             all.push(finding);
         }
     }
@@ -165,51 +169,56 @@ fn lost_quorum<'a>(
     outage: &'a Outage,
     all: &[&'a Finding],
 ) -> Option<OutageCause<'a>> {
-    trace.names.iter().find_map(|(id, name)| {
-        let own = || outage.findings.iter().filter(|finding| finding.server == Some(*id));
-        // Answers alone show only some of the voters.
-        let finding = own().find(|finding| finding.symptom == Symptom::Asked)?;
+    let mut reporters =
+        trace.names.iter().filter(|(id, _)| all.iter().any(|finding| finding.server == Some(*id)));
+    reporters.find_map(|(id, name)| {
+        let cause = unanswered_requests(outage, *id)?;
+        Some(OutageCause { failures: failures(Some(name), all), ..cause })
+    })
+}
 
-        let mut peers: Vec<&str> = Vec::new();
-        for finding in
-            own().filter(|finding| finding.symptom == Symptom::Asked || finding.symptom.is_answer())
+/// The cause for a candidate, if so many voters did not answer it that the others are no majority.
+fn unanswered_requests(outage: &Outage, candidate: NodeId) -> Option<OutageCause<'_>> {
+    let own = outage.findings.iter().filter(|finding| finding.server == Some(candidate));
+    // Answers alone show only some of the voters.
+    let request = own.clone().find(|finding| finding.symptom == Symptom::Asked)?;
+
+    let mut peers: Vec<&str> = Vec::new();
+    for finding in own.clone() {
+        let is_about_vote = finding.symptom == Symptom::Asked || finding.symptom.is_answer();
+        if is_about_vote
+            && let Some(peer) = finding.peer.as_deref()
+            && !peers.contains(&peer)
         {
-            peers.extend(finding.peer.as_deref().filter(|peer| !peers.contains(peer)));
+            peers.push(peer);
         }
-        let voters = peers.len() + 1;
-        peers.retain(|peer| {
-            own().any(|finding| finding.peer.as_deref() == Some(peer) && finding.is_unanswered())
-        });
+    }
+    let voters = peers.len() + 1;
 
-        let lacks_majority = voters > 1 && voters - peers.len() <= voters / 2;
-        if !lacks_majority || !all.iter().any(|finding| finding.server == Some(*id)) {
-            return None;
-        }
-        let failures = failures(Some(name), all);
-        Some(OutageCause {
-            rank: Rank::Majority,
-            kind: CauseKind::NoQuorum(voters),
-            finding,
-            peers,
-            failures,
-        })
+    peers.retain(|peer| {
+        own.clone().any(|finding| finding.peer.as_deref() == Some(peer) && finding.is_unanswered())
+    });
+    let reached = voters - peers.len();
+    if reached > voters / 2 {
+        return None;
+    }
+    Some(OutageCause {
+        rank: Rank::Majority,
+        kind: CauseKind::NoQuorum(voters),
+        finding: request,
+        peers,
+        failures: Vec::new(),
     })
 }
 
 /// The symptom that explains a period best. A condition explains more than the event that ended a leadership.
 fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<'a>> {
-    const OLD: Span = Span::ms(30_000);
-    let is_weak = |finding: &Finding| {
-        let is_old = finding.quote.time + OLD < outage.start.time;
-        finding.count == 1 && (is_old || finding.symptom == Symptom::Asked)
-    };
-
     let conditions = all.iter().filter(|finding| finding.symptom.is_condition());
     let candidates = conditions.map(|finding| stated(Rank::Symptom, finding, all));
     let best = candidates.min_by_key(|cause| {
         (
             cause.rank,
-            is_weak(cause.finding),
+            is_weak(cause.finding, outage),
             cause.finding.symptom.rank(),
             Reverse(cause.failures.len()),
         )
@@ -217,38 +226,59 @@ fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<
     best.or_else(|| Some(stated(Rank::Symptom, all.first()?, all)))
 }
 
+/// True for a single line that is only a vote request, or long before the period.
+fn is_weak(finding: &Finding, outage: &Outage) -> bool {
+    const OLD: Span = Span::ms(30_000);
+    let is_old = finding.quote.time + OLD < outage.start.time;
+    finding.count == 1 && (is_old || finding.symptom == Symptom::Asked)
+}
+
 /// The most telling symptom of the leader, and that of any other server, at the end of a log without an open period.
 fn of_symptoms(trace: &Trace) -> Vec<OutageCause<'_>> {
     let all = current(trace);
-    let leader = trace.leader.map(|place| &trace.leaders[place].server);
-    let best = |is_of_leader: bool| {
-        let own = all.iter().filter(|finding| {
+    let leader = trace.leader_name();
+
+    // One refused vote says little about the end of the log.
+    let telling =
+        all.iter().filter(|finding| finding.count > 1 || !finding.symptom.is_about_vote());
+
+    let mut causes = Vec::new();
+    for is_of_leader in [true, false] {
+        let own = telling.clone().filter(|finding| {
             (leader.is_some() && finding.reporter.as_ref() == leader) == is_of_leader
         });
-        // One refused vote says little about the end of the log.
-        let telling = own.filter(|finding| finding.count > 1 || !finding.symptom.is_about_vote());
-        let finding = telling.min_by_key(|finding| finding.symptom.rank())?;
+        let Some(finding) = own.min_by_key(|finding| finding.symptom.rank()) else { continue };
         let rank = if finding.symptom.is_fault() { Rank::Fault } else { Rank::Symptom };
-        let cause = stated(rank, finding, &all);
+        let mut cause = stated(rank, finding, &all);
 
         // Only the leader needs a majority.
-        let has_other_leader = leader.is_some() && !is_of_leader;
-        let has_majority = is_of_leader && trace.names.len() > 2 * cause.peers.len();
-        if (has_other_leader || has_majority) && cause.kind == CauseKind::Unreachable {
-            return Some(OutageCause {
-                rank,
-                kind: CauseKind::Stated,
-                failures: Vec::new(),
-                ..cause
-            });
+        let is_harmless =
+            if is_of_leader { trace.names.len() > 2 * cause.peers.len() } else { leader.is_some() };
+        if is_harmless && cause.kind == CauseKind::Unreachable {
+            cause = OutageCause { rank, kind: CauseKind::Stated, failures: Vec::new(), ..cause };
         }
-        Some(cause)
-    };
-    [true, false].into_iter().filter_map(best).collect()
+        causes.push(cause);
+    }
+    causes
 }
 
 /// The failure of the previous leader, if the log ends soon after it was replaced.
 fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
+    let outage = trace.outages.last().filter(|outage| !outage.is_partial)?;
+    let (end, successor) = outage.end?;
+    let is_recent =
+        trace.final_status() == Status::Leader(successor) && trace.end() <= end.time + RECENT;
+    if !is_recent {
+        return None;
+    }
+
+    let explanations = findings(outage).filter(|finding| explains_change(finding, trace, outage));
+    let best = explanations.min_by_key(|finding| finding.symptom.rank());
+    Some(stated(Rank::Past, best.or_else(|| lost_leader(outage))?, &[]))
+}
+
+/// True for a stall of any server, and for a symptom of the previous leader that can end a leadership.
+fn explains_change(finding: &Finding, trace: &Trace, outage: &Outage) -> bool {
     const ENDINGS: [Symptom; 5] = [
         Symptom::LostQuorum,
         Symptom::Transfer,
@@ -256,35 +286,21 @@ fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
         Symptom::Slow,
         Symptom::LostLeadership,
     ];
-    let outage = trace.outages.last().filter(|outage| !outage.is_partial)?;
-    let (end, place) = outage.end?;
-    let is_recent =
-        trace.final_status() == Status::Leader(place) && trace.end() <= end.time + RECENT;
-    if !is_recent {
-        return None;
+    if finding.symptom == Symptom::Stalled {
+        return true;
     }
 
-    let previous =
-        outage.previous.and_then(|place| trace.leaders.get(place)).map(|leader| &leader.server);
-    let is_previous = |finding: &Finding| {
-        // A server that steps down was the leader, even if no earlier line says so.
-        let stepped_down =
-            outage.opening == Opening::SteppedDown && finding.server == Some(outage.server);
-        stepped_down || previous.is_some() && finding.reporter.as_ref() == previous
-    };
-    let explains = |finding: &&Finding| {
-        finding.symptom == Symptom::Stalled
-            || is_previous(finding) && ENDINGS.contains(&finding.symptom)
-    };
-
-    let finding = findings(outage).filter(explains).min_by_key(|finding| finding.symptom.rank());
-    Some(stated(Rank::Past, finding.or_else(|| lost_leader(outage))?, &[]))
+    // A server that steps down was the leader, even if no earlier line says so.
+    let stepped_down =
+        outage.opening == Opening::SteppedDown && finding.server == Some(outage.server);
+    let previous = outage.previous.and_then(|index| trace.leaders.get(index));
+    let was_leader =
+        previous.is_some_and(|leader| finding.reporter.as_ref() == Some(&leader.server));
+    (stepped_down || was_leader) && ENDINGS.contains(&finding.symptom)
 }
 
 /// The cause for a finding. One about a failure or an answer has all peers among `all` to which it applies.
 fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCause<'a> {
-    let peers_of =
-        |all: &[&'a Finding]| all.iter().filter_map(|finding| finding.peer.as_deref()).collect();
     let mut cause = OutageCause {
         rank,
         kind: CauseKind::Stated,
@@ -293,9 +309,9 @@ fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCa
         failures: Vec::new(),
     };
 
-    let is_single = (finding.symptom, finding.count) == (Symptom::Asked, 1);
+    let is_single_request = finding.symptom == Symptom::Asked && finding.count == 1;
     let is_answer = matches!(finding.symptom, Symptom::Denied | Symptom::ErrorResponse);
-    if finding.peer.is_some() && (is_single || is_answer) {
+    if finding.peer.is_some() && (is_single_request || is_answer) {
         let mut same = all.to_vec();
         same.retain(|other| {
             (other.symptom, &other.reporter) == (finding.symptom, &finding.reporter)
@@ -321,11 +337,15 @@ fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCa
     }
 }
 
+fn peers_of<'a>(findings: &[&'a Finding]) -> Vec<&'a str> {
+    findings.iter().filter_map(|finding| finding.peer.as_deref()).collect()
+}
+
 /// The simultaneous failures of one reporter to reach a named peer.
 fn failures<'a>(reporter: Option<&str>, all: &[&'a Finding]) -> Vec<&'a Finding> {
-    let is_own =
-        |finding: &&Finding| finding.reporter.as_deref() == reporter && finding.peer.is_some();
-    let own = all.iter().copied().filter(|finding| finding.is_failure()).filter(is_own);
+    let own = all.iter().copied().filter(|finding| {
+        finding.is_failure() && finding.reporter.as_deref() == reporter && finding.peer.is_some()
+    });
     let latest = own.clone().map(|finding| finding.quote.time).max().unwrap_or(Time::ZERO);
     own.filter(|finding| finding.may_last_until(latest)).collect()
 }

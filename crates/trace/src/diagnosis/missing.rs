@@ -26,20 +26,19 @@ pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
     let status = trace.final_status();
     let open = super::open(trace);
     let all = current(trace);
-    let is_absent = |name: &&str| {
-        trace.names.iter().all(|(_, known)| known != name && !aliases(trace, known).contains(name))
-    };
 
     let previous = open.and_then(|outage| super::silent_leader(trace, outage));
     let failures = all.iter().filter(|finding| {
         let is_request = matches!(finding.symptom, Symptom::Asked | Symptom::ErrorResponse);
         finding.is_failure() || is_request || finding.lost_leader().is_some()
     });
-    let mut peers: Vec<&str> =
-        failures.filter_map(|finding| finding.peer.as_deref()).filter(is_absent).collect();
+    let mut peers: Vec<&str> = failures
+        .filter_map(|finding| finding.peer.as_deref())
+        .filter(|peer| !has_log(trace, peer))
+        .collect();
     // The leader may be one of these peers under another name.
     if peers.is_empty() {
-        peers.extend(previous.filter(is_absent));
+        peers.extend(previous.filter(|leader| !has_log(trace, leader)));
     }
 
     let named = all.iter().rev().find_map(|finding| finding.leader.as_deref());
@@ -56,11 +55,17 @@ pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
     }
 }
 
+/// True if a server with lines of its own has this name or alias.
+fn has_log(trace: &Trace, name: &str) -> bool {
+    trace.names.iter().any(|(_, known)| known == name || aliases(trace, known).contains(&name))
+}
+
 /// True if the log has symptoms but no change of role, as at the level WARN.
 #[must_use]
 pub fn lacks_roles(trace: &Trace) -> bool {
-    let steps_down =
-        |symptom: Symptom| matches!(symptom, Symptom::LostQuorum | Symptom::LostLeadership);
-    let has_step_down = trace.symptoms.iter().any(|finding| steps_down(finding.symptom));
+    let has_step_down = trace
+        .symptoms
+        .iter()
+        .any(|finding| matches!(finding.symptom, Symptom::LostQuorum | Symptom::LostLeadership));
     trace.counts.roles == 0 && !trace.symptoms.is_empty() && !has_step_down
 }

@@ -22,7 +22,7 @@ use sim::Span;
 /// The leaderless period that continues at the end of the log.
 #[must_use]
 pub fn open(trace: &Trace) -> Option<&Outage> {
-    trace.outages.last().filter(|outage| outage.end.is_none())
+    trace.open_outage()
 }
 
 /// The leader before a period, if no line shows that it stepped down or stopped.
@@ -52,7 +52,7 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
     }
     let leader = trace.leaders.get(outage.previous?)?;
     let elected_at = trace.moment(leader.record)?.time;
-    let id = trace.names.iter().find(|(_, name)| *name == leader.server).map(|(id, _)| *id);
+    let id = trace.id_of(&leader.server);
 
     // A leader that restarts at once has been seen again, but has not led since its previous line.
     let life = id.map_or(&[][..], |id| trace.life(id));
@@ -60,9 +60,11 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
     let silent_since = if outage.opening == Opening::Stopped { last_line } else { None };
 
     let mut quotes = Vec::new();
-    for disconnect in
-        outage.disconnects.iter().filter(|disconnect| disconnect.peer == leader.server)
-    {
+    for disconnect in &outage.disconnects {
+        if disconnect.peer != leader.server {
+            continue;
+        }
+
         let time = disconnect.quote.time;
         let lasts = !disconnect.is_over || silent_since.is_some_and(|line| time >= line.time);
         if lasts && time >= elected_at && time < outage.start.time {

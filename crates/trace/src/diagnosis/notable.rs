@@ -1,7 +1,6 @@
 //! The findings that are more than a part of an ordinary election.
 
 use crate::cluster::findings::Finding;
-use crate::cluster::leaders::Leadership;
 use crate::cluster::opening::Opening;
 use crate::cluster::outage::Outage;
 use crate::cluster::trace::Trace;
@@ -16,43 +15,53 @@ const AFTERMATH: Span = Span::ms(2_000);
 
 /// The findings of a period that are worth a sentence.
 pub fn findings(outage: &Outage) -> impl Iterator<Item = &Finding> + Clone {
-    outage.findings.iter().filter(|finding| {
+    outage.findings.iter().filter(|finding| is_notable_in(outage, finding))
+}
+
+fn is_notable_in(outage: &Outage, finding: &Finding) -> bool {
+    let is_open = outage.end.is_none();
+    if finding.symptom == Symptom::Unreachable {
+        return !finding.is_over || !is_open;
+    }
+    if matches!(finding.symptom, Symptom::HigherVote | Symptom::HigherTerm) {
         let is_deposed =
             finding.server == Some(outage.server) && outage.opening == Opening::SteppedDown;
-        if finding.symptom == Symptom::Unreachable {
-            !finding.is_over || outage.end.is_some()
-        } else if matches!(finding.symptom, Symptom::HigherVote | Symptom::HigherTerm) {
-            is_deposed || finding.count > 1 || outage.end.is_none()
-        } else if finding.symptom == Symptom::LostLeadership {
-            // The period of a known leader reports its end already.
-            outage.previous.is_none() && is_notable(finding, &outage.findings)
-        } else if finding.symptom == Symptom::Asked {
-            let is_answer = |other: &Finding| {
-                other.symptom.is_rejection()
-                    && (&other.reporter, &other.peer) == (&finding.peer, &finding.reporter)
-            };
-            // The last request of a won election may not have been needed.
-            finding.count > 1 || outage.end.is_none() && !outage.findings.iter().any(is_answer)
-        } else {
-            is_notable(finding, &outage.findings)
-        }
-    })
+        return is_deposed || finding.count > 1 || is_open;
+    }
+
+    // The last request of a won election may not have been needed.
+    if finding.symptom == Symptom::Asked {
+        let is_rejected = outage.findings.iter().any(|other| other.is_rejection_of(finding));
+        return finding.count > 1 || is_open && !is_rejected;
+    }
+
+    // The period of a known leader reports its end already.
+    if finding.symptom == Symptom::LostLeadership && outage.previous.is_some() {
+        return false;
+    }
+    is_notable(finding, &outage.findings)
 }
 
 /// The findings of the whole log that are worth a sentence.
 pub fn symptoms(trace: &Trace) -> impl Iterator<Item = &Finding> {
-    // Each election has these, so they are notable only within one period.
-    let routine = [Symptom::Asked, Symptom::HigherVote, Symptom::HigherTerm];
-    let is_routine = move |finding: &Finding| {
-        let is_listed = |known: &Leadership| Some(&known.server) == finding.reporter.as_ref();
-        routine.contains(&finding.symptom) && !trace.outages.is_empty()
-            || finding.symptom == Symptom::LostLeader && is_in_period(trace, finding.quote.time)
-            || finding.symptom == Symptom::LostLeadership && trace.leaders().iter().any(is_listed)
-    };
     trace
         .symptoms
         .iter()
-        .filter(move |finding| is_notable(finding, &trace.symptoms) && !is_routine(finding))
+        .filter(|finding| is_notable(finding, &trace.symptoms) && !is_routine(finding, trace))
+}
+
+/// True if the periods or the list of leaders tell this finding already.
+fn is_routine(finding: &Finding, trace: &Trace) -> bool {
+    if matches!(finding.symptom, Symptom::Asked | Symptom::HigherVote | Symptom::HigherTerm) {
+        // Each election has these, so they are notable only within one period.
+        !trace.outages.is_empty()
+    } else if finding.symptom == Symptom::LostLeader {
+        is_in_period(trace, finding.quote.time)
+    } else if finding.symptom == Symptom::LostLeadership {
+        trace.leaders.iter().any(|leader| Some(&leader.server) == finding.reporter.as_ref())
+    } else {
+        false
+    }
 }
 
 fn is_in_period(trace: &Trace, time: Time) -> bool {
@@ -63,17 +72,7 @@ fn is_in_period(trace: &Trace, time: Time) -> bool {
 
 /// True if a finding among `all` is more than a part of an ordinary election.
 fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
-    let has_reason = |other: &Finding| {
-        let is_reason = other.symptom.is_rejection() && other.symptom != Symptom::Rejected;
-        is_reason && other.server == finding.server && other.peer.is_none()
-    };
-    let names_voter = |other: &Finding| {
-        other.symptom.is_denial() && other.server == finding.server && other.peer.is_some()
-    };
-    let explains = |other: &Finding| {
-        let causes = [Symptom::LostQuorum, Symptom::Transfer, Symptom::Stop];
-        causes.contains(&other.symptom) && other.server == finding.server
-    };
+    let mut of_same_server = all.iter().filter(|other| other.server == finding.server);
 
     match finding.symptom {
         Symptom::Answered
@@ -86,12 +85,19 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         // The first timeout opens a period, which reports it, but not its leader.
         Symptom::LostLeader => finding.count > 1 || finding.lost_leader().is_some(),
         // Kafka reports each rejection twice, once with its reason.
-        Symptom::Rejected => !all.iter().any(has_reason),
+        Symptom::Rejected => !of_same_server.any(|other| {
+            let has_reason = other.symptom.is_rejection() && other.symptom != Symptom::Rejected;
+            has_reason && other.peer.is_none()
+        }),
         // Some lines sum up the refusals that others have already named.
         Symptom::Denied | Symptom::ElectionLost => {
-            finding.peer.is_some() || !all.iter().any(names_voter)
+            finding.peer.is_some()
+                || !of_same_server.any(|other| other.symptom.is_denial() && other.peer.is_some())
         }
-        Symptom::LostLeadership => !all.iter().any(explains),
+        // A line that gives the reason says more.
+        Symptom::LostLeadership => !of_same_server.any(|other| {
+            matches!(other.symptom, Symptom::LostQuorum | Symptom::Transfer | Symptom::Stop)
+        }),
         Symptom::Corrupt
         | Symptom::NoSpace
         | Symptom::LostQuorum
@@ -133,9 +139,14 @@ pub(super) fn current(trace: &Trace) -> Vec<&Finding> {
     let elected = trace.leaders.last().and_then(|leader| trace.moment(leader.record));
     let aftermath = if trace.outages.is_empty() { Span::ms(0) } else { AFTERMATH };
     let since = elected.map_or(Time::ZERO, |moment| moment.time + aftermath);
-    let is_current = |finding: &&Finding| {
+
+    let mut current = Vec::new();
+    for finding in symptoms(trace) {
         let is_recent = elected.is_none() || trace.end() <= finding.last.time + RECENT;
-        !finding.is_over && !trace.has_returned(finding) && since <= finding.last.time && is_recent
-    };
-    symptoms(trace).filter(is_current).collect()
+        let continues = !finding.is_over && !trace.has_returned(finding);
+        if is_recent && continues && finding.last.time >= since {
+            current.push(finding);
+        }
+    }
+    current
 }

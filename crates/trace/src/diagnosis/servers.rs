@@ -58,47 +58,53 @@ fn has_arrived(trace: &Trace, requests: &Finding) -> bool {
     const CLOCK_SKEW: Span = Span::ms(500);
     requests.symptom == Symptom::Asked
         && trace.symptoms.iter().any(|refusal| {
-            refusal.symptom.is_rejection()
-                && (&refusal.reporter, &refusal.peer) == (&requests.peer, &requests.reporter)
+            refusal.is_rejection_of(requests)
                 && refusal.last.time + CLOCK_SKEW >= requests.last.time
         })
 }
 
+/// The row of one server. `failures` are the current failures to reach any server.
 fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerRow<'a> {
-    let id = trace.names.iter().find(|(_, known)| known == name).map(|(id, _)| *id);
-    let last = id.and_then(|id| trace.life(id).last());
-    let stating = |field| {
-        last.filter(|moment| {
-            trace.stated[usize::from(moment.server.number())].has(field, moment.record)
-        })
-    };
-
-    // The last lines of a crash often have no timestamp.
-    let mut recent = id.map_or(&[][..], |id| trace.life(id)).iter().rev().take(MAX_UNDATED);
-    let dated = recent.find(|moment| trace.written_time(moment.line).is_some());
-
     let aliases = aliases(trace, name);
     let mut unreachable_from = Vec::new();
     for failure in failures {
-        let is_about =
+        let is_about_server =
             failure.peer.as_deref().is_some_and(|peer| peer == name || aliases.contains(&peer));
-        if let Some(reporter) = failure.reporter.as_deref()
-            && is_about
+        if is_about_server
+            && let Some(reporter) = failure.reporter.as_deref()
             && !unreachable_from.contains(&reporter)
         {
             unreachable_from.push(reporter);
         }
     }
 
-    ServerRow {
+    let mut row = ServerRow {
         name,
         aliases,
-        role: stating(Field::Role).map(|moment| moment.state.standing),
-        term: stating(Field::Term).map(|moment| moment.state.term),
-        last: dated.or(last).map(|moment| Quote { line: moment.line, time: moment.time }),
-        is_gone: trace.gone.iter().any(|(gone, _)| Some(*gone) == id),
+        role: None,
+        term: None,
+        last: None,
+        is_gone: false,
         unreachable_from,
+    };
+    let Some(id) = trace.id_of(name) else { return row };
+    let life = trace.life(id);
+    let Some(last) = life.last() else { return row };
+    row.is_gone = trace.gone.iter().any(|(gone, _)| *gone == id);
+
+    let stated = &trace.stated[usize::from(id.number())];
+    if stated.has(Field::Role, last.record) {
+        row.role = Some(last.state.standing);
     }
+    if stated.has(Field::Term, last.record) {
+        row.term = Some(last.state.term);
+    }
+
+    // The last lines of a crash often have no timestamp.
+    let mut recent = life.iter().rev().take(MAX_UNDATED);
+    let quoted = recent.find(|moment| trace.written_time(moment.line).is_some()).unwrap_or(last);
+    row.last = Some(Quote { line: quoted.line, time: quoted.time });
+    row
 }
 
 /// The servers that go by a long hexadecimal ID, each with its one name that is no address and no other server's.
@@ -122,6 +128,7 @@ pub fn member_names(trace: &Trace) -> Vec<(&str, &str)> {
     members
 }
 
+/// The other names that lines tie to this one.
 pub(super) fn aliases<'a>(trace: &'a Trace, name: &str) -> Vec<&'a str> {
     let mut all = Vec::new();
     for (one, other) in &trace.file.aliases {

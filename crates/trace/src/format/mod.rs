@@ -118,15 +118,15 @@ impl Formats {
         message_text: &str,
         is_event: impl FnOnce() -> bool,
     ) -> Reading {
-        let sentence = self.sentences.fitting(line, message_text).next().map(|(place, _)| place);
+        let sentence = self.sentences.fitting(line, message_text).next().map(|(index, _)| index);
         let is_event = sentence.is_none() && is_event();
         if sentence.is_none() && !is_event {
             return Reading::default();
         }
 
         let mut around = [None; MAX_AROUND];
-        for (slot, (place, _)) in around.iter_mut().zip(self.around.fitting(line, line)) {
-            *slot = Some(place);
+        for (slot, (index, _)) in around.iter_mut().zip(self.around.fitting(line, line)) {
+            *slot = Some(index);
         }
         Reading { sentence, is_event, around, says_nothing: false }
     }
@@ -145,19 +145,21 @@ impl Formats {
 
     /// The same as [`Formats::around`], for a line whose patterns are known.
     pub(crate) fn around_by<'a>(&self, reading: Reading, line: &'a str) -> Captured<'a> {
-        let places = reading.around.into_iter().flatten();
-        places
-            .filter_map(|place| self.around.all[usize::from(place)].captures(line))
+        let indexes = reading.around.into_iter().flatten();
+        indexes
+            .filter_map(|index| self.around.all[usize::from(index)].captures(line))
             .flatten()
             .collect()
     }
 
     /// True if the pattern of this line is specific enough to identify a product.
     pub(crate) fn is_distinctive(&self, reading: Reading) -> bool {
+        let Some(index) = reading.sentence else { return false };
+        let pattern = &self.sentences.all[usize::from(index)];
+
         // The length of fixed text that a hand-written log is unlikely to share.
-        let least = |pattern: &Pattern| if pattern.names_server() { 20 } else { 26 };
-        let pattern = reading.sentence.map(|place| &self.sentences.all[usize::from(place)]);
-        pattern.is_some_and(|pattern| least(pattern) <= pattern.weight())
+        let min_weight = if pattern.names_server() { 20 } else { 26 };
+        pattern.weight() >= min_weight
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -169,72 +171,103 @@ impl Formats {
 #[derive(Clone, Debug, Default)]
 struct Patterns {
     all: Vec<Pattern>,
-    /// For each pattern: the hash of its longest word, its place, and the bits of its other words.
-    anchors: Vec<(u32, u16, u64)>,
+    /// One for each pattern, sorted by its word.
+    anchors: Vec<Anchor>,
+}
+
+/// The words that a line must have to match a pattern.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Anchor {
+    /// The hash of the longest word.
+    word: u32,
+    /// The index of the pattern.
+    pattern: u16,
+    /// The Bloom filter of all words but the last, which may go on in the line.
+    required_words: u64,
+}
+
+impl Anchor {
+    fn of(pattern: &Pattern, index: u16) -> Self {
+        let words = pattern.words();
+        let longest = words.iter().copied().max_by_key(|word| word.len()).unwrap_or_default();
+
+        let mut required_words = 0;
+        for word in words.iter().rev().skip(1) {
+            required_words |= bit(hash(word));
+        }
+        Self { word: hash(longest), pattern: index, required_words }
+    }
 }
 
 impl Patterns {
     fn of(all: Vec<Pattern>) -> Self {
-        let anchor = |(pattern, place): (&Pattern, u16)| {
-            let longest = pattern.words().max_by_key(|word| word.len()).unwrap_or_default();
-            let inner = pattern.words().take(pattern.words().count().saturating_sub(1));
-            (hash(longest), place, inner.fold(0, |bits, word| bits | bit(hash(word))))
-        };
-        let mut anchors: Vec<_> = all.iter().zip(0..).map(anchor).collect();
+        let mut anchors: Vec<Anchor> =
+            all.iter().zip(0..).map(|(pattern, index)| Anchor::of(pattern, index)).collect();
         anchors.sort_unstable();
         Self { all, anchors }
     }
 
-    /// Matches one pattern against the print of a line. A symptom may also stand in a field, such as `error`.
+    /// Matches one pattern against the message text of a line. A symptom may also stand in a field, such as `error`.
     fn captures<'a>(
         &self,
-        place: u16,
+        index: u16,
         line: &'a str,
         message_text: &'a str,
     ) -> Option<Captured<'a>> {
-        let pattern = &self.all[usize::from(place)];
-        let has_fields = message_text.len() < line.len() && pattern.reads_fields();
-        pattern.captures(message_text).or_else(|| has_fields.then(|| pattern.captures(line))?)
+        let pattern = &self.all[usize::from(index)];
+        if let Some(captured) = pattern.captures(message_text) {
+            return Some(captured);
+        }
+
+        let has_fields = message_text.len() < line.len();
+        if has_fields && pattern.reads_fields() { pattern.captures(line) } else { None }
     }
 
-    /// The patterns that match this line, each with its captures.
+    /// The indexes of the patterns that match this line, each with its captures.
     fn fitting<'a>(
         &self,
         line: &'a str,
         message_text: &'a str,
     ) -> impl Iterator<Item = (u16, Captured<'a>)> {
-        let mut places = Vec::<(u16, u64)>::new();
-        let mut present = 0;
         let words = start(line, MAX_MATCHED)
             .split(|character: char| !character.is_ascii_alphanumeric())
             .filter(|word| word.len() > 1);
 
-        // A few patterns have no word that stands alone.
+        // The candidates stay in the order of the patterns. A few of those have no word that stands alone.
+        let mut candidates: Vec<Anchor> = Vec::new();
+        let mut present_words = 0;
         for word in core::iter::once("").chain(words).map(hash) {
-            present |= bit(word);
-            let begins = self.anchors.partition_point(|(anchor, ..)| *anchor < word);
-            for (_, place, bits) in
-                self.anchors[begins..].iter().take_while(|(anchor, ..)| *anchor == word)
-            {
-                if let Err(at) = places.binary_search(&(*place, *bits)) {
-                    places.insert(at, (*place, *bits));
+            present_words |= bit(word);
+            for anchor in self.anchors_of(word) {
+                if let Err(at) =
+                    candidates.binary_search_by_key(&anchor.pattern, |known| known.pattern)
+                {
+                    candidates.insert(at, *anchor);
                 }
             }
         }
 
-        places.retain(|(_, bits)| bits & !present == 0);
-        let fits =
-            move |(place, _): (u16, u64)| Some((place, self.captures(place, line, message_text)?));
-        places.into_iter().filter_map(fits)
+        candidates.retain(|anchor| anchor.required_words & !present_words == 0);
+        candidates.into_iter().filter_map(move |anchor| {
+            let captured = self.captures(anchor.pattern, line, message_text)?;
+            Some((anchor.pattern, captured))
+        })
+    }
+
+    /// The anchors whose longest word has this hash.
+    fn anchors_of(&self, word: u32) -> impl Iterator<Item = &Anchor> {
+        let first = self.anchors.partition_point(|anchor| anchor.word < word);
+        self.anchors[first..].iter().take_while(move |anchor| anchor.word == word)
     }
 }
 
 /// The FNV-1a hash of a word, in any case.
 fn hash(word: &str) -> u32 {
-    let mix = |hash: u32, byte: u8| {
-        (hash ^ u32::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0193)
-    };
-    word.bytes().fold(0x811c_9dc5, mix)
+    let mut hash: u32 = 0x811c_9dc5;
+    for byte in word.bytes() {
+        hash = (hash ^ u32::from(byte.to_ascii_lowercase())).wrapping_mul(0x0100_0193);
+    }
+    hash
 }
 
 /// The bit of a word's hash in a Bloom filter of 64 bits.
@@ -253,7 +286,7 @@ mod tests {
             assert!(0 < format.patterns().count(), "{format:?}");
             for text in format.patterns() {
                 let pattern = Pattern::of_format(text).expect(text);
-                assert!(pattern.is_around() || pattern.words().next().is_some(), "{text}");
+                assert!(pattern.is_around() || !pattern.words().is_empty(), "{text}");
             }
         }
     }

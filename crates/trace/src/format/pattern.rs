@@ -3,7 +3,7 @@
 use crate::format::symptom::Symptom;
 use crate::text::field::{self, Field};
 use crate::text::scan::Value;
-use crate::text::words::start;
+use crate::text::words::{offset_in, start};
 use alloc::borrow::ToOwned;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -97,9 +97,10 @@ impl Capture {
     ];
 
     fn named(name: &str) -> Option<Self> {
-        let field = Pattern::FIELDS.into_iter().find(|field| field.id() == name);
-        let other = || Self::OTHERS.iter().find(|(known, _)| *known == name);
-        field.map(Self::Field).or_else(|| other().map(|(_, capture)| *capture))
+        if let Some(field) = Pattern::FIELDS.into_iter().find(|field| field.id() == name) {
+            return Some(Self::Field(field));
+        }
+        Self::OTHERS.iter().find(|(known, _)| *known == name).map(|(_, capture)| *capture)
     }
 
     fn id(self) -> &'static str {
@@ -180,6 +181,8 @@ impl Pattern {
             plain += &rest[..at];
             let brace = &rest[at..=at];
             rest = &rest[at + 1..];
+
+            // A doubled brace is text.
             if let Some(after) = rest.strip_prefix(brace) {
                 plain += brace;
                 rest = after;
@@ -233,50 +236,48 @@ impl Pattern {
 
     /// The fields in this line; none if it does not fit.
     pub(crate) fn fields<'a>(&self, line: &'a str) -> Option<Vec<(Field, Value<'a>)>> {
-        let field = |(capture, value)| {
-            if let Capture::Field(field) = capture { Some((field, value)) } else { None }
-        };
-        Some(self.captures(line)?.into_iter().filter_map(field).collect())
+        let mut fields = Vec::new();
+        for (capture, value) in self.captures(line)? {
+            if let Capture::Field(field) = capture {
+                fields.push((field, value));
+            }
+        }
+        Some(fields)
     }
 
     /// The captures of the first match that starts at a word boundary.
     pub(crate) fn captures<'a>(&self, line: &'a str) -> Option<Captured<'a>> {
         let line = start(line, MAX_MATCHED);
-        let begins = line.char_indices().scan(' ', |before, (at, letter)| {
-            let is_start = !before.is_alphanumeric() || !letter.is_alphanumeric();
-            *before = letter;
-            Some(is_start.then_some(at))
-        });
-        begins.flatten().find_map(|at| self.captures_from(&line[at..]))
+        let mut previous = ' ';
+        for (at, letter) in line.char_indices() {
+            let is_boundary = !previous.is_alphanumeric() || !letter.is_alphanumeric();
+            if is_boundary && let Some(captured) = self.captures_from(&line[at..]) {
+                return Some(captured);
+            }
+            previous = letter;
+        }
+        None
     }
 
+    /// The captures of a match at the very start of this text.
     fn captures_from<'a>(&self, mut line: &'a str) -> Option<Captured<'a>> {
         let mut found = Vec::new();
-        for (place, part) in self.parts.iter().enumerate() {
+        for (index, part) in self.parts.iter().enumerate() {
             match part {
-                Part::Text(text) => line = after(line, text)?,
+                Part::Text(text) => line = strip_text(line, text)?,
                 Part::Role(role) => {
                     found.push((Capture::Field(Field::Role), Value(field::name_of(*role))));
                 }
                 Part::Symptom(symptom) => found.push((Capture::Symptom(*symptom), Value(""))),
                 Part::Group(group) => found.push((Capture::Group, Value(group))),
                 Part::Words => {
-                    let Some(text) = self.text_after(place) else { continue };
-                    let ends = |at: &usize| {
-                        line.get(*at..).is_some_and(|line| after(line, text).is_some())
-                    };
-                    line = &line[(0..line.len()).find(ends)?..];
+                    let Some(text) = self.text_after(index) else { continue };
+                    let mut suffixes = line.char_indices().map(|(at, _)| &line[at..]);
+                    line = suffixes.find(|suffix| strip_text(suffix, text).is_some())?;
                 }
                 Part::Word(capture) => {
-                    let (word, rest) = line.split_at(self.end_of_word(line, place));
-                    // An IPv6 address keeps its brackets: `[2001:db8::1]:8300`.
-                    let is_ipv6 = word.contains("]:") && word.contains("::");
-                    let word = word.trim_matches(|character: char| {
-                        !(character.is_alphanumeric()
-                            || matches!(character, '-' | '_')
-                            || is_ipv6 && character == '['
-                            || character == '$' && *capture == Capture::Group)
-                    });
+                    let (word, rest) = line.split_at(self.end_of_word(line, index));
+                    let word = trim_punctuation(word, *capture);
                     if word.is_empty() || !fits(*capture, word) {
                         return None;
                     }
@@ -288,44 +289,61 @@ impl Pattern {
         Some(found)
     }
 
-    fn text_after(&self, place: usize) -> Option<&str> {
-        self.parts[place + 1..].iter().find_map(Part::text)
+    fn text_after(&self, index: usize) -> Option<&str> {
+        self.parts[index + 1..].iter().find_map(Part::text)
     }
 
-    /// The end of the word at the beginning of this line, which the part at `place` stands for.
-    fn end_of_word(&self, line: &str, place: usize) -> usize {
-        let next = self.text_after(place);
-        let first = next.and_then(|text| text.chars().next());
-        let ends = |character: char| character.is_whitespace() || first == Some(character);
-        let end = line.find(ends).unwrap_or(line.len());
+    /// The end of the word at the beginning of this line, which the part at this index stands for.
+    fn end_of_word(&self, line: &str, index: usize) -> usize {
+        let Some(next_text) = self.text_after(index) else {
+            return line.find(char::is_whitespace).unwrap_or(line.len());
+        };
+        let separator = next_text.chars().next();
+        let earliest = line
+            .find(|character: char| character.is_whitespace() || Some(character) == separator)
+            .unwrap_or(line.len());
 
         // `127.0.0.1:9002:0: ready`: punctuation ends the word only where the pattern's next text follows.
-        let is_end = |(at, character): (usize, char)| {
-            character.is_whitespace() || next.is_some_and(|text| after(&line[at..], text).is_some())
-        };
-        let later = line
-            .char_indices()
-            .skip_while(|(at, _)| *at < end)
-            .find(|candidate| is_end(*candidate));
-        later.map_or(end, |(at, _)| at)
+        for (offset, character) in line[earliest..].char_indices() {
+            let end = earliest + offset;
+            if character.is_whitespace() || strip_text(&line[end..], next_text).is_some() {
+                return end;
+            }
+        }
+        earliest
     }
 
     /// The words that every line of this pattern has. The last may be only the start of a word.
-    pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
-        let texts = (0..).zip(&self.parts).filter_map(|(place, part)| Some((place, part.text()?)));
-        texts.flat_map(|(place, text)| {
-            let first = place == 0;
-            let last = self.parts[place + 1..].iter().all(Part::is_constant);
-            let end = text.len();
-            let place = |word: &str| word.as_ptr() as usize - text.as_ptr() as usize;
-            // A word at the edge may go on in the line.
-            let whole = move |word: &&str| {
-                let at = place(word);
-                word.len() > 1 && (first || at > 0) && (last || at + word.len() < end)
-            };
-            text.split(|character: char| !character.is_ascii_alphanumeric()).filter(whole)
-        })
+    pub(crate) fn words(&self) -> Vec<&str> {
+        let mut words = Vec::new();
+        for (index, part) in self.parts.iter().enumerate() {
+            let Some(text) = part.text() else { continue };
+            let is_last_part = self.parts[index + 1..].iter().all(Part::is_constant);
+
+            // A word next to a placeholder may go on in the line.
+            for word in text.split(|character: char| !character.is_ascii_alphanumeric()) {
+                let start = offset_in(text, word);
+                let follows_placeholder = start == 0 && index > 0;
+                let precedes_placeholder = start + word.len() == text.len() && !is_last_part;
+                if word.len() > 1 && !follows_placeholder && !precedes_placeholder {
+                    words.push(word);
+                }
+            }
+        }
+        words
     }
+}
+
+/// Removes the punctuation around a captured word. An IPv6 address keeps its bracket, as in `[2001:db8::1]:8300`,
+/// and a group its `$`.
+fn trim_punctuation(word: &str, capture: Capture) -> &str {
+    let is_ipv6 = word.contains("]:") && word.contains("::");
+    word.trim_matches(|character: char| match character {
+        '-' | '_' => false,
+        '[' => !is_ipv6,
+        '$' => capture != Capture::Group,
+        _ => !character.is_alphanumeric(),
+    })
 }
 
 /// True if this word can be such a field.
@@ -348,8 +366,7 @@ fn fits(capture: Capture, word: &str) -> bool {
 }
 
 /// Strips this text from the start of a line, ignoring case and the amount of white space.
-fn after<'a>(line: &'a str, text: &str) -> Option<&'a str> {
-    let mut line = line;
+fn strip_text<'a>(mut line: &'a str, text: &str) -> Option<&'a str> {
     let mut letters = text.chars().peekable();
     while let Some(letter) = letters.next() {
         if letter.is_whitespace() {
@@ -436,7 +453,7 @@ mod tests {
         assert_eq!((around.is_around(), around.to_string().as_str()), (true, "around: [{group}]"));
         let read = Pattern::read(pattern).expect("a pattern");
         assert_eq!(read.to_string(), pattern);
-        assert_eq!(read.words().max_by_key(|it| it.len()), Some("term"));
+        assert_eq!(read.words().into_iter().max_by_key(|it| it.len()), Some("term"));
         assert!(read.captures(line).is_some_and(|all| all[0] == (Capture::Group, Value("7"))));
     }
 

@@ -26,13 +26,13 @@ impl Shape {
 /// The reader for the lines of one shape.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Reading {
-    /// The place of the pattern that its sentence fits.
+    /// The index of the pattern that its sentence fits.
     pub(crate) sentence: Option<u16>,
     /// True if the general reader understands its sentence.
     pub(crate) is_event: bool,
     /// True if neither its words nor its fields say anything.
     pub(crate) says_nothing: bool,
-    /// The places of the patterns that fit what stands around the sentence.
+    /// The indexes of the patterns that fit what stands around the sentence.
     pub(crate) around: [Option<u16>; MAX_AROUND],
 }
 
@@ -51,7 +51,7 @@ const CAPACITY: usize = 4_096;
 impl ReadingCache {
     pub(crate) fn get(&self, shape: Shape) -> Option<Reading> {
         let (known, reading) = (*self.all.get(shape.0 as usize % CAPACITY)?)?;
-        (known == shape).then_some(reading)
+        if known == shape { Some(reading) } else { None }
     }
 
     pub(crate) fn set(&mut self, shape: Shape, reading: Reading) {

@@ -3,7 +3,7 @@
 use crate::format::pattern::Pattern;
 use crate::text::date::Date;
 use crate::text::field::{self, Field};
-use crate::text::words::{has_digit, is_number, is_one_of, start, words};
+use crate::text::words::{Word, has_digit, is_number, is_one_of, start, words};
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::NodeId;
@@ -27,59 +27,75 @@ pub(crate) fn suggest(lines: &[(u32, &str)], wants_leader: bool) -> Option<(u32,
     let others = if wants_leader { &[] } else { lines };
     about_leaders.take(20).chain(others.iter().take(20)).find_map(|(number, line)| {
         let text = draft(line)?;
-        is_plausible(&Pattern::read(&text).ok()?, lines).then_some((*number, text))
+        let pattern = Pattern::read(&text).ok()?;
+        if is_plausible(&pattern, lines) { Some((*number, text)) } else { None }
     })
 }
 
 /// Returns the role that a line names, unless the line is about something else.
 pub(crate) fn role(line: &str) -> Option<RoleKind> {
-    let line = start(line, 300);
-    let words = words(line.get(Date::range(line).end..)?);
-    let place = words.iter().position(|word| field::role_word(word.text).is_some())?;
+    let words = message_words(line)?;
+    let (index, role) = first_role(&words)?;
+
     // In `Leader 2 sends a heartbeat` the role labels the writer.
-    let is_label = place == 0 && words.get(1).is_some_and(|word| has_digit(word.text));
+    let is_label = index == 0 && words.get(1).is_some_and(|word| has_digit(word.text));
     let is_other = words.iter().any(|word| is_one_of(word.text, &OTHER));
-    field::role_word(words[place].text)
-        .filter(|role| *role != RoleKind::Down && (is_label || !is_other))
+    if role != RoleKind::Down && (is_label || !is_other) { Some(role) } else { None }
+}
+
+/// The first words after a line's timestamp.
+fn message_words(line: &str) -> Option<Vec<Word<'_>>> {
+    let line = start(line, 300);
+    Some(words(line.get(Date::range(line).end..)?))
+}
+
+/// The index of the first word that names a role, and that role.
+fn first_role(words: &[Word<'_>]) -> Option<(usize, RoleKind)> {
+    words.iter().enumerate().find_map(|(index, word)| Some((index, field::role_word(word.text)?)))
+}
+
+/// True for a number after `term`, `@` or `#`.
+fn is_term(words: &[Word<'_>], index: usize) -> bool {
+    let is_named = index > 0 && is_one_of(words[index - 1].text, &TERMS);
+    is_number(words[index].text) && (is_named || matches!(words[index].gap.trim(), "@" | "#"))
+}
+
+/// True for a word with a digit that is neither a term nor a location in a source file.
+fn is_server(words: &[Word<'_>], index: usize) -> bool {
+    let word = words[index].text;
+    has_digit(word) && !is_term(words, index) && !word.contains(".go:") && !word.contains(".rs:")
 }
 
 /// Replaces the server, role and term in a line with placeholders.
 fn draft(line: &str) -> Option<String> {
-    let line = start(line, 300);
-    let words = words(line.get(Date::range(line).end..)?);
-    let is_term = |place: usize| {
-        let gap = words[place].gap.trim();
-        let is_named = place > 0 && is_one_of(words[place - 1].text, &TERMS);
-        is_number(words[place].text) && (is_named || gap == "@" || gap == "#")
-    };
+    let words = message_words(line)?;
+    let (role, role_kind) = first_role(&words)?;
+    let term = (0..words.len()).find(|index| is_term(&words, *index));
+    let server_before = (0..role).rfind(|index| is_server(&words, *index));
+    let server_after = (role..words.len()).find(|index| is_server(&words, *index));
+    let server = server_before.or(server_after)?;
 
-    let role = words.iter().position(|word| field::role_word(word.text).is_some())?;
-    let term = (0..words.len()).find(|place| is_term(*place));
-    let is_server = |place: &usize| {
-        let word = words[*place].text;
-        has_digit(word) && !is_term(*place) && !word.contains(".go:") && !word.contains(".rs:")
-    };
-    let server = (0..role).rfind(is_server).or((role..words.len()).find(is_server))?;
-
-    // Without a term, only a line that ends by naming a leader is worth a pattern.
-    let is_leader = field::role_word(words[role].text) == Some(RoleKind::Leader);
-    let names_other = server < role && (role..words.len()).any(|place| is_server(&place));
-    if term.is_none() && (!is_leader || role + 2 < words.len() || names_other) {
+    // Without a term, only a line that ends by naming one leader is worth a pattern.
+    let ends_with_leader = role_kind == RoleKind::Leader && role + 2 >= words.len();
+    let names_two_servers = server_before.is_some() && server_after.is_some();
+    if term.is_none() && (!ends_with_leader || names_two_servers) {
         return None;
     }
 
-    let places = [Some(server), Some(role), term].into_iter().flatten();
-    let first = places.clone().min()?;
-    let last = places.max()?;
+    // The pattern reaches from the word before the first placeholder to the last one.
+    let placeholders = [Some(server), Some(role), term].into_iter().flatten();
+    let first = placeholders.clone().min()?.saturating_sub(1);
+    let last = placeholders.max()?;
+
     let mut text = String::new();
-    for (place, word) in words.iter().enumerate().take(last + 1).skip(first.saturating_sub(1)) {
-        if !text.is_empty() {
+    for (index, word) in (first..).zip(&words[first..=last]) {
+        if index > first {
             text += &word.gap.replace('{', "{{").replace('}', "}}");
         }
-        text += match place {
-            _ if place == server => "{server}",
-            _ if place == role => "{role}",
-            _ if Some(place) == term => "{term}",
+        text += match index {
+            _ if index == server => "{server}",
+            _ if index == role => "{role}",
+            _ if Some(index) == term => "{term}",
             _ if has_digit(word.text) => "{_}",
             _ => word.text,
         };
@@ -105,7 +121,10 @@ fn is_plausible(pattern: &Pattern, lines: &[(u32, &str)]) -> bool {
 
         matches += 1;
         match servers.iter_mut().find(|(known, _)| *known == server) {
-            Some((_, last)) => falls += usize::from(term < core::mem::replace(last, term)),
+            Some((_, last_term)) => {
+                falls += usize::from(term < *last_term);
+                *last_term = term;
+            }
             None => servers.push((server, term)),
         }
     }

@@ -268,8 +268,10 @@ impl ConnectionError {
     /// The error in a line with this symptom.
     pub(crate) fn of(symptom: Symptom, line: &str) -> Option<Self> {
         let symptoms = [Symptom::Unreachable, Symptom::Disconnected, Symptom::RejectedConnection];
-        let messages = if symptoms.contains(&symptom) { &Self::MESSAGES[..] } else { &[] };
-        messages.iter().find(|(text, _)| line.contains(text)).map(|(_, error)| *error)
+        if !symptoms.contains(&symptom) {
+            return None;
+        }
+        Self::MESSAGES.iter().find(|(text, _)| line.contains(text)).map(|(_, error)| *error)
     }
 
     /// The name in JSON.

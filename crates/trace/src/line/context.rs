@@ -1,4 +1,4 @@
-//! The surroundings of a line's message: the object it stands in, spans, and who wrote it.
+//! The surroundings of a line's message: its object, its spans and its writer.
 
 use crate::line::prose;
 use crate::line::values::Values;
@@ -6,47 +6,61 @@ use crate::text::date::Date;
 use crate::text::scan::{Pairs, end_of};
 use crate::text::words::has_digit;
 
-/// The text before an object, and the object, if the line is one with no more than a prefix before it.
+/// Splits a line into its prefix and its object, if it has one: `node1 | {"role":"leader"}`.
 pub(crate) fn record(line: &str) -> Option<(&str, &str)> {
-    let (before, object) = line.split_at(if line.starts_with('{') { 0 } else { line.find('{')? });
-    let inner = object[1..].trim_start();
-    // `{'a','b'}` is not an object.
-    let has_colon =
-        || end_of(inner).is_none_or(|end| inner[end..].trim_start().starts_with([':', '=']));
-    let is_quoted = inner.starts_with(['"', '\'']) && (before.is_empty() || has_colon());
+    let brace = if line.starts_with('{') { 0 } else { line.find('{')? };
+    let (prefix, object) = line.split_at(brace);
+    let members = object[1..].trim_start();
 
-    let is_plain = before.trim().is_empty() || before.trim_end().ends_with(':');
-    let has_key = || {
-        let key = inner.trim_start_matches(|character: char| {
-            character.is_ascii_alphanumeric() || character == '_'
-        });
-        key.len() < inner.len() && key.trim_start().starts_with(':')
+    // In `role=leader log=[{"term":1}]`, the object is an element of a field.
+    if prefix.ends_with("=[") {
+        return None;
+    }
+
+    let is_object = if members.starts_with(['"', '\'']) {
+        prefix.is_empty() || starts_with_quoted_key(members)
+    } else {
+        let is_plain_prefix = prefix.trim().is_empty() || prefix.trim_end().ends_with(':');
+        is_plain_prefix && starts_with_bare_key(members)
     };
-
-    // In `role=leader log=[{"term":1}]` the object is an element of a field.
-    let is_element = before.strip_suffix('[').is_some_and(|key| key.ends_with('='));
-    (!is_element && (is_quoted || is_plain && has_key())).then_some((before, object))
+    if is_object { Some((prefix, object)) } else { None }
 }
 
-/// Takes the fields of the spans in which Rust's `tracing` puts a line, such as `raft{id=1}: ready`, and
-/// returns the text behind them.
-pub(crate) fn spans<'a>(line: &'a str, values: &mut Values<'a>) -> (bool, &'a str) {
-    let mut rest = line;
-    let mut found = false;
+/// True for `'a': 1` and for a string that is cut off, but not for the set `'a','b'`.
+fn starts_with_quoted_key(members: &str) -> bool {
+    end_of(members).is_none_or(|end| members[end..].trim_start().starts_with([':', '=']))
+}
 
-    while let Some((before, inner)) = rest.split_once('{') {
-        let is_name = before
-            .ends_with(|character: char| character.is_ascii_alphanumeric() || character == '_');
-        if !is_name {
-            break;
-        }
-        let Some((fields, behind)) = inner.split_once('}') else { break };
-        let Some(behind) = behind.strip_prefix(':') else { break };
+/// True for `term: 1`.
+fn starts_with_bare_key(members: &str) -> bool {
+    let after_key = members.trim_start_matches(is_identifier_character);
+    after_key.len() < members.len() && after_key.trim_start().starts_with(':')
+}
+
+fn is_identifier_character(character: char) -> bool {
+    character.is_ascii_alphanumeric() || character == '_'
+}
+
+/// Reads the fields of the spans in which Rust's `tracing` puts a line, such as `raft{id=1}: ready`. Returns
+/// the text after the last span; none if the line has no span.
+pub(crate) fn read_spans<'a>(line: &'a str, values: &mut Values<'a>) -> Option<&'a str> {
+    let mut after_spans = None;
+    while let Some((fields, rest)) = split_span(after_spans.unwrap_or(line)) {
         values.take_all(&mut Pairs::of(fields));
-        rest = behind;
-        found = true;
+        after_spans = Some(rest);
     }
-    (found, rest)
+    after_spans
+}
+
+/// The fields of the first span, and the text after it.
+fn split_span(text: &str) -> Option<(&str, &str)> {
+    let (name, rest) = text.split_once('{')?;
+    if !name.ends_with(is_identifier_character) {
+        return None;
+    }
+
+    let (fields, rest) = rest.split_once('}')?;
+    Some((fields, rest.strip_prefix(':')?))
 }
 
 /// The writer that a line's beginning names: a container (`node1  | …`), the host of syslog, or a name in
@@ -57,21 +71,16 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
         return None;
     }
 
-    let time = Date::range(line);
-    let is_word = |name: &&str| !name.is_empty() && !name.contains(char::is_whitespace);
     // `[pod/raft-0/raft] …`, as `kubectl logs --prefix` writes it.
     if let Some((pod, _)) = line.strip_prefix("[pod/").and_then(|rest| rest.split_once('/')) {
         return Some(pod);
     }
-    if let Some((name, _)) = line.split_once('|')
-        && is_word(&name.trim())
-        && !name.contains(['[', '{', '"'])
-        && Date::of_line(name).is_none()
-    {
-        return Some(name.trim());
+    if let Some(name) = container(line) {
+        return Some(name);
     }
 
     // `nomad-001 2026-01-02T12:00:00Z …`; of two words the first is the pod, as `stern` writes it.
+    let time = Date::range(line);
     let before = line.get(..time.start)?.split_whitespace().next().unwrap_or_default();
     let has_letter = before.bytes().any(|byte| byte.is_ascii_alphabetic());
     if has_letter && has_digit(before) && !before.contains(['[', '{', '"', '<', '(']) {
@@ -86,6 +95,16 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
     let is_program = (has_pid || is_syslog_without_pid(&line[time.clone()], host, program))
         && !host.contains(['[', ':']);
     if is_program { Some(host) } else { prose::tag(line, time) }
+}
+
+/// The name in `node1  | …`, as Docker Compose writes it.
+fn container(line: &str) -> Option<&str> {
+    let (prefix, _) = line.split_once('|')?;
+    let name = prefix.trim();
+
+    let is_one_word = !name.is_empty() && !name.contains(char::is_whitespace);
+    let is_name = is_one_word && !name.contains(['[', '{', '"']) && Date::of_line(prefix).is_none();
+    if is_name { Some(name) } else { None }
 }
 
 /// The programs that are recognized without a process id. Any other two words may begin a sentence.

@@ -1,8 +1,9 @@
 //! Messages between servers, as lines report them.
 
 use crate::line::names::{Names, Roster, Slot};
+use crate::text::field::is_spelling_of;
 use crate::text::scan::Value;
-use crate::text::stamp::{Unit, Written};
+use crate::text::stamp::{Timestamp, Unit};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use raft::{NodeId, Term};
@@ -11,7 +12,7 @@ use sim::{Flight, MessageId, MessageKind, Sorted, Span, Time};
 /// A message that a line reports.
 #[derive(Clone, Debug)]
 pub(crate) struct Message {
-    /// The place of the report with its time.
+    /// The index of the report that has its time.
     pub(crate) report: u32,
     from: Slot,
     to: Slot,
@@ -27,7 +28,7 @@ enum Delivery {
     /// Sent; another line may report the arrival.
     Sent,
     /// Sent, and arrived or lost at this time.
-    Ends(Written, bool),
+    Ends(Timestamp, bool),
     /// Arrived.
     Received,
 }
@@ -55,21 +56,23 @@ const KINDS: &[(&str, MessageKind, MessageKind)] = &[
     ("msgtimeoutnow", MessageKind::TimeoutNow, MessageKind::TimeoutNow),
 ];
 
-fn kind(name: &str, refuses: bool) -> Option<MessageKind> {
-    let own = MessageKind::ALL.into_iter().find(|kind| kind.id() == name);
-    let is_same = |known: &str| {
-        let plain = name.bytes().filter(|byte| !matches!(byte, b'-' | b'_'));
-        plain.map(|byte| byte.to_ascii_lowercase()).eq(known.bytes())
-    };
-    let known = || KINDS.iter().find(|(known, ..)| is_same(known));
-    own.or_else(|| known().map(|(_, grants, denies)| if refuses { *denies } else { *grants }))
+/// The kind of a message, by our name for it or by another program's.
+fn kind_named(name: &str, refuses: bool) -> Option<MessageKind> {
+    if let Some(kind) = MessageKind::ALL.into_iter().find(|kind| kind.id() == name) {
+        return Some(kind);
+    }
+
+    let (_, granted, refused) = KINDS.iter().find(|(known, ..)| is_spelling_of(name, known))?;
+    Some(if refuses { *refused } else { *granted })
 }
 
 impl Message {
     /// Reads `{"to":2,"kind":"entries","term":1}`, as a line about `server` has it.
     pub(crate) fn read(
         value: Value<'_>,
-        (server, report, current): (Slot, u32, Option<Term>),
+        server: Slot,
+        report: u32,
+        server_term: Option<Term>,
         is_sent: bool,
         names: &mut Names,
     ) -> Option<Self> {
@@ -88,7 +91,10 @@ impl Message {
                 // `S1->S2 #3`, as our own traces name a message.
                 let (from, to) = value.text().split_once("->").unwrap_or_default();
                 let to = to.split(' ').next().unwrap_or_default();
-                other = other.or(Some(if is_sent { to } else { from }).filter(|id| !id.is_empty()));
+                let far_end = if is_sent { to } else { from };
+                if other.is_none() && !far_end.is_empty() {
+                    other = Some(far_end);
+                }
             } else if is("kind") || is("type") {
                 name = Some(value.text());
             } else if is("term") {
@@ -100,7 +106,7 @@ impl Message {
             } else if is("arrives") {
                 arrives = value.is_true();
             } else if is("endsAt") {
-                let end = Written::read(value.text());
+                let end = Timestamp::read(value.text());
                 ends = end.map(|end| end.counted_in(Some(Unit::Milliseconds)));
             }
         }
@@ -116,14 +122,12 @@ impl Message {
             report,
             from,
             to,
-            kind: kind(name?, refuses)?,
-            term: term.or(current),
+            kind: kind_named(name?, refuses)?,
+            term: term.or(server_term),
             delivery,
         })
     }
-}
 
-impl Message {
     /// The servers at both ends.
     pub(crate) fn ends(&self) -> [Slot; 2] {
         [self.from, self.to]
@@ -135,7 +139,7 @@ impl Message {
 pub(crate) fn flights(
     messages: &[(Time, &Message)],
     roster: &Roster,
-    convert: impl Fn(Written) -> Option<Time>,
+    convert: impl Fn(Timestamp) -> Option<Time>,
 ) -> Vec<Flight> {
     let mut flights: Vec<Flight> = Vec::new();
     let mut counts: Sorted<(NodeId, NodeId), u32> = Sorted::new();
@@ -146,11 +150,11 @@ pub(crate) fn flights(
         let ends = roster.id(message.from).zip(roster.id(message.to));
         let Some((from, to)) = ends else { continue };
         if message.delivery == Delivery::Received {
-            let first = waiting.get_mut(&(from, to, message.kind));
-            if let Some(place) = first.and_then(VecDeque::pop_front) {
-                flights[place].ended_at = now;
-                flights[place].arrives_at = now;
-                flights[place].arrived = true;
+            let queue = waiting.get_mut(&(from, to, message.kind));
+            if let Some(oldest) = queue.and_then(VecDeque::pop_front) {
+                flights[oldest].ended_at = now;
+                flights[oldest].arrives_at = now;
+                flights[oldest].arrived = true;
             }
             continue;
         }
@@ -166,18 +170,14 @@ pub(crate) fn flights(
         };
 
         // A lost message is lost halfway.
-        let length = ended_at.since(now);
+        let remaining = if arrived { 0 } else { ended_at.since(now).0.min(u64::MAX / 4) };
         flights.push(Flight {
             id: MessageId { from, to, number: *number },
             record: 0,
             term: message.term.unwrap_or_default(),
             kind: message.kind,
             sent_at: now,
-            arrives_at: if arrived {
-                ended_at
-            } else {
-                ended_at + Span(length.0.min(u64::MAX / 4))
-            },
+            arrives_at: ended_at + Span(remaining),
             ended_at,
             arrived,
             bytes: 0,

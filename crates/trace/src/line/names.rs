@@ -15,8 +15,12 @@ use sim::{Sorted, ascend};
 pub(crate) struct Slot(NonZeroU32);
 
 impl Slot {
-    /// The place in lists by name.
-    pub(crate) fn place(self) -> usize {
+    const fn at(index: usize) -> Self {
+        Self(NonZeroU32::MIN.saturating_add(index as u32))
+    }
+
+    /// The index in a list that has one element per name.
+    pub(crate) fn index(self) -> usize {
         self.0.get() as usize - 1
     }
 }
@@ -32,22 +36,21 @@ pub(crate) struct Names {
 const NOBODY: [&str; 9] = ["", "null", "none", "nil", "<nil>", "-1", "undefined", "na", "n/a"];
 
 /// The most names that are compared one by one.
-const FEW: usize = 8;
+const MAX_SCANNED: usize = 8;
 
 impl Names {
     /// Returns the slot of this name, and adds the name if it is new.
     pub(crate) fn slot(&mut self, name: &str) -> Slot {
-        let slot = |place: usize| Slot(NonZeroU32::MIN.saturating_add(place as u32));
-        if self.all.len() <= FEW
-            && let Some(place) = self.all.iter().position(|known| known == name)
+        if self.all.len() <= MAX_SCANNED
+            && let Some(index) = self.all.iter().position(|known| known == name)
         {
-            return slot(place);
+            return Slot::at(index);
         }
         if let Some(known) = self.slots.get(name) {
             return *known;
         }
 
-        let new = slot(self.all.len());
+        let new = Slot::at(self.all.len());
         self.all.push(if name.contains("\\u") { unescaped(name) } else { name.to_owned() });
         self.slots.insert(name.to_owned(), new);
         new
@@ -57,9 +60,9 @@ impl Names {
         self.slots.get(name).copied()
     }
 
-    /// The name at this place.
+    /// The name in this slot.
     pub(crate) fn get(&self, slot: Slot) -> &str {
-        &self.all[slot.place()]
+        &self.all[slot.index()]
     }
 
     /// The number of names.
@@ -74,7 +77,7 @@ impl Names {
     }
 }
 
-/// The number at the end of a name, and what stands before it.
+/// Splits a name into its prefix and the number at its end.
 pub(crate) fn numbered(name: &str) -> (&str, Option<u64>) {
     let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
     let (before, number) = name.split_at(name.len() - digits);
@@ -83,19 +86,33 @@ pub(crate) fn numbered(name: &str) -> (&str, Option<u64>) {
 
 /// True if both names have the same form, such as two numbers, two addresses or `node-1` and `node-2`.
 pub(crate) fn are_alike(one: &str, other: &str) -> bool {
-    let form = |name: &str| {
-        let (before, number) = numbered(name);
-        let is_address =
-            name.contains(':') || name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-        // A hash has the length of all others.
-        let is_hash = !is_address && (has_digit(before) || has_digit(name) && number.is_none());
-        let word = if is_address || is_hash { "" } else { before };
-        let length = if is_hash { name.len() } else { 0 };
-        (is_address && number != name.parse().ok(), length, word.to_ascii_lowercase())
-    };
+    let are_words = !has_digit(one) && !has_digit(other);
+    are_words || Form::of(one) == Form::of(other)
+}
 
-    let is_plain = |name: &str| !has_digit(name);
-    is_plain(one) && is_plain(other) || form(one) == form(other)
+/// The properties that the names of one cluster's servers share.
+#[derive(PartialEq)]
+struct Form {
+    is_address: bool,
+    /// The length of a hash; 0 for any other name.
+    hash_length: usize,
+    /// The word before the number, in lower case.
+    prefix: String,
+}
+
+impl Form {
+    fn of(name: &str) -> Self {
+        let (prefix, number) = numbered(name);
+        let is_numeric =
+            name.contains(':') || name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+        let is_hash = !is_numeric && (has_digit(prefix) || has_digit(name) && number.is_none());
+
+        Self {
+            is_address: is_numeric && number != name.parse().ok(),
+            hash_length: if is_hash { name.len() } else { 0 },
+            prefix: if is_numeric || is_hash { String::new() } else { prefix.to_ascii_lowercase() },
+        }
+    }
 }
 
 /// The servers of a cluster.
@@ -149,15 +166,19 @@ impl Roster {
 
 /// Numbers the servers by the ends of their names, if all names allow it.
 fn by_number(all: &[(&str, bool)]) -> Option<Vec<Option<NodeId>>> {
-    let mut word = "";
+    let mut common_prefix = "";
     let mut numbers = Vec::new();
     for (name, has_lines) in all {
-        let (before, number) = numbered(name);
+        let (prefix, number) = numbered(name);
+        if common_prefix.is_empty() {
+            common_prefix = prefix;
+        }
+
         // Two servers may have the same number after different words. Addresses and hashes have none.
-        if !before.is_empty() && !word.is_empty() && before != word || has_digit(before) {
+        let has_other_prefix = !prefix.is_empty() && prefix != common_prefix;
+        if has_other_prefix || has_digit(prefix) {
             return None;
         }
-        word = if before.is_empty() { word } else { before };
         let number = u8::try_from(number?).ok().filter(|number| *number <= NodeId::MAX)?;
         numbers.push((number, *has_lines));
     }
@@ -170,8 +191,9 @@ fn by_number(all: &[(&str, bool)]) -> Option<Vec<Option<NodeId>>> {
         return None;
     }
 
-    let id = |number: u8| NodeId::new(if number == 0 { zero } else { number });
-    Some(numbers.iter().map(|(number, _)| id(*number)).collect())
+    let ids =
+        numbers.iter().map(|&(number, _)| NodeId::new(if number == 0 { zero } else { number }));
+    Some(ids.collect())
 }
 
 /// Numbers the servers that have lines of their own, in alphabetical order.

@@ -3,7 +3,7 @@
 use crate::line::names::{Names, Slot};
 use crate::line::report::{Number, Report};
 use crate::text::heading::Heading;
-use crate::text::stamp::Written;
+use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
 use sim::Sorted;
 
@@ -42,7 +42,7 @@ pub(crate) struct Cursor {
 /// The facts of a line that also hold for indented lines below it.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Above {
-    pub(crate) stamp: Option<Written>,
+    pub(crate) stamp: Option<Timestamp>,
     pub(crate) group: Option<Slot>,
     pub(crate) term: Number,
     /// The server whose term that is.
@@ -62,8 +62,8 @@ impl Above {
     }
 }
 
-#[derive(Clone, Copy, Debug, Default)]
 /// The uses of a name.
+#[derive(Clone, Copy, Debug, Default)]
 struct Kinds {
     is_file: bool,
     is_prefix: bool,
@@ -120,20 +120,20 @@ impl Parts {
     }
 
     fn kinds_mut(&mut self, name: Slot) -> &mut Kinds {
-        if self.kinds.len() <= name.place() {
-            self.kinds.resize(name.place() + 1, Kinds::default());
+        if self.kinds.len() <= name.index() {
+            self.kinds.resize(name.index() + 1, Kinds::default());
         }
-        &mut self.kinds[name.place()]
+        &mut self.kinds[name.index()]
     }
 
     /// True if the name is that of a file or of a heading.
     pub(crate) fn is_file(&self, name: Slot) -> bool {
-        self.kinds.get(name.place()).is_some_and(|kinds| kinds.is_file)
+        self.kinds.get(name.index()).is_some_and(|kinds| kinds.is_file)
     }
 
     /// True if lines begin with this name, as `alpha1  | …` does.
     pub(crate) fn is_prefix(&self, name: Slot) -> bool {
-        self.kinds.get(name.place()).is_some_and(|kinds| kinds.is_prefix)
+        self.kinds.get(name.index()).is_some_and(|kinds| kinds.is_prefix)
     }
 
     /// Remembers a name with which a line begins.
@@ -160,7 +160,7 @@ impl Parts {
                 if self.tests.len() <= test {
                     self.tests.push(None);
                 }
-                let name = (!name.is_empty()).then(|| names.slot(name));
+                let name = if name.is_empty() { None } else { Some(names.slot(name)) };
                 self.tests[test] = self.tests[test].or(name);
                 self.begin_test(None, reports);
             }
@@ -181,7 +181,8 @@ impl Parts {
 
         // Parallel Go tests print all their headings first, so a named test keeps its number.
         let follows_heading = self.boundaries.last() == Some(&reports);
-        if !follows_heading || name.is_some() && self.tests.last().is_some_and(Option::is_some) {
+        let is_second_name = name.is_some() && self.tests.last().is_some_and(Option::is_some);
+        if !follows_heading || is_second_name {
             self.tests.push(None);
         }
         if !follows_heading {
@@ -282,8 +283,8 @@ fn clock_resets(reports: &[Report]) -> Vec<usize> {
     let mut resets = Vec::new();
     for (index, pair) in (1..).zip(reports.windows(2)) {
         if pair[0].source == pair[1].source
-            && let Some(Written::Number(before)) = pair[0].stamp
-            && let Some(Written::Number(after)) = pair[1].stamp
+            && let Some(Timestamp::Number(before)) = pair[0].stamp
+            && let Some(Timestamp::Number(after)) = pair[1].stamp
             && after.is_far_below(before)
         {
             resets.push(index);

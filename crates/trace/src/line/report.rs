@@ -2,7 +2,7 @@
 
 use crate::format::symptom::{ConnectionError, Symptom};
 use crate::line::names::Slot;
-use crate::text::stamp::Written;
+use crate::text::stamp::Timestamp;
 use core::ops::Range;
 use raft::{Index, Term};
 use sim::RoleKind;
@@ -14,19 +14,19 @@ pub(crate) struct Report {
     pub(crate) line: u32,
     /// The position of the line's file among the sources.
     pub(crate) source: u32,
-    pub(crate) stamp: Option<Written>,
+    pub(crate) stamp: Option<Timestamp>,
     /// The part of the file, and the cluster in it.
     pub(crate) cluster: u32,
     /// The server that the line is about, if it names one.
     pub(crate) server: Option<Slot>,
-    /// True if that name may be none: a plain word, or the value of a field such as `port`.
+    /// True if that name is doubtful: a plain word, or the value of a field such as `port`.
     pub(crate) is_word: bool,
     /// True if the sentence has unknown words that may change its meaning.
     pub(crate) is_loose: bool,
     /// The program, machine or file that wrote the line. It may be the same server under another name,
     /// or have several.
     pub(crate) writer: Option<Slot>,
-    pub(crate) standing: Option<RoleKind>,
+    pub(crate) role: Option<RoleKind>,
     pub(crate) term: Number,
     /// True if the line has no term, but perhaps that of the line above.
     pub(crate) inherits_term: bool,
@@ -34,7 +34,7 @@ pub(crate) struct Report {
     pub(crate) vote: Option<Option<Slot>>,
     pub(crate) commit: Number,
     pub(crate) applied: Number,
-    /// The place of the entries in the text, or of their number.
+    /// The bytes of the text that hold the entries, or their number.
     pub(crate) log: Option<Range<u32>>,
     /// The index of the first of these entries.
     pub(crate) from: Number,
@@ -72,7 +72,7 @@ pub(crate) enum Origin {
 impl Report {
     /// The term of the server itself, unless the line may state another one.
     pub(crate) fn own_term(&self) -> Option<Term> {
-        if !matches!(self.basis, Basis::Mention | Basis::Begins) { self.term.term() } else { None }
+        if matches!(self.basis, Basis::Mention | Basis::Begins) { None } else { self.term.term() }
     }
 
     /// The leader that the line names, unless that is only the reason for refusing a vote: such a leader may be dead.
@@ -88,7 +88,7 @@ impl Report {
     /// True if it says anything of its server.
     pub(crate) fn has_information(&self) -> bool {
         let numbers = [self.term, self.commit, self.applied];
-        self.standing.is_some()
+        self.role.is_some()
             || numbers.iter().any(|number| *number != Number::default())
             || self.vote.is_some()
             || self.log.is_some()
@@ -113,12 +113,16 @@ impl Number {
         if self.0 == Self::NOTHING { other } else { self }
     }
 
+    const fn get(self) -> Option<u64> {
+        if self.0 == Self::NOTHING { None } else { Some(self.0) }
+    }
+
     pub(crate) fn term(self) -> Option<Term> {
-        (self.0 != Self::NOTHING).then_some(Term(self.0))
+        self.get().map(Term)
     }
 
     pub(crate) fn index(self) -> Option<Index> {
-        (self.0 != Self::NOTHING).then_some(Index(self.0))
+        self.get().map(Index)
     }
 }
 

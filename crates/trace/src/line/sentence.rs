@@ -1,27 +1,26 @@
 //! The sentence in a line: matched against the user's patterns, the built-in ones, and then read in general.
 
-use super::{Line, Reader, STATE_FIELDS, Unread, first_of_two, symptom, writer_of};
+use super::{Line, Reader, Unread, first_of_two, symptom, writer_of};
 use crate::format::Formats;
 use crate::format::pattern::{Capture, Captured, Pattern};
 use crate::format::shape::{Reading, Shape};
 use crate::format::symptom::{ConnectionError, Symptom};
+use crate::line::merge::{Match, basis_of_symptom, fill_in_server, merge_event, structured_term};
 use crate::line::names::{Names, Slot};
 use crate::line::prose::{self, Event, PeerSymptom};
 use crate::line::report::{Basis, Origin};
-use crate::line::values::Values;
+use crate::line::values::{OWN_STATE_FIELDS, STATE_FIELDS, Values};
 use crate::text::date::Date;
-use crate::text::field::{self, Field};
+use crate::text::field::Field;
 use crate::text::scan::Value;
 use crate::text::words::has_digit;
-use sim::RoleKind;
 
 /// The most patterns that are guessed.
 const MAX_PATTERNS: usize = 8;
 /// The most server ids whose addresses are kept.
 const MAX_ADDRESSES: usize = 256;
 
-/// The fields that show the server's own state. A term alone may be that of a message.
-const OWN_STATE_FIELDS: [Field; 4] = [Field::Role, Field::Vote, Field::Commit, Field::Stop];
+const SERVER: Capture = Capture::Field(Field::Server);
 
 impl Reader {
     /// Reads a line by its message text. Returns `None` if that text reports nothing.
@@ -31,15 +30,16 @@ impl Reader {
         values: &Values<'a>,
         message_text: &'a str,
     ) -> Option<Result<(), Unread>> {
-        let mut around = Captured::new();
-        if !self.own.is_empty() {
-            around = self.own.around(line.text);
-            let own = self
-                .own
-                .sentence(message_text, message_text)
-                .or_else(|| self.own.sentence(line.text, line.text));
-            if let Some(captured) = own {
-                return Some(self.read_captures(line, values, (around, captured), Origin::Pattern));
+        // The user's patterns come first.
+        let mut context = Captured::new();
+        if !self.user_formats.is_empty() {
+            context = self.user_formats.around(line.text);
+            let captured = self.user_formats.sentence(message_text, message_text);
+            if let Some(sentence) =
+                captured.or_else(|| self.user_formats.sentence(line.text, line.text))
+            {
+                let matched = Match { sentence, context, origin: Origin::Pattern };
+                return Some(self.read_match(line, values, matched));
             }
         }
 
@@ -48,41 +48,34 @@ impl Reader {
             return None;
         }
 
+        // The built-in patterns add to the context, whichever reader takes the sentence.
         let formats = self.formats.get_or_insert_with(Formats::known);
-        let own = around.len();
-        let known = formats
-            .around_by(reading, line.text)
-            .into_iter()
-            .chain(formats.around(first_of_two(line)));
-        around.extend(known.filter(|capture| is_plausible(capture, "")));
+        let user_captures = context.len();
+        let in_line = formats.around_by(reading, line.text).into_iter();
+        let in_line_above = formats.around(first_of_two(line));
+        context.extend(in_line.chain(in_line_above).filter(|capture| is_plausible(capture, "")));
 
-        if let Some(mut captured) = formats.sentence_by(reading, line.text, message_text) {
-            // A field such as `raft_id` is more certain than a word without a digit before the sentence.
-            let is_weaker = |(capture, name): &(Capture, Value<'_>)| {
-                *capture == Capture::Field(Field::Server)
-                    && !has_digit(name.0)
-                    && names_server(&around)
-            };
-            captured.retain(|capture| is_plausible(capture, line.text) && !is_weaker(capture));
+        let Some(mut sentence) = formats.sentence_by(reading, line.text, message_text) else {
+            let event = prose::read(message_text, Date::range(message_text))?;
+            return Some(self.read_event(line, values, &context, event));
+        };
 
-            let is_hash = |(_, name): &(Capture, Value<'_>)| {
-                name.0.len() >= 12 && name.0.bytes().all(|byte| byte.is_ascii_hexdigit())
-            };
-            let is_product = formats.is_distinctive(reading)
-                || own < around.len()
-                || captured.iter().any(is_hash);
-            let origin = if is_product { Origin::Product } else { Origin::Format };
-            return Some(self.read_known_format(
-                line,
-                values,
-                message_text,
-                (around, captured),
-                origin,
-            ));
+        // A field such as `raft_id` is more certain than a word without a digit before the sentence.
+        sentence.retain(|capture| is_plausible(capture, line.text));
+        if names_server(&context) {
+            sentence.retain(|(capture, name)| *capture != SERVER || has_digit(name.0));
         }
 
-        let event = prose::read(message_text, Date::range(message_text))?;
-        Some(self.read_event(line, values.clone(), around, event))
+        let is_product = formats.is_distinctive(reading)
+            || context.len() > user_captures
+            || sentence.iter().any(|(_, value)| is_hash(value.0));
+        let origin = if is_product { Origin::Product } else { Origin::Format };
+        Some(self.read_known_format(
+            line,
+            values,
+            message_text,
+            Match { sentence, context, origin },
+        ))
     }
 
     /// Reads a line that matches a built-in pattern, which another program's line may do by chance.
@@ -91,39 +84,35 @@ impl Reader {
         line: Line<'a>,
         values: &Values<'a>,
         message_text: &'a str,
-        (around, mut captured): (Captured<'a>, Captured<'a>),
-        origin: Origin,
+        mut matched: Match<'a>,
     ) -> Result<(), Unread> {
-        let is_product = origin == Origin::Product;
-        let is_symptom = captured.iter().any(|(capture, _)| matches!(capture, Capture::Symptom(_)));
+        let Match { sentence, context, origin } = &mut matched;
+        let is_product = *origin == Origin::Product;
+        let is_symptom = sentence.iter().any(|(capture, _)| matches!(capture, Capture::Symptom(_)));
 
         // A pattern matches anywhere in a line, also after another program's `not`.
-        let is_denied = |(capture, value): &(Capture, Value<'_>)| {
-            matches!(capture, Capture::Field(Field::Role | Field::Vote | Field::Term))
-                && prose::denies(message_text, value.0)
-        };
-        if !is_product && !is_symptom && captured.iter().any(is_denied) {
+        if !is_product && !is_symptom && is_denied(sentence, message_text) {
             return Err(Unread::Nothing);
         }
 
         // The few words by which a product's lines are ignored also occur in free-form text.
         if !is_product
-            && captured.is_empty()
+            && sentence.is_empty()
             && let Some(event) = prose::peer_symptom(message_text, Date::range(message_text))
         {
-            return self.read_event(line, values.clone(), around, event);
+            return self.read_event(line, values, context, event);
         }
 
         // A name may precede a pattern that has none: `S1 switching to leader in term 2`.
-        if !captured.is_empty() && !is_symptom && !names_server(&captured) && !names_server(&around)
-        {
+        let has_server = names_server(sentence) || names_server(context);
+        if !sentence.is_empty() && !is_symptom && !has_server {
             let writer = writer_of(line);
             let event = prose::read(message_text, Date::range(message_text));
             let details = event.into_iter().flat_map(Event::details);
-            captured.extend(details.filter(|(_, value)| Some(value.0) != writer));
+            sentence.extend(details.filter(|(_, value)| Some(value.0) != writer));
         }
 
-        self.read_captures(line, values, (around, captured), origin)
+        self.read_match(line, values, matched)
     }
 
     /// Decides how to read a line. The result is cached by the line's shape.
@@ -132,21 +121,23 @@ impl Reader {
         if let Some(reading) = self.readings.get(shape) {
             return reading;
         }
+
         let is_event = || {
             prose::may_have_event(message_text)
                 && prose::read(message_text, Date::range(message_text)).is_some()
         };
         let reading =
             self.formats.get_or_insert_with(Formats::known).reading(line, message_text, is_event);
+
         if reading.is_event {
-            self.guess(message_text);
+            self.add_guess(message_text);
         }
         self.readings.set(shape, reading);
         reading
     }
 
     /// Keeps a pattern that shows the user how the general reader understood a line.
-    fn guess(&mut self, message_text: &str) {
+    fn add_guess(&mut self, message_text: &str) {
         if self.guessed.len() < MAX_PATTERNS
             && !self.guessed.iter().any(|pattern| pattern.captures(message_text).is_some())
         {
@@ -155,129 +146,87 @@ impl Reader {
     }
 
     /// Reads a line that matches a pattern. The captures take precedence over the line's fields.
-    fn read_captures<'a>(
+    fn read_match<'a>(
         &mut self,
         line: Line<'a>,
-        values: &Values<'a>,
-        (around, captured): (Captured<'a>, Captured<'a>),
-        origin: Origin,
+        fields: &Values<'a>,
+        matched: Match<'a>,
     ) -> Result<(), Unread> {
-        let word = |wanted: Capture| {
-            captured.iter().find(|(capture, _)| *capture == wanted).map(|(_, value)| value.0)
-        };
-        if let (Some(name), Some(alias)) = (word(Capture::Peer), word(Capture::Alias)) {
+        if let Some(name) = matched.get(Capture::Peer)
+            && let Some(alias) = matched.get(Capture::Alias)
+        {
             self.note_alias(name, alias);
             return Ok(());
         }
 
-        let mut merged = Values::default();
-        merged.message_text = values.message_text;
-        merged.time_unit = values.time_unit;
-        merged.origin = origin;
-        merged.symptom = symptom::of(&captured);
-        merged.error = merged.symptom.and_then(|symptom| ConnectionError::of(symptom, line.text));
-
-        // Port probes cause rejections without such an error.
-        if merged.symptom == Some(Symptom::RejectedConnection)
-            && merged.error != Some(ConnectionError::Tls)
-        {
+        // Port probes cause rejections without a TLS error.
+        let symptom = symptom::of(&matched.sentence);
+        let error = symptom.and_then(|symptom| ConnectionError::of(symptom, line.text));
+        if symptom == Some(Symptom::RejectedConnection) && error != Some(ConnectionError::Tls) {
             return Err(Unread::Nothing);
         }
 
-        // `failed to contact: time=500ms` is a duration.
-        let is_duration = |time: &Value<'_>| merged.symptom.is_some() && time.text().ends_with('s');
-        let time = values.get(Field::Time).filter(|time| !is_duration(time));
-        merged.set(Field::Time, time);
-        // Beside a message text, the fields say what it does not.
-        let own_term = if values.is_structured && merged.symptom.is_none() {
-            values.get(Field::Term)
-        } else {
-            None
-        };
-        merged.set_weakly(Field::Term, own_term);
+        let mut values = matched.into_values(line.text, fields, symptom);
+        values.error = error;
+        let has_term_field = symptom.is_none() && structured_term(fields).is_some();
+        let has_state =
+            values.has_any(&STATE_FIELDS) && (!has_term_field || values.has_any(&OWN_STATE_FIELDS));
 
-        let group = group_of(line, captured.iter().chain(&around));
-        // A product prints the id of its installation on only some lines.
-        let is_installation =
-            (origin == Origin::Product || merged.symptom.is_some()) && values.has_cluster_id();
-        let stated_group = if is_installation { None } else { values.group };
-        merged.group = group.map(|group| (0, group)).or(stated_group);
-        for (capture, value) in captured.into_iter().chain(around) {
-            match capture {
-                Capture::Field(field) => merged.put(field, 0, value),
-                Capture::Leader => merged.leader = Some(value),
-                Capture::Peer => merged.peer = Some(value.0),
-                Capture::Group
-                | Capture::Alias
-                | Capture::Last
-                | Capture::PeerLast
-                | Capture::Symptom(_)
-                | Capture::Nothing => {}
-            }
+        if let Some(symptom) = symptom {
+            let basis = basis_of_symptom(symptom, &values, has_state);
+            return self.read_symptom(line, values, symptom, basis);
         }
-
-        let has_fields = merged.has_any(&STATE_FIELDS)
-            && (own_term.is_none() || merged.has_any(&OWN_STATE_FIELDS));
-        if let Some(symptom) = merged.symptom {
-            // A line that only a leader writes is no new win.
-            let is_leader = merged.get(Field::Role).and_then(|role| field::role(role.0))
-                == Some(RoleKind::Leader);
-            let stated = if is_leader { Basis::State } else { Basis::Event };
-            // An announcement may be logged after its server has entered a later term.
-            let basis =
-                if has_fields && symptom != Symptom::NewLeader { stated } else { Basis::Mention };
-            return self.read_symptom(line, merged, symptom, basis);
-        }
-
-        if !has_fields && merged.leader.is_none() {
+        if !has_state && values.leader.is_none() {
             return Err(Unread::Nothing);
         }
-        let program = self.complete(&mut merged, values);
-        self.build_report(line, &merged, Basis::Event, program.or(writer_of(line)))
+
+        let program = fill_in_server(&mut values, fields);
+        self.build_report(line, &values, Basis::Event, program.or(writer_of(line)))
     }
 
-    /// Takes a line that reports a symptom. Fields such as `peer` and `id` name the other server there.
+    /// Reads a line that reports a symptom. Fields such as `peer` and `id` name the other server there.
     fn read_symptom<'a>(
         &mut self,
         line: Line<'a>,
-        mut merged: Values<'a>,
+        mut values: Values<'a>,
         symptom: Symptom,
         basis: Basis,
     ) -> Result<(), Unread> {
         let symptom::Servers { own, peer, leader, member } =
             symptom::Servers::of(line.text, symptom);
-        merged.set(Field::Server, merged.get(Field::Server).or(own.map(Value)));
+        values.set(Field::Server, values.get(Field::Server).or(own.map(Value)));
 
         // A higher term that comes from a leader has that leader as its peer.
-        let sender = if symptom == Symptom::HigherTerm {
-            merged.leader.map(|leader| leader.0)
-        } else {
-            None
-        };
-        merged.peer = merged.peer.or(sender).or(peer);
+        if symptom == Symptom::HigherTerm {
+            values.peer = values.peer.or(values.leader.map(|leader| leader.0));
+        }
+        values.peer = values.peer.or(peer);
         if symptom == Symptom::RejectedLeader {
-            merged.leader = merged.leader.or(leader.map(Value));
+            values.leader = values.leader.or(leader.map(Value));
         }
         self.note_address(member);
 
         // In `peer[91bc]`, the brackets hold no writer.
         let writer = writer_of(line)
-            .filter(|writer| merged.has_any(&[Field::Server]) || merged.peer != Some(writer));
+            .filter(|writer| values.has_any(&[Field::Server]) || values.peer != Some(writer));
+
+        // A server that resigns was the leader until then.
         if symptom == Symptom::Resigned {
-            let mut before = merged.clone();
+            let mut before = values.clone();
             before.set(Field::Role, Some(Value("leader")));
             self.build_report(line, &before, Basis::State, writer)?;
         }
 
+        // A list of voters gives one report for each.
         if matches!(symptom, Symptom::Denied | Symptom::Asked) {
-            for (place, voter) in symptom::listed_voters(line.text).enumerate() {
-                if place > 0 {
-                    self.build_report(line, &merged, basis, writer)?;
+            for (position, voter) in symptom::listed_voters(line.text).enumerate() {
+                if position > 0 {
+                    self.build_report(line, &values, basis, writer)?;
                 }
-                merged.peer = Some(voter);
+                values.peer = Some(voter);
             }
         }
-        self.build_report(line, &merged, basis, writer)
+        self.build_report(line, &values, basis, writer)
     }
 
     /// Remembers another name of a server, without the scheme of a URL.
@@ -291,114 +240,63 @@ impl Reader {
 
     /// Remembers the first address of a server id.
     fn note_address(&mut self, member: Option<(&str, &str)>) {
-        let Some((id, address)) = member.filter(|(id, address)| {
-            id != address && !Names::is_nobody(id) && !Names::is_nobody(address)
-        }) else {
+        let Some((id, address)) = member else { return };
+        if id == address || Names::is_nobody(id) || Names::is_nobody(address) {
             return;
-        };
+        }
+
         self.note_alias(id, address);
-        if self.addresses.values().nth(MAX_ADDRESSES).is_none() {
+        let is_full = self.addresses.values().nth(MAX_ADDRESSES).is_some();
+        if !is_full {
             let id = self.names.slot(id);
             let address = self.names.slot(address);
             self.addresses.entry(id, || address);
         }
     }
 
-    /// Sets the server that the fields of a line name, if its sentence names none. Beside a message text
-    /// they name the program that wrote it, which is returned.
-    fn complete<'a>(&self, merged: &mut Values<'a>, fields: &Values<'a>) -> Option<&'a str> {
-        let named = fields.get(Field::Server);
-        if named.is_none() && !merged.has_any(&[Field::Server]) {
-            merged.possible_server = fields.possible_server;
-        }
-        if fields.is_structured {
-            return named.map(Value::text);
-        }
-        if !merged.has_any(&[Field::Server]) {
-            merged.set(Field::Server, named);
-        }
-        None
-    }
-
     /// Reads a line in which the general reader has found an event.
     fn read_event<'a>(
         &mut self,
         line: Line<'a>,
-        mut values: Values<'a>,
-        around: Captured<'a>,
+        fields: &Values<'a>,
+        context: &Captured<'a>,
         event: Event<'a>,
     ) -> Result<(), Unread> {
-        let fields = values.clone();
         let event = event.as_hearsay(self.parts.has_several());
-        values.origin = Origin::General;
-        values.is_loose = event.is_loose;
-        let own_term = if values.is_structured { values.get(Field::Term) } else { None };
-        values.symptom =
-            event.stops.then_some(Symptom::Stop).or(event.starts.then_some(Symptom::Start));
+        let (mut values, basis) = merge_event(line.text, fields, context, &event);
 
-        // Beside a refused vote or a failed connection, only certain fields are the server's own state.
-        let keeps_fields = event.is_only_symptom()
-            && (values.has_any(&[Field::Role])
-                || values.is_structured && values.has_any(&OWN_STATE_FIELDS));
-        let basis = match event {
-            Event { stops: true, .. } | Event { starts: true, standing: None, .. } => {
-                Basis::Mention
-            }
-            Event { is_mention: true, .. } => Basis::Mention,
-            Event { asks: true, .. } => Basis::Asks,
-            Event { begins: true, .. } => Basis::Begins,
-            Event { .. } if keeps_fields => Basis::State,
-            Event { is_state: true, .. } => Basis::Description,
-            Event { .. } => Basis::Event,
-        };
-
-        let subject = event.subject.map(Value);
-        values.set(Field::Server, if event.is_word { None } else { subject });
-        if !event.is_only_symptom() {
-            values.set(Field::Term, event.term.map(Value).or(own_term));
-            values.set(Field::Vote, event.vote.map(Value));
-            values.set(Field::Role, event.standing.map(|role| Value(field::name_of(role))));
-        } else if !keeps_fields {
-            for field in STATE_FIELDS {
-                values.set(field, None);
-            }
-        }
-        values.leader = event.leader.map(Value);
-
-        let group = group_of(line, around.iter());
-        values.group = group.map(|group| (0, group)).or(values.group);
-        for (capture, value) in around {
-            if capture == Capture::Field(Field::Server) {
-                values.set(Field::Server, Some(value));
-            }
-        }
-
-        let has_fields = values.has_any(&OWN_STATE_FIELDS) || values.leader.is_some();
+        let has_state = values.has_any(&OWN_STATE_FIELDS) || values.leader.is_some();
         let needs_term = event.is_mention || matches!(basis, Basis::Asks | Basis::Begins);
         let has_term = needs_term && values.has_any(&[Field::Term]);
         // Anything can crash or start, so only a server that has reported its state counts.
-        let process = match event.subject {
-            Some(name) if values.symptom.is_some() => Some(self.names.slot(name)),
-            _ => None,
-        };
-        let known = process.and_then(|slot| self.last.get(slot.place()));
-        let is_known = known.is_some_and(|(role, term)| role.is_some() || term.term().is_some());
-        if !has_fields && !has_term && !is_known && event.peer_symptom.is_none() {
+        let is_known_process = values.symptom.is_some()
+            && event.subject.is_some_and(|name| self.has_reported_state(name));
+        if !has_state && !has_term && !is_known_process && event.peer_symptom.is_none() {
             return Err(Unread::Nothing);
         }
 
-        let program = self.complete(&mut values, &fields);
+        let program = fill_in_server(&mut values, fields);
         if program.is_some() {
             values.possible_server = None;
+        } else if !values.has_any(&[Field::Server]) {
+            values.possible_server = event.subject.map(Value).or(values.possible_server);
         }
-        if program.is_none() && !values.has_any(&[Field::Server]) {
-            values.possible_server = subject.or(values.possible_server);
-        }
+
         let writer = program.or(writer_of(line)).or(event.speaker);
         if let Some(found) = event.peer_symptom {
             self.add_peer_symptom(line, &mut values, writer, found);
         }
         self.build_report(line, &values, basis, writer)
+    }
+
+    /// True if an earlier line has stated a role or a term for this name.
+    fn has_reported_state(&mut self, name: &str) -> bool {
+        let state = self.last_states.get(self.names.slot(name).index());
+        state.is_some_and(|(role, term)| role.is_some() || term.term().is_some())
+    }
+
+    fn has_reported_role(&self, server: Slot) -> bool {
+        self.last_states.get(server.index()).is_some_and(|(role, _)| role.is_some())
     }
 
     /// Sets the symptom of a free-form line, if it is between two Raft servers. Any program can fail to connect.
@@ -409,18 +307,17 @@ impl Reader {
         writer: Option<&'a str>,
         found: PeerSymptom<'a>,
     ) {
-        let server =
-            values.get(Field::Server).or(values.possible_server).map(Value::text).or(writer);
-        let Some(server) = server.map(|name| self.names.slot(name)) else { return };
-        let peer = self.names.find(found.peer);
+        let named = values.get(Field::Server).or(values.possible_server);
+        let Some(name) = named.map(Value::text).or(writer) else { return };
+        let server = self.names.slot(name);
 
-        let has_role =
-            |slot: Slot| self.last.get(slot.place()).is_some_and(|(role, _)| role.is_some());
-        let is_peer_known = peer.is_some_and(|peer| has_role(peer) || self.parts.is_file(peer));
+        let peer = self.names.find(found.peer);
+        let is_peer_known =
+            peer.is_some_and(|peer| self.has_reported_role(peer) || self.parts.is_file(peer));
         let is_peer_raft_server = is_peer_known || found.is_server;
 
         // Only a Raft server refuses its vote to another one.
-        let is_reporter_raft_server = has_role(server)
+        let is_reporter_raft_server = self.has_reported_role(server)
             || values.has_any(&OWN_STATE_FIELDS)
             || (found.symptom.is_rejection() && is_peer_known);
 
@@ -434,31 +331,29 @@ impl Reader {
 }
 
 fn names_server(captured: &Captured<'_>) -> bool {
-    captured.iter().any(|(capture, _)| *capture == Capture::Field(Field::Server))
+    captured.iter().any(|(capture, _)| *capture == SERVER)
 }
 
-/// The cluster that patterns found in a line, or in the one above it. Where its name has two parts, it
-/// reaches from the first to the last: `orders' in vhost 'test`.
-fn group_of<'a, 'b>(
-    line: Line<'a>,
-    captured: impl Iterator<Item = &'b (Capture, Value<'a>)>,
-) -> Option<Value<'a>>
-where
-    'a: 'b,
-{
-    let mut groups =
-        captured.filter(|(capture, _)| *capture == Capture::Group).map(|(_, value)| value.0);
-    let first = groups.next()?;
-    let place = |text: &str| (text.as_ptr() as usize).checked_sub(line.text.as_ptr() as usize);
-    let end = groups.filter_map(|group| Some(place(group)? + group.len())).max();
-    let whole = place(first).zip(end).and_then(|(from, to)| line.text.get(from..to));
-    Some(Value(whole.unwrap_or(first)))
+/// True for a long hexadecimal id, such as that of an etcd member.
+fn is_hash(word: &str) -> bool {
+    word.len() >= 12 && word.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+/// True if the message text negates a captured role, vote or term.
+fn is_denied(captured: &Captured<'_>, message_text: &str) -> bool {
+    captured.iter().any(|(capture, value)| {
+        matches!(capture, Capture::Field(Field::Role | Field::Vote | Field::Term))
+            && prose::denies(message_text, value.0)
+    })
 }
 
 /// True if a built-in pattern has not taken a timestamp, a level, a noun or a module for the server.
-fn is_plausible((capture, value): &(Capture, Value<'_>), line: &str) -> bool {
-    let is_time = || value.0.contains(':') && line[Date::range(line)].contains(value.0);
-    let is_module = || value.0.contains("::") && !has_digit(value.0);
-    *capture != Capture::Field(Field::Server)
-        || !is_time() && !is_module() && !prose::is_common_word(value.0)
+fn is_plausible((capture, Value(name)): &(Capture, Value<'_>), line: &str) -> bool {
+    if *capture != SERVER {
+        return true;
+    }
+
+    let is_time = name.contains(':') && line[Date::range(line)].contains(name);
+    let is_module = name.contains("::") && !has_digit(name);
+    !is_time && !is_module && !prose::is_common_word(name)
 }

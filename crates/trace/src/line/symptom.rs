@@ -57,14 +57,16 @@ pub(super) fn of(captured: &Captured<'_>) -> Option<Symptom> {
         if let Capture::Symptom(symptom) = capture { Some(*symptom) } else { None }
     })?;
 
-    let numbers = |wanted: Capture| -> Vec<u64> {
-        let values = captured.iter().filter(|(capture, _)| *capture == wanted);
-        values.filter_map(|(_, value)| value.number()).collect()
-    };
     // §5.4.1 compares the last terms, and then the last indexes.
-    let is_behind =
-        symptom == Symptom::Rejected && numbers(Capture::PeerLast) < numbers(Capture::Last);
+    let is_behind = symptom == Symptom::Rejected
+        && numbers(captured, Capture::PeerLast) < numbers(captured, Capture::Last);
     Some(if is_behind { Symptom::RejectedLog } else { symptom })
+}
+
+/// The numbers that a pattern has captured under one name, in their order.
+fn numbers(captured: &Captured<'_>, wanted: Capture) -> Vec<u64> {
+    let values = captured.iter().filter(|(capture, _)| *capture == wanted);
+    values.filter_map(|(_, value)| value.number()).collect()
 }
 
 /// The duration of the slow operation that a line reports; otherwise 0.
@@ -119,14 +121,14 @@ fn member_in(text: &str) -> Option<(&str, &str)> {
 /// The host and the id in Kafka's `Connection to node 2 (kafka-2/10.0.0.2:9093)`. Its servers go by their ids.
 fn voter_host(text: &str) -> Option<(&str, &str)> {
     let (id, rest) = text.split_once("Connection to node ")?.1.split_once(" (")?;
-    is_number(id).then_some((rest.split_once('/')?.0, id))
+    let (host, _) = rest.split_once('/')?;
+    if is_number(id) { Some((host, id)) } else { None }
 }
 
 /// The id, if there is one, and the address or name in a field.
 fn member(peer: Value<'_>) -> (Option<&str>, &str) {
-    let field = |name: &str| Some(peer.members()?.find(|(key, _)| *key == name)?.1.text());
-    let id = field("ID");
-    let text = field("Address").unwrap_or(peer.text());
+    let id = peer.member("ID").map(Value::text);
+    let text = peer.member("Address").unwrap_or(peer).text();
     (id, text.trim_end_matches('}').rsplit(' ').next().unwrap_or(text))
 }
 

@@ -6,6 +6,7 @@ use crate::text::date::Date;
 use crate::text::field::{Field, Key};
 use crate::text::scan::Value;
 use crate::text::stamp::Unit;
+use crate::text::words::is_one_of;
 
 /// The objects in a line that are about something else than its server: messages, and settings.
 const OTHER_OBJECTS: [&str; 19] = [
@@ -23,13 +24,29 @@ const POSSIBLE_SERVERS: [&str; 9] =
 /// The names of the new role in `"from":"candidate","to":"leader"`.
 const NEW_ROLES: [&str; 6] = ["to", "new", "newstate", "new_state", "newrole", "new_role"];
 
+/// The fields that tell something about a server.
+pub(super) const STATE_FIELDS: [Field; 8] = [
+    Field::Role,
+    Field::Term,
+    Field::Vote,
+    Field::Commit,
+    Field::Applied,
+    Field::Log,
+    Field::Start,
+    Field::Stop,
+];
+
+/// The fields that show the server's own state. A term alone may be that of a message.
+pub(super) const OWN_STATE_FIELDS: [Field; 4] =
+    [Field::Role, Field::Vote, Field::Commit, Field::Stop];
+
 /// The deepest nesting of objects that is searched for fields. Each level scans its text again.
 pub(crate) const MAX_DEPTH: usize = 8;
 
 /// The values of a line, by field, each with the rank of its name.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Values<'a> {
-    of: [Option<(usize, Value<'a>)>; Field::Stop as usize + 1],
+    fields: [Option<(usize, Value<'a>)>; Field::Stop as usize + 1],
     pub(crate) group: Option<(usize, Value<'a>)>,
     pub(crate) leader: Option<Value<'a>>,
     /// A field that names a server in some programs, and something else in others.
@@ -64,9 +81,10 @@ impl<'a> Values<'a> {
     /// Takes the members of an object, and those of objects in it.
     pub(crate) fn take_all(&mut self, members: &mut impl Iterator<Item = (&'a str, Value<'a>)>) {
         for (name, value) in members {
-            let is_other = || OTHER_OBJECTS.iter().any(|other| name.eq_ignore_ascii_case(other));
             match value.members() {
-                Some(mut inner) if !is_other() => self.take_inner(name, &mut inner, 1),
+                Some(mut inner) if !is_one_of(name, &OTHER_OBJECTS) => {
+                    self.take_inner(name, &mut inner, 1)
+                }
                 Some(_) => self.take_message(name, value),
                 None if value.0.starts_with("[{") => {
                     self.take_message(name, value);
@@ -120,16 +138,10 @@ impl<'a> Values<'a> {
         } else if name == "protocol" {
             self.is_paxos = value.text() == "paxos";
         } else if name == "name" {
-            let event = value.text();
-            self.is_sending = event.starts_with("Send").then_some(true);
-            self.is_sending = self.is_sending.or(event.starts_with("Receive").then_some(false));
-            // The first state after a start: a compacted log says term 0 there.
-            if event == "InitState" {
-                self.put(Field::Start, 0, Value("true"));
-            }
+            self.take_event_name(value.text());
         } else if name == "ctx" {
             // MongoDB's `id` before it is that of the message.
-            self.of[Field::Server as usize] = None;
+            self.fields[Field::Server as usize] = None;
         } else if name == "unit" {
             self.unit = Unit::named(value.text());
         } else if name == "format" && value.text() == "raft-lab" {
@@ -147,21 +159,35 @@ impl<'a> Values<'a> {
                 Key::Group => {}
                 Key::Leader => self.leader = Some(value),
             }
-        } else if POSSIBLE_SERVERS.iter().any(|known| name.eq_ignore_ascii_case(known)) {
+        } else if is_one_of(name, &POSSIBLE_SERVERS) {
             self.possible_server = self.possible_server.or(Some(value));
-        } else if NEW_ROLES.iter().any(|known| name.eq_ignore_ascii_case(known))
+        } else if is_one_of(name, &NEW_ROLES)
             && crate::text::field::role_word(value.text()).is_some()
         {
             self.put(Field::Role, 0, value);
         }
     }
 
-    /// Sets the time, unless a better field has. After the documented `t`, a date is best: beside one, a number
-    /// that is called `time` is a duration.
+    /// Takes the name of an event in etcd's TLA+ trace, such as `SendAppendEntriesRequest`.
+    fn take_event_name(&mut self, event: &str) {
+        self.is_sending = if event.starts_with("Send") {
+            Some(true)
+        } else if event.starts_with("Receive") {
+            Some(false)
+        } else {
+            None
+        };
+
+        // The first state after a start: a compacted log says term 0 there.
+        if event == "InitState" {
+            self.put(Field::Start, 0, Value("true"));
+        }
+    }
+
+    /// Sets the time, unless a better field has.
     fn take_time(&mut self, name: &str, rank: usize, value: Value<'a>) {
-        let order = |rank: usize, value: Value<'_>| (rank > 0, !Date::is_in(value.text()), rank);
-        let slot = &mut self.of[Field::Time as usize];
-        if slot.is_none_or(|(old_rank, old)| order(rank, value) < order(old_rank, old)) {
+        let slot = &mut self.fields[Field::Time as usize];
+        if slot.is_none_or(|(old_rank, old)| time_order(rank, value) < time_order(old_rank, old)) {
             *slot = Some((rank, value));
             self.time_unit = Unit::of_name(name);
         }
@@ -169,7 +195,7 @@ impl<'a> Values<'a> {
 
     /// Sets a field, unless it has a value with the same or a better rank.
     pub(crate) fn put(&mut self, field: Field, rank: usize, value: Value<'a>) {
-        let slot = &mut self.of[field as usize];
+        let slot = &mut self.fields[field as usize];
         if slot.is_none_or(|(other, _)| rank < other) {
             *slot = Some((rank, value));
         }
@@ -177,16 +203,16 @@ impl<'a> Values<'a> {
 
     /// Sets a field that a better source may still replace.
     pub(crate) fn set_weakly(&mut self, field: Field, value: Option<Value<'a>>) {
-        self.of[field as usize] = value.map(|value| (usize::MAX, value));
+        self.fields[field as usize] = value.map(|value| (usize::MAX, value));
     }
 
     /// Sets a field, whatever was there.
     pub(crate) fn set(&mut self, field: Field, value: Option<Value<'a>>) {
-        self.of[field as usize] = value.map(|value| (0, value));
+        self.fields[field as usize] = value.map(|value| (0, value));
     }
 
     pub(crate) fn get(&self, field: Field) -> Option<Value<'a>> {
-        self.of[field as usize].map(|(_, value)| value)
+        self.fields[field as usize].map(|(_, value)| value)
     }
 
     pub(crate) fn has_any(&self, fields: &[Field]) -> bool {
@@ -195,7 +221,7 @@ impl<'a> Values<'a> {
 
     /// True if the term is called the server's own, so that it is not that of a message.
     pub(crate) fn has_current_term(&self) -> bool {
-        self.of[Field::Term as usize].is_some_and(|(rank, _)| rank == Key::CURRENT_TERM)
+        self.fields[Field::Term as usize].is_some_and(|(rank, _)| rank == Key::CURRENT_TERM)
     }
 
     /// True if this very word of the line is its group: Neo4j puts it where other programs put the server.
@@ -205,10 +231,23 @@ impl<'a> Values<'a> {
 
     /// True if the group is from a field such as `cluster-id`.
     pub(crate) fn has_cluster_id(&self) -> bool {
-        self.group.zip(Key::named("clusterid")).is_some_and(|((rank, _), (_, id))| rank == id)
+        let Some((rank, _)) = self.group else { return false };
+        Key::named("clusterid").is_some_and(|(_, cluster_id_rank)| rank == cluster_id_rank)
+    }
+
+    /// The field with the messages that the server sends, or with those that it receives.
+    pub(crate) fn messages(&self, is_sent: bool) -> Option<Value<'a>> {
+        let named = if is_sent { self.sent } else { self.received };
+        if self.is_sending == Some(is_sent) { named.or(self.message) } else { named }
     }
 
     pub(crate) fn has_messages(&self) -> bool {
         self.sent.or(self.received).or(self.message).is_some()
     }
+}
+
+/// The order of preference among time fields, lowest first. After the documented `t`, a date is best: beside one, a
+/// number that is called `time` is a duration.
+fn time_order(rank: usize, value: Value<'_>) -> (bool, bool, usize) {
+    (rank > 0, !Date::is_in(value.text()), rank)
 }

@@ -1,8 +1,8 @@
 //! Dates in the words of a line, as loggers write them.
 
 use crate::text::scan::Value;
-use crate::text::stamp::{Cycle, Stamp, Written, day, days, time_of_day};
-use crate::text::words::has_digit;
+use crate::text::stamp::{Cycle, Stamp, Timestamp, day, days, time_of_day};
+use crate::text::words::{has_digit, offset_in};
 use alloc::vec::Vec;
 use core::ops::Range;
 
@@ -15,7 +15,7 @@ const SOME_YEAR: u64 = 1972;
 /// A timestamp, with the range of its words.
 pub(crate) struct Date {
     words: Range<usize>,
-    time: Written,
+    time: Timestamp,
     has_year: bool,
     is_of_glog: bool,
 }
@@ -30,8 +30,8 @@ impl Date {
     const MAX_SUFFIX_WORDS: usize = 3;
 
     /// The timestamp among the first words of a line.
-    pub(crate) fn of_line(line: &str) -> Option<Written> {
-        Written::at_start(line).or_else(|| {
+    pub(crate) fn of_line(line: &str) -> Option<Timestamp> {
+        Timestamp::at_start(line).or_else(|| {
             let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS).collect();
             Self::find(&words).map(|date| date.time)
         })
@@ -60,40 +60,50 @@ impl Date {
         start..end.max(start)
     }
 
-    /// The first time of day in these words, with the words before it that say its day.
+    /// The first time of day in these words, with the words before it that give its day.
     fn find(words: &[&str]) -> Option<Self> {
-        words.iter().enumerate().find_map(|(place, word)| {
-            // Also behind a prefix, as in `raft2026/01/02 12:00:00`.
-            let text = word.trim_start_matches(|letter: char| !letter.is_ascii_digit());
-            if let Some((days, rest)) = day(text) {
-                let next = words.get(place + 1).copied().unwrap_or_default();
-                let (time, end) = if rest.is_empty() { (next, 2) } else { (rest, 1) };
-                let time = Written::Seconds(time_of_day(time)?.0.on(days));
-                let words = place..place + end;
-                return Some(Self { words, time, has_year: true, is_of_glog: false });
-            }
+        (0..words.len()).find_map(|index| Self::at_word(words, index))
+    }
 
-            let half = words.get(place + 1).copied().unwrap_or_default();
-            let time = |text| Some(time_of_day(text)?.0.in_half(half));
-            time(text).map(|time| Self::with_day(words, place, "", time)).or_else(|| {
-                let (day, rest) = text.split_once(':')?;
-                Some(Self::with_day(words, place, day, time(rest)?))
-            })
-        })
+    /// The timestamp whose time of day, or whose ISO date, is in the word at this index.
+    fn at_word(words: &[&str], index: usize) -> Option<Self> {
+        // The date may follow a prefix, as in `raft2026/01/02 12:00:00`.
+        let text = words[index].trim_start_matches(|letter: char| !letter.is_ascii_digit());
+        let next = words.get(index + 1).copied().unwrap_or_default();
+
+        if let Some((days, rest)) = day(text) {
+            let (time, word_count) = if rest.is_empty() { (next, 2) } else { (rest, 1) };
+            let (time, _) = time_of_day(time)?;
+            let time = Timestamp::Seconds(time.on(days));
+            return Some(Self {
+                words: index..index + word_count,
+                time,
+                has_year: true,
+                is_of_glog: false,
+            });
+        }
+        if let Some((time, _)) = time_of_day(text) {
+            return Some(Self::with_day(words, index, "", time.with_am_pm(next)));
+        }
+
+        // `02/Jan/2026:12:00:00`.
+        let (day, rest) = text.split_once(':')?;
+        let (time, _) = time_of_day(rest)?;
+        Some(Self::with_day(words, index, day, time.with_am_pm(next)))
     }
 
     /// Completes the time of day at this position with a day from the same word (`own`), or from those before it.
-    fn with_day(words: &[&str], place: usize, own: &str, time: Stamp) -> Self {
-        let previous = place.checked_sub(1).map_or("", |place| words[place]);
-        let second_previous = place.checked_sub(2).map_or("", |place| words[place]);
+    fn with_day(words: &[&str], index: usize, own: &str, time: Stamp) -> Self {
+        let previous = index.checked_sub(1).map_or("", |index| words[index]);
+        let second_previous = index.checked_sub(2).map_or("", |index| words[index]);
 
-        let (earlier_words, day, is_of_glog) = if let Some(day) = in_word(own) {
+        let (earlier_words, day, is_of_glog) = if let Some(day) = day_in_word(own) {
             (0, Some(day), false)
-        } else if let Some(day) = in_word(previous) {
+        } else if let Some(day) = day_in_word(previous) {
             (1, Some(day), false)
-        } else if let Some(day) = of_glog(previous) {
+        } else if let Some(day) = day_of_glog(previous) {
             (1, Some(day), true)
-        } else if let Some(day) = in_two_words(second_previous, previous) {
+        } else if let Some(day) = day_in_two_words(second_previous, previous) {
             (2, Some(day), false)
         } else {
             (0, None, false)
@@ -101,8 +111,8 @@ impl Date {
 
         let dated = day.and_then(|day| on_day(time, day));
         Self {
-            words: place - earlier_words..place + 1,
-            time: dated.unwrap_or(Written::Again(time, Cycle::Day)),
+            words: index - earlier_words..index + 1,
+            time: dated.unwrap_or(Timestamp::Cyclic(time, Cycle::Day)),
             has_year: day.is_none_or(|(_, _, year)| year.is_some()),
             is_of_glog,
         }
@@ -129,7 +139,7 @@ impl Date {
             usize::from(is_four_digits(zone.trim_end_matches(']')))
         } else {
             // `2026` or `UTC 2026`.
-            [next, second_next].into_iter().position(is_four_digits).map_or(0, |place| place + 1)
+            [next, second_next].into_iter().position(is_four_digits).map_or(0, |index| index + 1)
         };
         date.words.start..end + later_words
     }
@@ -147,11 +157,6 @@ fn is_four_digits(word: &str) -> bool {
 fn is_plain_time(word: &str) -> bool {
     let (whole, fraction) = word.split_once('.').unwrap_or((word, ""));
     word.len() >= 6 && has_only_digits(whole) && has_only_digits(fraction)
-}
-
-/// The byte offset of `word`, which must be a slice of `line`.
-fn offset_in(line: &str, word: &str) -> usize {
-    word.as_ptr() as usize - line.as_ptr() as usize
 }
 
 /// The offset of a timestamp in its first word, which may start with other fields: `[WARN][2026-01-02`.
@@ -178,20 +183,24 @@ fn end_of_stamp(word: &str) -> usize {
 }
 
 /// The timestamp for a time on this day; none if the day does not exist.
-fn on_day(time: Stamp, (month, day, year): Day) -> Option<Written> {
+fn on_day(time: Stamp, (month, day, year): Day) -> Option<Timestamp> {
     let stamp = time.on(days(year.unwrap_or(SOME_YEAR), month, day)?);
-    Some(if year.is_some() { Written::Seconds(stamp) } else { Written::Again(stamp, Cycle::Year) })
+    Some(if year.is_some() {
+        Timestamp::Seconds(stamp)
+    } else {
+        Timestamp::Cyclic(stamp, Cycle::Year)
+    })
 }
 
 /// The day of `Jan 2` or `2 Jan`.
-fn in_two_words(first: &str, second: &str) -> Option<Day> {
+fn day_in_two_words(first: &str, second: &str) -> Option<Day> {
     let month_first = month(first).zip(number(second));
     let (month, day) = month_first.or_else(|| month(second).zip(number(first)))?;
     Some((month, day, None))
 }
 
 /// The day of `02-Jan-2026`, `02/Jan/2026`, `1/2/2026` or `02.01.2026`.
-fn in_word(word: &str) -> Option<Day> {
+fn day_in_word(word: &str) -> Option<Day> {
     let word = word.trim_end_matches(',');
     let mut parts = word.split(['-', '/', '.']);
     let one = parts.next()?;
@@ -210,7 +219,7 @@ fn in_word(word: &str) -> Option<Day> {
 }
 
 /// The day of `I0102`, `I260102` or `I20260102`: the level, the year, the month and the day.
-fn of_glog(word: &str) -> Option<Day> {
+fn day_of_glog(word: &str) -> Option<Day> {
     let day = word.strip_prefix(['I', 'W', 'E', 'F', 'D', 'V'])?;
     let (year, day) = day.split_at_checked(day.len().checked_sub(4)?)?;
     let year = match year.len() {
@@ -233,8 +242,8 @@ fn month(word: &str) -> Option<u64> {
         return None;
     }
     let name = word.get(..3)?;
-    let place = MONTHS.iter().position(|month| name.eq_ignore_ascii_case(month))?;
-    Some(place as u64 + 1)
+    let index = MONTHS.iter().position(|month| name.eq_ignore_ascii_case(month))?;
+    Some(index as u64 + 1)
 }
 
 #[cfg(test)]
@@ -245,10 +254,10 @@ mod tests {
     #[test]
     fn a_time_and_its_day_are_found_in_the_first_words() {
         let seconds = |line| match Date::of_line(line) {
-            Some(Written::Seconds(stamp) | Written::Again(stamp, _)) => {
+            Some(Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _)) => {
                 stamp.microseconds(Unit::Seconds) / 1_000_000
             }
-            Some(Written::Number(_)) | None => 0,
+            Some(Timestamp::Number(_)) | None => 0,
         };
         let noon = 1_767_355_200;
         assert_eq!(seconds("2026/01/02 12:00:00 S1 leads"), noon);

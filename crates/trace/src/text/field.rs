@@ -159,29 +159,29 @@ impl Field {
 }
 
 impl Key {
-    /// The place of `currentTerm` among the names.
+    /// The rank of `currentTerm` among the names.
     pub(crate) const CURRENT_TERM: usize = 3;
 
-    /// The meaning of this name, and its place among the names of that meaning: earlier ones count more.
+    /// The meaning of this name, and its rank among the names. A lower rank takes precedence.
     pub(crate) fn named(name: &str) -> Option<(Self, usize)> {
         // Nearly every field has one of the documented names, spelled as here.
-        if let Some(place) = NAMES[..DOCUMENTED].iter().position(|(known, _)| *known == name) {
-            return Some((Self::Field(NAMES[place].1), place));
+        if let Some(rank) = NAMES[..DOCUMENTED].iter().position(|(known, _)| *known == name) {
+            return Some((Self::Field(NAMES[rank].1), rank));
         }
 
-        let mut plain = [0_u8; LONGEST];
+        let mut buffer = [0_u8; LONGEST];
         let mut length = 0;
         for byte in name.bytes().filter(|byte| !matches!(byte, b'_' | b'-' | b'.')) {
-            *plain.get_mut(length)? = byte.to_ascii_lowercase();
+            *buffer.get_mut(length)? = byte.to_ascii_lowercase();
             length += 1;
         }
+        let normalized = &buffer[..length];
 
-        let is = |known: &str| known.as_bytes() == &plain[..length];
-        if let Some(place) = NAMES.iter().position(|(known, _)| is(known)) {
-            return Some((Self::Field(NAMES[place].1), place));
+        if let Some(rank) = NAMES.iter().position(|(known, _)| known.as_bytes() == normalized) {
+            return Some((Self::Field(NAMES[rank].1), rank));
         }
-        let place = OTHERS.iter().position(|(known, _)| is(known))?;
-        Some((OTHERS[place].1, place))
+        let rank = OTHERS.iter().position(|(known, _)| known.as_bytes() == normalized)?;
+        Some((OTHERS[rank].1, rank))
     }
 }
 
@@ -205,40 +205,41 @@ const ROLES: &[(&str, RoleKind)] = &[
 
 /// The role that a word names: `Leader`, `StateLeader`, `PRE_CANDIDATE`.
 pub(crate) fn role(word: &str) -> Option<RoleKind> {
-    if let Some((_, role_kind)) = ROLES.iter().find(|(name, _)| *name == word) {
-        return Some(*role_kind);
-    }
+    let exact = ROLES.iter().find(|(name, _)| *name == word);
+    let (_, role) =
+        exact.or_else(|| ROLES.iter().find(|(name, _)| ends_with_letters(word, name)))?;
+    Some(*role)
+}
 
-    let letters = || word.bytes().rev().filter(u8::is_ascii_alphabetic);
-    let ends = |with: &str| {
-        let mut letters = letters();
-        with.bytes()
-            .rev()
-            .all(|byte| letters.next().is_some_and(|letter| letter.eq_ignore_ascii_case(&byte)))
-    };
-    ROLES.iter().find(|(name, _)| ends(name)).map(|(_, role_kind)| *role_kind)
+/// True if the last letters of a word are those of `name`, ignoring case and all other characters.
+fn ends_with_letters(word: &str, name: &str) -> bool {
+    let mut letters = word.bytes().rev().filter(u8::is_ascii_alphabetic);
+    name.bytes()
+        .rev()
+        .all(|byte| letters.next().is_some_and(|letter| letter.eq_ignore_ascii_case(&byte)))
 }
 
 /// The role that a word of a sentence names: `Leader`, `StateLeader`, `ROLE_LEADER`, `CandidateState`, but
 /// not `cheerleader` or `leadership`.
 pub(crate) fn role_word(word: &str) -> Option<RoleKind> {
-    let word = TAILS.iter().find_map(|tail| before(word, tail)).unwrap_or(word);
-    let names = |(name, _): &&(&str, RoleKind)| {
-        let same = |text: &str| {
-            let letters = text.bytes().filter(|letter| !matches!(letter, b'-' | b'_'));
-            letters.map(|letter| letter.to_ascii_lowercase()).eq(name.bytes())
-        };
-        same(word)
-            || before(word, name).is_some_and(|start| {
-                let last = start.bytes().last();
-                let first = word.as_bytes()[start.len()];
-                last.is_some_and(|letter| {
-                    !letter.is_ascii_alphabetic() || letter.is_ascii_lowercase()
-                }) && (first.is_ascii_uppercase() || last == Some(b'_'))
-            })
-    };
+    let word = ROLE_SUFFIXES.iter().find_map(|suffix| without_suffix(word, suffix)).unwrap_or(word);
+    let (_, role) =
+        ROLES.iter().find(|(name, _)| is_spelling_of(word, name) || is_last_part(word, name))?;
+    Some(*role)
+}
 
-    ROLES.iter().find(names).map(|(_, role)| *role)
+/// True if a word is `name`, apart from capitals, `-` and `_`.
+pub(crate) fn is_spelling_of(word: &str, name: &str) -> bool {
+    let letters = word.bytes().filter(|letter| !matches!(letter, b'-' | b'_'));
+    letters.map(|letter| letter.to_ascii_lowercase()).eq(name.bytes())
+}
+
+/// True if `name` is the last part of an identifier, as in `StateLeader`, `role_leader` or `Role.LEADER`.
+fn is_last_part(identifier: &str, name: &str) -> bool {
+    let Some(prefix) = without_suffix(identifier, name) else { return false };
+    let previous = identifier.as_bytes()[prefix.len() - 1];
+    let first = identifier.as_bytes()[prefix.len()];
+    previous == b'_' || first.is_ascii_uppercase() && !previous.is_ascii_uppercase()
 }
 
 /// The role that a value or a word of a pattern names.
@@ -259,12 +260,12 @@ pub(crate) const fn name_of(role: RoleKind) -> &'static str {
 }
 
 /// The words that may follow a role in the same word.
-const TAILS: [&str; 3] = ["_state", "state", "role"];
+const ROLE_SUFFIXES: [&str; 3] = ["_state", "state", "role"];
 
 /// Strips this suffix, ignoring case, unless nothing would remain.
-fn before<'a>(word: &'a str, end: &str) -> Option<&'a str> {
-    let (start, rest) = word.split_at_checked(word.len().checked_sub(end.len())?)?;
-    (rest.eq_ignore_ascii_case(end) && !start.is_empty()).then_some(start)
+fn without_suffix<'a>(word: &'a str, suffix: &str) -> Option<&'a str> {
+    let (prefix, rest) = word.split_at_checked(word.len().checked_sub(suffix.len())?)?;
+    if rest.eq_ignore_ascii_case(suffix) && !prefix.is_empty() { Some(prefix) } else { None }
 }
 
 #[cfg(test)]

@@ -93,6 +93,7 @@ impl Prefix {
                 && found.path != path
             {
                 path = found.path;
+                // The lines of context before this match are of the same file.
                 for (earlier, line) in matches.iter_mut().zip(lines).rev().take(MAX_CONTEXT) {
                     let Some(context) = self.split(line, path, '-') else { break };
                     *earlier = Some(context);
@@ -103,6 +104,7 @@ impl Prefix {
         matches
     }
 
+    /// The parts of a line, if it has this prefix with this path and separator.
     fn split<'a>(self, line: &'a str, path: &'a str, separator: char) -> Option<Match<'a>> {
         if self.has_path == path.is_empty() {
             return None;
@@ -144,14 +146,13 @@ fn leading_path(line: &str) -> Option<&str> {
         return None;
     }
 
-    // Any other name must be told from the start of a date, and from a level or a logger.
-    let is_plain_name = || {
-        path.starts_with(char::is_alphabetic)
-            && !path.contains(char::is_whitespace)
-            && is_log(path)
-            && (has_digit(path) || path.contains(char::is_lowercase))
-    };
-    if is_log_path(path) || is_plain_name() { Some(path) } else { None }
+    if is_log_path(path) || is_plain_file_name(path) { Some(path) } else { None }
+}
+
+/// True for a name such as `node1`, but not for the start of a date, a level or a logger.
+fn is_plain_file_name(text: &str) -> bool {
+    let is_one_word = text.starts_with(char::is_alphabetic) && !text.contains(char::is_whitespace);
+    is_one_word && is_log(text) && (has_digit(text) || text.contains(char::is_lowercase))
 }
 
 fn is_output_of_grep(matches: &[Match<'_>], has_patterns: bool) -> bool {
@@ -166,13 +167,10 @@ fn is_output_of_grep(matches: &[Match<'_>], has_patterns: bool) -> bool {
         }
     }
 
-    let holds_for_most = |test: fn(&str) -> bool| {
-        2 * matches.iter().filter(|found| test(found.text)).count() > matches.len()
-    };
-    if holds_for_most(starts_record) {
+    if holds_for_most(matches, starts_record) {
         return true;
     }
-    if first.number.is_some() && holds_for_most(continues_time) {
+    if first.number.is_some() && holds_for_most(matches, continues_time) {
         return false;
     }
     if is_log_path(first.path) {
@@ -182,7 +180,11 @@ fn is_output_of_grep(matches: &[Match<'_>], has_patterns: bool) -> bool {
     // In `2:became leader`, the number is the server. A user's pattern may read it too.
     let has_evidence = matches.len() > 1 || Date::is_in(first.text);
     let has_line_numbers = first.number.is_some() && has_evidence && !has_patterns;
-    has_line_numbers && (matches.len() >= MANY || holds_for_most(has_time_or_server))
+    has_line_numbers && (matches.len() >= MANY || holds_for_most(matches, has_time_or_server))
+}
+
+fn holds_for_most(matches: &[Match<'_>], test: fn(&str) -> bool) -> bool {
+    2 * matches.iter().filter(|found| test(found.text)).count() > matches.len()
 }
 
 /// True for the text after the first colon of `1500: S1 leads` or `12:30:01 S1 leads`.

@@ -1,5 +1,7 @@
 //! Headings between the parts of a file: those of tests, and of files that were put together.
 
+use crate::text::words::is_number;
+
 /// A heading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Heading<'a> {
@@ -33,7 +35,7 @@ pub(crate) fn heading(line: &str) -> Option<Heading<'_>> {
     if let Some(name) = ended_test(line) {
         return Some(Heading::End(name));
     }
-    test(line).or_else(|| markdown_title(line)).or_else(|| banner(line))
+    test_heading(line).or_else(|| markdown_title(line)).or_else(|| banner(line))
 }
 
 /// True if some heading starts with the first character of this line.
@@ -52,7 +54,7 @@ fn after_equals_signs(text: &str) -> Option<Heading<'_>> {
     match verb {
         "RUN" => Some(Heading::Test(name.trim())),
         "CONT" | "NAME" => Some(Heading::Again(name.trim())),
-        _ => part(text.strip_suffix(" ===")?.trim()),
+        _ => named_heading(text.strip_suffix(" ===")?.trim()),
     }
 }
 
@@ -87,7 +89,7 @@ fn markdown_title(line: &str) -> Option<Heading<'_>> {
     }
 
     // A comment in a script or a configuration file is a sentence, and names nothing.
-    let heading = part(text.trim())?;
+    let heading = named_heading(text.trim())?;
     let is_sentence = text.split(' ').count() > 5 && !matches!(heading, Heading::Test(_));
     if is_sentence { None } else { Some(heading) }
 }
@@ -99,65 +101,86 @@ fn banner(line: &str) -> Option<Heading<'_>> {
     if marks < 6 || !name.starts_with(' ') || !name.ends_with(' ') {
         return None;
     }
-    part(name.trim())
+    named_heading(name.trim())
 }
 
 /// The heading of a test, as frameworks and courses print it.
-fn test(line: &str) -> Option<Heading<'_>> {
-    // Courses print `Test (3A): initial election ...` and `TEST 3.2: ...`.
-    let numbered = line.strip_prefix("Test (").and_then(|rest| rest.split_once("):"));
-    let numbered = numbered.or_else(|| {
-        let rest = line
-            .strip_prefix("TEST ")
-            .filter(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
-        rest.and_then(|rest| rest.split_once(':'))
-    });
-    let plain = line.strip_prefix("Test: ").filter(|name| name.ends_with("..."));
-    if let Some(name) = numbered.map(|(_, name)| name).or(plain) {
+fn test_heading(line: &str) -> Option<Heading<'_>> {
+    if let Some(name) = course_test(line) {
         return Some(Heading::Test(name.trim().trim_end_matches('.').trim()));
     }
 
-    // Rust's tests, Python's and GoogleTest's.
-    if let Some((name, rest)) = line.strip_prefix("test ").and_then(|rest| rest.split_once(" ..."))
+    // `test elects ... `, as Rust writes it. With a result, the line is no heading.
+    if let Some(rest) = line.strip_prefix("test ")
+        && let Some((name, result)) = rest.split_once(" ...")
     {
         let is_over =
-            ["ok", "FAILED", "ignored"].iter().any(|end| rest.trim_start().starts_with(end));
-        return if !name.contains(' ') && !is_over { Some(Heading::Test(name)) } else { None };
+            ["ok", "FAILED", "ignored"].iter().any(|word| result.trim_start().starts_with(word));
+        return if name.contains(' ') || is_over { None } else { Some(Heading::Test(name)) };
     }
-    if let Some(name) = line
-        .strip_prefix("---- ")
-        .and_then(|rest| rest.strip_suffix(" stdout ----"))
-        .or(line.strip_prefix("[ RUN      ] "))
+
+    // `---- elects stdout ----`, as Rust writes it after a failure.
+    if let Some(rest) = line.strip_prefix("---- ")
+        && let Some(name) = rest.strip_suffix(" stdout ----")
     {
         return Some(Heading::Test(name));
     }
 
+    // GoogleTest.
+    if let Some(name) = line.strip_prefix("[ RUN      ] ") {
+        return Some(Heading::Test(name));
+    }
+
     // `test_elects (tests.Raft.test_elects) ... `, as Python's unittest writes it.
-    if let Some((name, _)) = line.split_once(") ...").and_then(|(name, _)| name.split_once(" (")) {
+    if let Some((title, _)) = line.split_once(") ...")
+        && let Some((name, _)) = title.split_once(" (")
+    {
         return if name.contains(' ') { None } else { Some(Heading::Test(name)) };
     }
 
     // `* test elects a leader [L#10]`, as Elixir writes it with `--trace`.
-    if let Some(name) = line.strip_prefix("* ").filter(|name| name.starts_with("test ")) {
-        let name = name.split(" [L#").next().unwrap_or(name);
+    if line.starts_with("* test ") {
+        let name = before(&line[2..], " [L#");
         return Some(Heading::Test(name.rsplit_once(" (").map_or(name, |(name, _)| name)));
     }
 
     // `2/5 raft.test.elects...`, as Zig writes it.
-    if let Some((_, name)) = line.split_once(' ').filter(|(count, _)| is_count(count)) {
-        let name = name.split("...").next().unwrap_or(name);
+    if let Some((count, rest)) = line.split_once(' ')
+        && is_count(count)
+    {
+        let name = before(rest, "...");
         return if name.contains("test") { Some(Heading::Test(name)) } else { None };
     }
 
-    let first = line.split(' ').next().unwrap_or_default();
-    if first.contains(".py::") {
-        return first.rsplit("::").next().map(Heading::Test);
+    // `tests/test_raft.py::test_elects`, as pytest writes it.
+    let first_word = before(line, " ");
+    if first_word.contains(".py::") {
+        first_word.rsplit("::").next().map(Heading::Test)
+    } else {
+        None
     }
-    None
+}
+
+/// The name in `Test (3A): initial election ...`, `TEST 3.2: election` or `Test: election ...`, as courses print it.
+fn course_test(line: &str) -> Option<&str> {
+    if let Some(rest) = line.strip_prefix("Test (") {
+        return rest.split_once("):").map(|(_, name)| name);
+    }
+    if let Some(rest) = line.strip_prefix("TEST ")
+        && rest.starts_with(|first: char| first.is_ascii_digit())
+    {
+        return rest.split_once(':').map(|(_, name)| name);
+    }
+    line.strip_prefix("Test: ").filter(|name| name.ends_with("..."))
+}
+
+/// The text before the first separator; all of it if there is none.
+fn before<'a>(text: &'a str, separator: &str) -> &'a str {
+    text.split_once(separator).map_or(text, |(start, _)| start)
 }
 
 /// The heading with this name: a test, or else a server or a file. None if the name is empty or too long.
-fn part(name: &str) -> Option<Heading<'_>> {
+fn named_heading(name: &str) -> Option<Heading<'_>> {
     if name.is_empty() || name.len() >= LONGEST {
         return None;
     }
@@ -179,7 +202,6 @@ fn is_word_for_test(word: &str) -> bool {
 
 /// True if the word counts tests: `2/5`.
 fn is_count(word: &str) -> bool {
-    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     word.split_once('/').is_some_and(|(one, of)| is_number(one) && is_number(of))
 }
 
@@ -195,7 +217,7 @@ fn junit(line: &str) -> Option<&str> {
 /// The path in a heading that `tail` prints between files: `==> n1.log <==`.
 pub(crate) fn path(line: &str) -> Option<&str> {
     let path = line.trim_end().strip_prefix("==> ")?.strip_suffix(" <==")?.trim();
-    (!path.is_empty()).then_some(path)
+    if path.is_empty() { None } else { Some(path) }
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! File names: which files are logs, which belong to one server, and their order after rotation.
 
+use crate::text::words::is_one_of;
 use alloc::string::String;
 use alloc::vec::Vec;
 use sim::{Sorted, ascend};
@@ -20,20 +21,13 @@ struct Parts<'a> {
 impl<'a> Parts<'a> {
     fn of(path: &'a str) -> Self {
         let path = path.strip_suffix(".gz").unwrap_or(path);
-        let name = path.rfind(['/', '\\']).map_or(0, |at| at + 1);
-        let extension = |(at, _): (usize, &str)| {
-            let rest = &path[at + 1..];
-            let end = rest.find(['.', '-', '_']).unwrap_or(rest.len());
-            let is_known = EXTENSIONS.iter().any(|known| rest[..end].eq_ignore_ascii_case(known));
-            (name < at && is_known).then_some((at, &rest[end..]))
-        };
-
-        let Some((end, suffix)) = path.match_indices('.').find_map(extension) else {
+        let name_start = path.rfind(['/', '\\']).map_or(0, |at| at + 1);
+        let Some((end, suffix)) = find_extension(path, name_start) else {
             return Self { stream: path, rotation: "", has_extension: false };
         };
 
         // The date or counter may also precede the extension: `vault-2026-01-02T12-00-00.log`.
-        let date = (name + 1..end).find(|at| starts_with_date(&path.as_bytes()[*at..end]));
+        let date = (name_start + 1..end).find(|at| starts_with_date(&path.as_bytes()[*at..end]));
         match date {
             Some(at) => Self { stream: &path[..at], rotation: &path[at..end], has_extension: true },
             None => Self { stream: &path[..end], rotation: suffix, has_extension: true },
@@ -48,6 +42,18 @@ impl<'a> Parts<'a> {
             None => (2, 0, ""),
         }
     }
+}
+
+/// The offset of the dot before the first extension of a log in a file's name, and the text after that extension.
+fn find_extension(path: &str, name_start: usize) -> Option<(usize, &str)> {
+    for (dot, _) in path.match_indices('.') {
+        let rest = &path[dot + 1..];
+        let (extension, suffix) = rest.split_at(rest.find(['.', '-', '_']).unwrap_or(rest.len()));
+        if dot > name_start && is_one_of(extension, &EXTENSIONS) {
+            return Some((dot, suffix));
+        }
+    }
+    None
 }
 
 /// True if the text starts with a separator and a date, such as `-2026-01-02` or `.20260102`.
@@ -67,12 +73,9 @@ pub fn is_log(path: &str) -> bool {
     let is_source = matches!(plain, "makefile" | "license" | "readme" | "dockerfile");
 
     // glog links `program.INFO` to its current file, which has `.log.` in its name.
-    !name.starts_with('.')
-        && !is_source
-        && (parts.has_extension
-            || !plain.contains('.')
-            || plain.ends_with(".tar")
-            || plain.ends_with(".tgz"))
+    let is_archive = plain.ends_with(".tar") || plain.ends_with(".tgz");
+    let has_other_extension = plain.contains('.') && !parts.has_extension && !is_archive;
+    !name.starts_with('.') && !is_source && !has_other_extension
 }
 
 /// True if a text is the path of a log by its form, and so no name of a server or a logger.
@@ -90,12 +93,12 @@ pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
     let parts: Vec<Parts<'_>> = paths.iter().map(|path| Parts::of(path)).collect();
     let mut first = Sorted::new();
     let mut keys = Vec::new();
-    for (place, parts) in parts.iter().enumerate() {
-        keys.push((*first.entry(parts.stream, || place), parts.age(), place));
+    for (position, parts) in parts.iter().enumerate() {
+        keys.push((*first.entry(parts.stream, || position), parts.age(), position));
     }
 
     ascend(&mut keys, |key| *key);
-    keys.into_iter().map(|(.., place)| place).collect()
+    keys.into_iter().map(|(.., position)| position).collect()
 }
 
 /// Returns the name of the server that wrote each file. Rotations of one log share their name.
@@ -107,26 +110,30 @@ pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
 
     let mut by_name = Sorted::new();
     let mut is_unique = true;
-    for (stream, place) in streams.iter().zip(0..) {
-        let first: usize = *by_name.entry(*stream.last().unwrap_or(&""), || place);
+    for (stream, position) in streams.iter().zip(0..) {
+        let first: usize = *by_name.entry(*stream.last().unwrap_or(&""), || position);
         is_unique &= streams[first] == *stream;
     }
     if is_unique {
         return streams.iter().map(|stream| (*stream.last().unwrap_or(&"")).into()).collect();
     }
 
+    // Drops the segments that all paths share at their start and at their end, but leaves each path one.
     let Some(first) = streams.first() else { return Vec::new() };
     let shortest = streams.iter().map(Vec::len).min().unwrap_or(0);
-    let shared = |part: &dyn Fn(&[&str], usize) -> usize, max: usize| {
-        let is_shared = |at: &usize| {
-            streams.iter().all(|stream| stream[part(stream, *at)] == first[part(first, *at)])
-        };
-        (0..max).take_while(is_shared).count()
-    };
-
-    let start = shared(&|_, at| at, shortest - 1);
-    let end = shared(&|stream, at| stream.len() - 1 - at, shortest - 1 - start);
-    streams.iter().map(|stream| stream[start..stream.len() - end].join("/")).collect()
+    let mut leading = 0;
+    while leading + 1 < shortest && streams.iter().all(|stream| stream[leading] == first[leading]) {
+        leading += 1;
+    }
+    let mut trailing = 0;
+    while leading + trailing + 1 < shortest
+        && streams
+            .iter()
+            .all(|stream| stream.iter().nth_back(trailing) == first.iter().nth_back(trailing))
+    {
+        trailing += 1;
+    }
+    streams.iter().map(|stream| stream[leading..stream.len() - trailing].join("/")).collect()
 }
 
 #[cfg(test)]

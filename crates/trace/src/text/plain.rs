@@ -53,10 +53,10 @@ impl Decoder {
         let pieces = &mut self.pieces;
         match self.wrapper.get_or_insert_with(|| Wrapper::of(&text)) {
             Wrapper::None => text,
-            Wrapper::Indented => {
-                each_line(&joined(&text), |line| unwrapped(line, pieces).unwrap_or(line.into()))
-                    .into()
-            }
+            Wrapper::Indented => each_line(&join_objects(&text), |line| {
+                unwrapped(line, pieces).unwrap_or(line.into())
+            })
+            .into(),
             Wrapper::Json => {
                 each_line(&text, |line| unwrapped(line, pieces).unwrap_or(line.into())).into()
             }
@@ -68,14 +68,14 @@ impl Decoder {
 
 impl Wrapper {
     fn of(text: &str) -> Self {
-        let first = || text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES);
-        if is_broken_up(text) {
+        let mut sample = text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES);
+        if starts_with_multiline_object(text) {
             Self::Indented
         } else if let Some(table) = Table::of(text, SAMPLE_LINES) {
             Self::Table(table)
-        } else if first().any(|line| unwrapped(line, &mut String::new()).is_some()) {
+        } else if sample.clone().any(|line| unwrapped(line, &mut String::new()).is_some()) {
             Self::Json
-        } else if first().any(|line| cri(line).is_some()) {
+        } else if sample.any(|line| cri(line).is_some()) {
             Self::Cri
         } else {
             Self::None
@@ -106,8 +106,10 @@ const MAX_LINES: usize = 400;
 
 fn each_line(text: &str, mut change: impl FnMut(&str) -> String) -> String {
     let mut changed = String::with_capacity(text.len());
-    for (place, line) in text.split('\n').enumerate() {
-        changed += if place == 0 { "" } else { "\n" };
+    for (number, line) in text.split('\n').enumerate() {
+        if number > 0 {
+            changed.push('\n');
+        }
         changed += &change(line.trim_end_matches('\r')).replace('\n', " ");
     }
     changed
@@ -132,10 +134,10 @@ pub(crate) fn without_colours(text: &str) -> String {
 }
 
 /// True if the file begins with an object that spans several lines.
-fn is_broken_up(text: &str) -> bool {
-    let begins = text.trim_start();
-    let first = begins.lines().next().unwrap_or_default();
-    let object = begins.trim_start_matches(['[', ' ', '\n', '\r', '\t']);
+fn starts_with_multiline_object(text: &str) -> bool {
+    let trimmed = text.trim_start();
+    let first = trimmed.lines().next().unwrap_or_default();
+    let object = trimmed.trim_start_matches(['[', ' ', '\n', '\r', '\t']);
     let is_object = object.starts_with('{')
         && object[1..].trim_start().starts_with(['"', '\''])
         && first.starts_with(['[', '{']);
@@ -144,14 +146,14 @@ fn is_broken_up(text: &str) -> bool {
 }
 
 /// Puts each object into its first line, and leaves its other lines empty.
-fn joined(text: &str) -> String {
+fn join_objects(text: &str) -> String {
     let mut whole = String::with_capacity(text.len());
     let mut lines = text.split('\n').peekable();
     while let Some(line) = lines.next() {
-        let begins = line.trim_start_matches([' ', '\t', ',']);
-        let mut object = begins.trim_end().to_owned();
+        let trimmed = line.trim_start_matches([' ', '\t', ',']);
+        let mut object = trimmed.trim_end().to_owned();
         let mut count = 0;
-        while begins.starts_with('{') && end_of(&object).is_none() && count < MAX_LINES {
+        while trimmed.starts_with('{') && end_of(&object).is_none() && count < MAX_LINES {
             let Some(more) = lines.next() else { break };
             object.push(' ');
             object += more.trim();
@@ -184,24 +186,18 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
             "log" | "MESSAGE" | "line" | "Output" if value.0.starts_with('"') => text = Some(value),
             "MESSAGE" if value.0.starts_with('[') => text = Some(value),
             "time" | "timestamp" | "ts" | "Time" | "__REALTIME_TIMESTAMP" => time = Some(value),
-            "_HOSTNAME" | "container_name" | "CONTAINER_NAME" => {
-                source = Some(value.text().to_owned())
-            }
+            "_HOSTNAME" | "container_name" | "CONTAINER_NAME" => source = Some(value.text()),
             "labels" | "stream" | "fields" | "attrs" => {
                 is_known = true;
-                let label = |name: &str| {
-                    let found = value.members()?.find(|(known, _)| *known == name)?;
-                    Some(found.1.text().to_owned())
-                };
-                source = source.or(SOURCES.into_iter().find_map(label));
+                let label = SOURCES.into_iter().find_map(|name| value.member(name));
+                source = source.or(label.map(Value::text));
             }
             "Action" | "_PID" | "PRIORITY" | "id" | "date" | "tsNs" => is_known = true,
             _ => {}
         }
     }
 
-    let is_known = is_known || source.is_some();
-    if !is_known {
+    if !is_known && source.is_none() {
         return None;
     }
     let text = text?;
@@ -216,6 +212,7 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
         None => unescaped(text.text()),
     };
 
+    // Docker splits a long line into several objects.
     *pieces += &piece;
     if piece.len() >= PIECE && !piece.ends_with('\n') && object.starts_with("{\"log\"") {
         return Some(String::new());
@@ -224,7 +221,7 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
     let text = without_colours(&core::mem::take(pieces));
     let date = time.and_then(Value::number).and_then(unix_date);
     let time = date.as_deref().or(time.map(Value::text));
-    Some(prefixed(source.as_deref(), time, text.trim_end_matches(['\n', '\r'])))
+    Some(prefixed(source, time, text.trim_end_matches(['\n', '\r'])))
 }
 
 /// Returns a line with the writer and the timestamp from its wrapper in front.

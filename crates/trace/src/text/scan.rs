@@ -1,6 +1,6 @@
 //! Values in a line of text: JSON, what Python and JavaScript print for it, and `key=value`.
 //!
-//! Written by hand for two reasons: the place of a value in its line is needed to show it there, and
+//! Written by hand for two reasons: the position of a value in its line is needed to show it there, and
 //! a million lines must be read in a second or two, most of whose values nobody asks for.
 
 use alloc::string::String;
@@ -25,12 +25,15 @@ impl<'a> Value<'a> {
         let mut sum = 0_u64;
         for (at, byte) in text.bytes().enumerate() {
             if byte == b'.' && at > 0 {
-                return text.bytes().skip(at + 1).all(|digit| digit == b'0').then_some(sum);
+                let is_whole = text.bytes().skip(at + 1).all(|digit| digit == b'0');
+                return if is_whole { Some(sum) } else { None };
             }
-            let digit = byte.is_ascii_digit().then(|| u64::from(byte - b'0'))?;
-            sum = sum.checked_mul(10)?.checked_add(digit)?;
+            if !byte.is_ascii_digit() {
+                return None;
+            }
+            sum = sum.checked_mul(10)?.checked_add(u64::from(byte - b'0'))?;
         }
-        (!text.is_empty()).then_some(sum)
+        if text.is_empty() { None } else { Some(sum) }
     }
 
     /// True if the value says yes.
@@ -40,7 +43,13 @@ impl<'a> Value<'a> {
 
     /// The members, if the value is an object.
     pub(crate) fn members(self) -> Option<Members<'a>> {
-        self.0.starts_with('{').then_some(Members { rest: self.0 })
+        if self.0.starts_with('{') { Some(Members { rest: self.0 }) } else { None }
+    }
+
+    /// The first member of this name, if the value is an object.
+    pub(crate) fn member(self, name: &str) -> Option<Self> {
+        let (_, value) = self.members()?.find(|(key, _)| *key == name)?;
+        Some(value)
     }
 
     /// The elements, if the value is an array.
@@ -58,9 +67,9 @@ pub fn unescaped(text: &str) -> String {
         plain += before;
         rest = &rest[before.len()..];
 
+        // A surrogate pair takes two escapes.
         let mut units = Vec::new();
-        let unit = |text: &str| u16::from_str_radix(text.strip_prefix("\\u")?.get(..4)?, 16).ok();
-        while let Some(unit) = unit(rest) {
+        while let Some(unit) = utf16_escape(rest) {
             units.push(unit);
             rest = &rest[6..];
         }
@@ -80,9 +89,13 @@ pub fn unescaped(text: &str) -> String {
     plain + rest
 }
 
+/// The code unit of the escape at the start of a text, such as `\u00e9`.
+fn utf16_escape(text: &str) -> Option<u16> {
+    u16::from_str_radix(text.strip_prefix("\\u")?.get(..4)?, 16).ok()
+}
+
 /// The remaining elements of an array, up to its end or to invalid text.
-pub(crate) fn elements(rest: &str) -> impl Iterator<Item = Value<'_>> {
-    let mut rest = rest;
+pub(crate) fn elements(mut rest: &str) -> impl Iterator<Item = Value<'_>> {
     core::iter::from_fn(move || {
         rest = rest.trim_start_matches([' ', ',', '\t']);
         let end = end_of(rest).filter(|end| *end > 0)?;
@@ -120,10 +133,11 @@ impl<'a> Iterator for Members<'a> {
         let end = if let quote @ (b'"' | b'\'') = rest.as_bytes()[0] {
             end_of_string(rest.as_bytes(), 0, quote)?
         } else {
-            let ends = |(at, character): &(usize, char)| {
-                *at > 0 && matches!(character, ':' | '=' | ' ' | ',' | '}')
-            };
-            rest.char_indices().find(ends).map_or(rest.len(), |(at, _)| at)
+            let after_first = &rest.as_bytes()[1..];
+            1 + after_first
+                .iter()
+                .take_while(|byte| !matches!(byte, b':' | b'=' | b' ' | b',' | b'}'))
+                .count()
         };
 
         let (key, after) = rest.split_at(end);
@@ -155,55 +169,72 @@ impl<'a> Pairs<'a> {
     pub(crate) const fn of(line: &'a str) -> Self {
         Self { rest: line, has_words: false, has_pairs: false, is_unclosed: false }
     }
+
+    /// The length of the value at the start of `text`, which follows `key` and its separator; none if they are no pair.
+    fn value_length(&mut self, key: &str, text: &str) -> Option<usize> {
+        let is_key = key.starts_with(|character: char| character.is_ascii_alphabetic());
+
+        if text.starts_with(['"', '\'', '{', '[']) {
+            if self.is_unclosed {
+                return None;
+            }
+            let end = end_of(text);
+            self.is_unclosed = end.is_none();
+            return if is_key { end.map(|end| end + port_length(text, end)) } else { None };
+        }
+
+        if !is_key {
+            return None;
+        }
+        let length = text.find(ends_bare_value).unwrap_or(text.len());
+        if length > 0 { Some(length) } else { None }
+    }
+
+    /// Notes text that belongs to no pair. After the first pair, a word in it makes the line a sentence.
+    fn skip(&mut self, text: &str) {
+        self.has_words |= self.has_pairs && text.contains(char::is_alphanumeric);
+    }
 }
 
 impl<'a> Iterator for Pairs<'a> {
     type Item = (&'a str, Value<'a>);
 
     fn next(&mut self) -> Option<Self::Item> {
-        let is_of_key =
-            |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'.' | b'-');
         loop {
-            let at = self.rest.find(['=', ':']).filter(|at| at + 1 < self.rest.len());
-            let Some(at) = at else {
-                self.has_words |= self.has_pairs && self.rest.contains(char::is_alphanumeric);
+            let separator = self.rest.find(['=', ':']).filter(|at| at + 1 < self.rest.len());
+            let Some(separator) = separator else {
+                self.skip(self.rest);
                 return None;
             };
 
-            let before = &self.rest[..at];
-            let after = &self.rest[at + 1..];
-            let length = before.bytes().rev().take_while(is_of_key).count();
-            let (skipped, key) = before.split_at(before.len() - length);
+            let before = &self.rest[..separator];
+            let after = &self.rest[separator + 1..];
+            let key_length = before.bytes().rev().take_while(|byte| is_key_byte(*byte)).count();
+            let (skipped, key) = before.split_at(before.len() - key_length);
 
-            let end = if after.starts_with(['"', '\'', '{', '[']) {
-                let end = (!self.is_unclosed).then(|| end_of(after)).flatten();
-                self.is_unclosed = end.is_none();
-                end.map(|end| end + port_length(after, end))
-            } else if !key.starts_with(|character: char| character.is_ascii_alphabetic()) {
-                None
-            } else {
-                let ends = |character: char| {
-                    character.is_whitespace() || matches!(character, ',' | ';' | ')' | ']' | '}')
-                };
-                Some(after.find(ends).unwrap_or(after.len()))
-            };
-
-            let is_key = key.starts_with(|character: char| character.is_ascii_alphabetic());
-            let Some(end) = end.filter(|end| *end > 0 && is_key) else {
-                self.has_words |= self.has_pairs && before.contains(char::is_alphanumeric);
+            let Some(length) = self.value_length(key, after) else {
+                self.skip(before);
                 self.rest = after;
                 continue;
             };
 
-            let is_sentence = !self.has_pairs && count_words(skipped) > MAX_WORDS;
-            self.has_words |=
-                is_sentence || self.has_pairs && skipped.contains(char::is_alphanumeric);
+            self.skip(skipped);
+            self.has_words |= !self.has_pairs && count_words(skipped) > MAX_WORDS;
             self.has_pairs = true;
-            let value;
-            (value, self.rest) = after.split_at(end);
+
+            let (value, rest) = after.split_at(length);
+            self.rest = rest;
             return Some((key, Value(value)));
         }
     }
+}
+
+const fn is_key_byte(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'.' | b'-')
+}
+
+fn ends_bare_value(character: char) -> bool {
+    character.is_whitespace() || matches!(character, ',' | ';' | ')' | ']' | '}')
 }
 
 /// The length of the port behind an IPv6 address that ends at `end`, with its colon: `[::1]:8300`.
@@ -248,8 +279,9 @@ pub(crate) fn end_of(text: &str) -> Option<usize> {
             }
         }
         _ => {
-            let ends = |byte: &u8| matches!(byte, b',' | b'}' | b']' | b' ' | b'\t');
-            Some(bytes.iter().position(ends).unwrap_or(bytes.len()))
+            let end =
+                bytes.iter().position(|byte| matches!(byte, b',' | b'}' | b']' | b' ' | b'\t'));
+            Some(end.unwrap_or(bytes.len()))
         }
     }
 }

@@ -3,22 +3,22 @@
 use crate::text::scan::Value;
 use alloc::string::String;
 
-/// A time as its line gives it: a number in some unit, with billionths of it.
+/// The number in a timestamp: whole units, and billionths of one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Stamp {
     whole: u64,
     billionths: u32,
 }
 
-/// The kind of a time in a line.
+/// A time as a line writes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Written {
+pub(crate) enum Timestamp {
     /// A number, whose unit the line does not say.
     Number(Stamp),
     /// Seconds: a date, or a number with its unit.
     Seconds(Stamp),
     /// The seconds of a timestamp without a day or a year, which repeats in this cycle.
-    Again(Stamp, Cycle),
+    Cyclic(Stamp, Cycle),
 }
 
 /// The seconds of a day.
@@ -89,29 +89,35 @@ impl Unit {
         }
     }
 
-    /// Guesses the unit of `count` timestamps between `least` and `max`.
+    /// Guesses the unit of `count` timestamps between `min` and `max`.
     ///
     /// A Unix timestamp shows it by its size. Others count milliseconds, unless a cluster would then
     /// change only every twenty seconds, or in fractions of a fifth of a millisecond.
-    pub(crate) fn of(least: Stamp, max: Stamp, count: u64, has_fractions: bool) -> Self {
+    pub(crate) fn of(min: Stamp, max: Stamp, count: u64, has_fractions: bool) -> Self {
         const SINCE_1970: [(u64, Unit); 3] = [
             (100_000_000_000_000_000, Unit::Nanoseconds),
             (100_000_000_000_000, Unit::Microseconds),
             (100_000_000_000, Unit::Milliseconds),
         ];
-        if let Some((_, unit)) = SINCE_1970.into_iter().find(|(from, _)| *from <= least.whole) {
+        if let Some((_, unit)) = SINCE_1970.into_iter().find(|(from, _)| *from <= min.whole) {
             return unit;
         }
 
-        let length = max.whole - least.whole;
-        if least.whole >= 1_000_000_000 && length < least.whole / 100 {
+        let length = max.whole - min.whole;
+        if min.whole >= 1_000_000_000 && length < min.whole / 100 {
             return Self::Seconds;
         }
 
-        let between = length / count.max(1);
-        let finer = [20_000, 20_000_000].into_iter().filter(|max| *max <= between).count();
-        let is_seconds = has_fractions && length * 5 < count;
-        if is_seconds { Self::Seconds } else { Self::ALL[1 + finer] }
+        if has_fractions && length * 5 < count {
+            return Self::Seconds;
+        }
+
+        let mean_interval = length / count.max(1);
+        match mean_interval {
+            ..20_000 => Self::Milliseconds,
+            20_000..20_000_000 => Self::Microseconds,
+            _ => Self::Nanoseconds,
+        }
     }
 }
 
@@ -147,7 +153,7 @@ impl Stamp {
 
     /// The same time of day, if `AM` or `PM` follows: `11:59:59 PM` is a second before midnight, and
     /// `12:00:00 AM` is midnight.
-    pub(crate) fn in_half(self, rest: &str) -> Self {
+    pub(crate) fn with_am_pm(self, rest: &str) -> Self {
         let hour = self.whole / 3_600;
         let whole = match rest.trim_start().as_bytes() {
             [b'P' | b'p', b'M' | b'm', ..] if hour < 12 => self.whole + DAY / 2,
@@ -178,26 +184,25 @@ impl Stamp {
 
     /// The number at the beginning of this text, and the rest.
     fn read(text: &str) -> Option<(Self, &str)> {
-        let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
-        let (whole, rest) = text.split_at(digits(text));
+        let (whole, rest) = split_digits(text);
         let whole = Value(whole).number()?;
         let Some(after) = rest.strip_prefix(['.', ',']) else {
             return Some((Self::whole(whole), rest));
         };
 
-        let (fraction, rest) = after.split_at(digits(after));
-        let shown = fraction.bytes().chain(core::iter::repeat(b'0')).take(9);
-        let billionths = shown.fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
+        let (fraction, rest) = split_digits(after);
+        let nine_digits = fraction.bytes().chain(core::iter::repeat(b'0')).take(9);
+        let billionths = nine_digits.fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
         Some((Self { whole, billionths }, rest))
     }
 }
 
-impl Written {
+impl Timestamp {
     /// The same in seconds, if it is a number of this unit.
     pub(crate) fn counted_in(self, unit: Option<Unit>) -> Self {
         match (self, unit) {
             (Self::Number(stamp), Some(unit)) => Self::Seconds(stamp.in_seconds(unit)),
-            (Self::Number(_) | Self::Seconds(_) | Self::Again(..), _) => self,
+            (Self::Number(_) | Self::Seconds(_) | Self::Cyclic(..), _) => self,
         }
     }
 
@@ -214,28 +219,32 @@ impl Written {
 
         match text.as_bytes().get(4) {
             Some(b'-' | b'/') => date(text).map(|(stamp, _)| Self::Seconds(stamp)),
-            _ => time_of_day(text).map(|(stamp, _)| Self::Again(stamp, Cycle::Day)),
+            _ => time_of_day(text).map(|(stamp, _)| Self::Cyclic(stamp, Cycle::Day)),
         }
     }
 
     /// The timestamp at the start of a line.
     pub(crate) fn at_start(line: &str) -> Option<Self> {
         let line = line.trim_start_matches(['[', ' ']);
-        let words = line.split([' ', ']']).next()?;
-        let is_date = matches!(line.as_bytes().get(4), Some(b'-' | b'/'));
-        let seconds = if is_date { date(line) } else { time_of_day(line) };
-
-        match seconds {
-            Some((stamp, _)) if is_date => Some(Self::Seconds(stamp)),
-            Some((stamp, _)) => Some(Self::Again(stamp, Cycle::Day)),
-            // A short bare number is often not a time. One with a fraction or a unit is.
-            None if is_date => None,
-            None => Self::read(words).filter(|written| match written {
-                Self::Number(_) => words.contains('.') && !words.ends_with('.') || words.len() >= 6,
-                Self::Seconds(_) | Self::Again(..) => true,
-            }),
+        if matches!(line.as_bytes().get(4), Some(b'-' | b'/')) {
+            return date(line).map(|(stamp, _)| Self::Seconds(stamp));
         }
+        if let Some((stamp, _)) = time_of_day(line) {
+            return Some(Self::Cyclic(stamp, Cycle::Day));
+        }
+
+        // A short bare number is often not a time. One with a fraction or a unit is.
+        let word = line.split([' ', ']']).next()?;
+        let time = Self::read(word)?;
+        let has_fraction = word.contains('.') && !word.ends_with('.');
+        let is_short_number = matches!(time, Self::Number(_)) && !has_fraction && word.len() < 6;
+        if is_short_number { None } else { Some(time) }
     }
+}
+
+/// Splits a text after its leading digits.
+fn split_digits(text: &str) -> (&str, &str) {
+    text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
 /// The days from 1970 to this one.
@@ -294,17 +303,19 @@ fn date(text: &str) -> Option<(Stamp, &str)> {
     let (time, rest) = time_of_day(rest)?;
     let seconds = days * 86_400 + time.whole;
 
-    let zone = |zone: &str| {
-        let hours = Value(zone.get(..2)?).number()?;
-        let minutes = zone.get(2..)?.trim_start_matches(':');
-        Some(hours * 3_600 + Value(minutes.get(..2)?).number()? * 60)
-    };
     let whole = match rest.split_at_checked(1) {
-        Some(("+", after)) => seconds.saturating_sub(zone(after).unwrap_or(0)),
-        Some(("-", after)) => seconds + zone(after).unwrap_or(0),
+        Some(("+", after)) => seconds.saturating_sub(zone_seconds(after).unwrap_or(0)),
+        Some(("-", after)) => seconds + zone_seconds(after).unwrap_or(0),
         Some(_) | None => seconds,
     };
     Some((Stamp { whole, ..time }, rest))
+}
+
+/// The seconds of a time zone's offset without its sign: `09:00` or `0900`.
+fn zone_seconds(zone: &str) -> Option<u64> {
+    let (hours, rest) = zone.split_at_checked(2)?;
+    let minutes = rest.trim_start_matches(':').get(..2)?;
+    Some(Value(hours).number()? * 3_600 + Value(minutes).number()? * 60)
 }
 
 /// The seconds of `12:00:00.711`, and the rest.
@@ -318,7 +329,7 @@ pub(crate) fn time_of_day(text: &str) -> Option<(Stamp, &str)> {
     }
 
     let whole = hours.whole * 3_600 + minutes.whole * 60 + seconds.whole;
-    Some((Stamp { whole, ..seconds }.in_half(rest), rest))
+    Some((Stamp { whole, ..seconds }.with_am_pm(rest), rest))
 }
 
 #[cfg(test)]
@@ -326,11 +337,11 @@ mod tests {
     use super::*;
 
     fn seconds(text: &str) -> Option<i64> {
-        match Written::read(text)? {
-            Written::Seconds(stamp) | Written::Again(stamp, _) => {
+        match Timestamp::read(text)? {
+            Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _) => {
                 Some(stamp.microseconds(Unit::Seconds))
             }
-            Written::Number(_) => None,
+            Timestamp::Number(_) => None,
         }
     }
 
@@ -345,7 +356,7 @@ mod tests {
         for no_time in
             ["2026-13-02T12:00:00Z", "2026-01-02", "12:60:00", "x", "", "2026-01-02T99:00:00"]
         {
-            assert_eq!(Written::read(no_time), None, "{no_time}");
+            assert_eq!(Timestamp::read(no_time), None, "{no_time}");
         }
     }
 
@@ -354,30 +365,29 @@ mod tests {
         for text in ["0.711s", "711ms", "711000us", "711000µs", "711000000ns"] {
             assert_eq!(seconds(text), Some(711_000), "{text}");
         }
-        assert_eq!(Written::read("711"), Some(Written::Number(Stamp::whole(711))));
+        assert_eq!(Timestamp::read("711"), Some(Timestamp::Number(Stamp::whole(711))));
     }
 
     #[test]
     fn a_time_at_the_beginning_of_a_line_is_found() {
-        let micros = |line| match Written::at_start(line) {
-            Some(Written::Seconds(stamp) | Written::Again(stamp, _)) => {
+        let micros = |line| match Timestamp::at_start(line) {
+            Some(Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _)) => {
                 Some(stamp.microseconds(Unit::Seconds))
             }
-            Some(Written::Number(_)) | None => None,
+            Some(Timestamp::Number(_)) | None => None,
         };
         assert_eq!(micros("2026/01/02 12:00:00 S1 leads"), Some(1_767_355_200_000_000));
         assert_eq!(micros("[12:00:00.5] S1 leads"), Some(43_200_500_000));
         assert_eq!(micros("11:59:59 PM S1 leads"), Some(86_399_000_000));
         assert_eq!(micros("12:00:01 am S1 leads"), Some(1_000_000));
         assert_eq!(micros("711ms S1 leads"), Some(711_000));
-        assert_eq!(Written::at_start("1 became leader"), None);
-        assert!(matches!(Written::at_start("0.711 S1 leads"), Some(Written::Number(_))));
+        assert_eq!(Timestamp::at_start("1 became leader"), None);
+        assert!(matches!(Timestamp::at_start("0.711 S1 leads"), Some(Timestamp::Number(_))));
     }
 
     #[test]
     fn the_unit_is_told_by_the_size_of_the_numbers_and_by_their_distance() {
-        let unit =
-            |least, max, count| Unit::of(Stamp::whole(least), Stamp::whole(max), count, false);
+        let unit = |min, max, count| Unit::of(Stamp::whole(min), Stamp::whole(max), count, false);
         assert_eq!(unit(1_767_355_200, 1_767_355_260, 100), Unit::Seconds);
         assert_eq!(unit(1_767_355_200_000, 1_767_355_260_000, 100), Unit::Milliseconds);
         assert_eq!(unit(1_767_355_200_000_000, 1_767_355_260_000_000, 100), Unit::Microseconds);

@@ -27,7 +27,7 @@ impl Table {
             .take(max_lines)
             .collect();
 
-        for (place, &(number, line)) in sample.iter().enumerate() {
+        for (position, &(number, line)) in sample.iter().enumerate() {
             if line.bytes().any(|byte| byte.is_ascii_digit()) {
                 continue;
             }
@@ -37,7 +37,7 @@ impl Table {
                     cells(line, separator).into_iter().map(String::from).collect();
 
                 // Titles may stand above the names, but a row follows them.
-                let mut next_lines = sample.iter().skip(place + 1).take(3);
+                let mut next_lines = sample.iter().skip(position + 1).take(3);
                 if are_column_names(&names)
                     && next_lines.any(|(_, row)| cells(row, separator).len() == names.len())
                 {

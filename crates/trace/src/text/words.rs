@@ -18,7 +18,7 @@ pub(crate) fn words(text: &str) -> Vec<Word<'_>> {
     let mut rest = text;
     while let Some(skipped) = rest.find(|character: char| character.is_alphanumeric()) {
         let begins = text.len() - rest.len() + skipped;
-        let length = length(&text[begins..]);
+        let length = word_length(&text[begins..]);
         words.push(Word { text: &text[begins..begins + length], gap: &text[end..begins] });
         end = begins + length;
         rest = &text[end..];
@@ -36,7 +36,7 @@ pub(crate) fn start(text: &str, max: usize) -> &str {
 }
 
 /// The number of bytes of the word at the beginning of this text.
-fn length(text: &str) -> usize {
+fn word_length(text: &str) -> usize {
     let mut letters = text.char_indices().peekable();
     while let Some((at, letter)) = letters.next() {
         let next = letters.peek().map_or(' ', |(_, next)| *next);
@@ -53,16 +53,19 @@ fn length(text: &str) -> usize {
     text.len()
 }
 
-/// True if a number behind `:` is the port of this word, as in `east:8086`, and not its value, as in
-/// `term:2`.
+/// True if a number after `:` is the port of this word, as in `east:8086`, and not its value, as in `term:2`.
 fn is_host(word: &str, port: &str) -> bool {
-    const FEWEST: usize = 3;
-    word.contains(['.', '-', ':'])
-        || port.bytes().take_while(u8::is_ascii_digit).count() >= FEWEST
-            && !is_one_of(word, &VALUED)
-            && !word.contains('_')
-            && word.len() > 2
-            && !is_number(word)
+    const MIN_PORT_DIGITS: usize = 3;
+    if word.contains(['.', '-', ':']) {
+        return true;
+    }
+
+    let is_port = port.bytes().take_while(u8::is_ascii_digit).count() >= MIN_PORT_DIGITS;
+    is_port
+        && word.len() > 2
+        && !word.contains('_')
+        && !is_number(word)
+        && !is_one_of(word, &VALUED)
 }
 
 /// The words before a colon and a value. A server with one of these names would be misread.
@@ -110,6 +113,16 @@ pub(crate) fn is_number(word: &str) -> bool {
 
 pub(crate) fn has_digit(word: &str) -> bool {
     word.bytes().any(|byte| byte.is_ascii_digit())
+}
+
+/// The offset in `text` at which `part` starts. `part` must be a slice of it.
+pub(crate) fn offset_in(text: &str, part: &str) -> usize {
+    part.as_ptr() as usize - text.as_ptr() as usize
+}
+
+/// The offset of any slice from the start of `text`; none if it lies before that.
+pub(crate) fn offset_from(text: &str, part: &str) -> Option<usize> {
+    (part.as_ptr() as usize).checked_sub(text.as_ptr() as usize)
 }
 
 #[cfg(test)]

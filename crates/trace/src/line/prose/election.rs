@@ -15,16 +15,16 @@ impl<'a> Sentence<'a> {
 
         if !is_pre_vote
             && mention.is_none_or(|mention| mention.is_tag)
-            && let Some((verb, candidate)) = self.vote()
+            && let Some((verb, candidate)) = self.granted_vote()
         {
-            let standing = mention.map(|mention| mention.role);
+            let role = mention.map(|mention| mention.role);
             let event = self.subject_and_term(verb, candidate);
             // The term in the line's prefix may predate the vote.
             let term = event.term.filter(|term| Some(*term) != self.tagged_term());
-            return Some(Event { vote: Some(self.text(candidate)), standing, term, ..event });
+            return Some(Event { vote: Some(self.text(candidate)), role, term, ..event });
         }
 
-        if let Some(leader) = self.leader() {
+        if let Some(leader) = self.leader_phrase() {
             let event = self.subject_and_term(leader.start, leader.end);
             return Some(Event { leader: Some(self.text(leader.end)), ..event });
         }
@@ -35,10 +35,10 @@ impl<'a> Sentence<'a> {
         if is_pre_vote {
             return None;
         }
-        if let Some(verb) = self.asks() {
+        if let Some(verb) = self.campaign_verb() {
             return Some(Event { asks: true, ..self.subject_and_term(verb, verb) });
         }
-        if let Some(verb) = self.begins() {
+        if let Some(verb) = self.timeout_verb() {
             return Some(Event { begins: true, ..self.subject_and_term(verb, verb) });
         }
         self.commit_mention()
@@ -46,7 +46,7 @@ impl<'a> Sentence<'a> {
 
     fn role_event(&self, mention: RoleMention, is_pre_vote: bool) -> Event<'a> {
         let event = self.subject_and_term(mention.from, mention.to);
-        let asks = mention.is_tag && !is_pre_vote && self.asks().is_some();
+        let asks = mention.is_tag && !is_pre_vote && self.campaign_verb().is_some();
 
         // `I am leader in term 2` cannot be about another server.
         let is_first_person = self.is(mention.from, "am") && event.term.is_some();
@@ -54,7 +54,7 @@ impl<'a> Sentence<'a> {
         let term = if mention.is_tag && !asks { self.tagged_term() } else { event.term };
 
         Event {
-            standing: Some(mention.role),
+            role: Some(mention.role),
             is_state: mention.is_state && !is_first_person,
             term,
             is_loose: event.is_loose && !mention.is_tag,
@@ -79,7 +79,7 @@ impl<'a> Sentence<'a> {
     }
 
     /// The indexes of a granted vote's verb and of its candidate.
-    fn vote(&self) -> Option<(usize, usize)> {
+    fn granted_vote(&self) -> Option<(usize, usize)> {
         let count = self.words.len();
         if self.has(0..count, "no not false already request response")
             || self.has(0..count, REFUSES)
@@ -120,51 +120,57 @@ impl<'a> Sentence<'a> {
         if has_preposition && (is_person || is_id) { Some(object) } else { None }
     }
 
-    /// `elected leader S1`, `leader changed to S1`: the words that say it, up to the name.
-    fn leader(&self) -> Option<Range<usize>> {
-        let count = self.words.len();
-        let index = (0..count).find(|index| self.is(*index, "leader"))?;
-        let name = (index + 1..count)
+    /// The words of `elected leader S1` or `leader changed to S1`, from `leader` up to the name.
+    fn leader_phrase(&self) -> Option<Range<usize>> {
+        const ANNOUNCES: &str = "new elected found discovered follows following";
+        let noun = self.find("leader")?;
+        let name = (noun + 1..self.words.len())
             .find(|index| !self.is(*index, FOR) && !self.is(*index, "is now changed at"))?;
 
-        let is_new = self
-            .has(index.saturating_sub(2)..index, "new elected found discovered follows following");
-        let is_stated = self.is(index + 1, "is changed now");
+        let is_announced = self.has(noun.saturating_sub(2)..noun, ANNOUNCES)
+            || self.is(noun + 1, "is changed now");
+        if !is_announced || self.is_negated(noun) {
+            return None;
+        }
+
         let is_name =
             self.is_name(name) || is_number(self.text(name)) && self.is(name - 1, SERVERS);
-        let is_near =
-            !(index + 1..=name).any(|index| self.gap(index).contains([',', ';', ')', '{']));
-        let names_leader = (is_new || is_stated) && is_name && is_near && !self.is_negated(index);
-        if names_leader { Some(index..name) } else { None }
+        let is_same_clause =
+            !(noun + 1..=name).any(|index| self.gap(index).contains([',', ';', ')', '{']));
+        if is_name && is_same_clause { Some(noun..name) } else { None }
     }
 
-    /// The index of the verb with which the server asks for votes, or gets them.
-    fn asks(&self) -> Option<usize> {
+    /// The index of the verb in `requests votes` or `has 2 votes`.
+    fn campaign_verb(&self) -> Option<usize> {
         const ASKS: &str = "ask asks asking request requests requesting requested solicit soliciting collecting \
             broadcasting gathering";
         const HAS: &str = "has have got received collected with gathered";
-        let vote = (0..self.words.len()).find(|index| self.is(*index, "vote votes"))?;
-        let verb = |index: &usize| {
-            self.is(*index, ASKS) || self.is(*index, HAS) && is_number(self.text(*index + 1))
-        };
-        let verb = (vote.saturating_sub(6)..vote).find(verb)?;
+
+        let noun = self.find("vote votes")?;
+        let verb = (noun.saturating_sub(6)..noun).find(|&index| {
+            self.is(index, ASKS) || self.is(index, HAS) && is_number(self.text(index + 1))
+        })?;
         if self.is_negated(verb) { None } else { Some(verb) }
     }
 
-    /// The index of the verb with which an election begins.
-    fn begins(&self) -> Option<usize> {
-        let is_timeout = |index: &usize| {
-            self.is(*index, "timed") && self.is(*index + 1, "out")
-                || self.is(*index, "timeout starts starting started")
-                    && self.has(index + 1..index + 4, "election")
-        };
-        (0..self.words.len()).find(is_timeout).filter(|index| !self.is_negated(*index))
+    /// The index of the verb in `timed out` or `starts an election`.
+    fn timeout_verb(&self) -> Option<usize> {
+        let verb = (0..self.words.len()).find(|index| self.is_timeout(*index))?;
+        if self.is_negated(verb) { None } else { Some(verb) }
+    }
+
+    fn is_timeout(&self, verb: usize) -> bool {
+        if self.is(verb, "timeout starts starting started") {
+            return self.has(verb + 1..verb + 4, "election");
+        }
+        self.is(verb, "timed") && self.is(verb + 1, "out")
     }
 }
 
 /// True if the word denotes a pre-vote, a dry run or a poll.
 fn denotes_pre_vote(word: &str) -> bool {
-    let begins =
-        |with: &str| word.get(..with.len()).is_some_and(|start| start.eq_ignore_ascii_case(with));
-    begins("prevot") || begins("pre-") || begins("pre_") || is_in(word, "pre dry poll msgprevote")
+    let has_prefix = ["prevot", "pre-", "pre_"].iter().any(|prefix| {
+        word.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+    });
+    has_prefix || is_in(word, "pre dry poll msgprevote")
 }

@@ -17,7 +17,7 @@ pub(crate) struct Event<'a> {
     pub(crate) is_loose: bool,
     /// Another server that stands before it, and so probably writes the line.
     pub(crate) speaker: Option<&'a str>,
-    pub(crate) standing: Option<RoleKind>,
+    pub(crate) role: Option<RoleKind>,
     /// The term of the server itself, not that of a message.
     pub(crate) term: Option<&'a str>,
     pub(crate) vote: Option<&'a str>,
@@ -55,24 +55,29 @@ pub(crate) struct PeerSymptom<'a> {
 impl<'a> Event<'a> {
     /// Turns `alice is leader` into the writer's claim about another server, unless nothing else names a server.
     pub(crate) fn as_hearsay(self, has_files: bool) -> Self {
-        let Some(word) = self.described.filter(|name| has_files || self.subject != Some(name))
-        else {
+        let Some(word) = self.described else { return self };
+        if !has_files && self.subject == Some(word) {
             return self;
-        };
+        }
+
         let subject = self.subject.filter(|name| *name != word);
-        Self {
-            subject,
-            standing: None,
-            leader: Some(word),
-            is_state: false,
-            is_mention: true,
-            ..self
+        Self { subject, role: None, leader: Some(word), is_state: false, is_mention: true, ..self }
+    }
+
+    /// The symptom of a server that stops or starts.
+    pub(crate) const fn lifecycle_symptom(self) -> Option<Symptom> {
+        if self.stops {
+            Some(Symptom::Stop)
+        } else if self.starts {
+            Some(Symptom::Start)
+        } else {
+            None
         }
     }
 
     /// True if the sentence reports a symptom with a peer, and nothing about its server's state.
     pub(crate) fn is_only_symptom(self) -> bool {
-        self.peer_symptom.is_some() && self.is_state && self.standing.is_none()
+        self.peer_symptom.is_some() && self.is_state && self.role.is_none()
     }
 
     /// The server and the term, for a sentence that is known otherwise.

@@ -4,9 +4,10 @@ use super::{Event, Sentence};
 use crate::format::pattern::Pattern;
 use crate::text::date::Date;
 use crate::text::field;
-use crate::text::words::has_digit;
+use crate::text::words::{has_digit, offset_from, offset_in};
 use alloc::format;
 use alloc::string::String;
+use core::ops::RangeInclusive;
 use sim::RoleKind;
 
 impl Pattern {
@@ -14,75 +15,116 @@ impl Pattern {
     pub(crate) fn guess(line: &str) -> Option<Self> {
         let sentence = Sentence::of(line, Date::range(line));
         let mut event = sentence.event()?;
+
+        // `S1 thinks S2 is leader` is about S1, and names its leader.
         let is_hearsay = event.is_state && event.speaker.is_some();
         if is_hearsay {
-            if event.standing != Some(RoleKind::Leader) {
+            if event.role != Some(RoleKind::Leader) {
                 return None;
             }
-            event =
-                Event { subject: event.speaker, leader: event.subject, standing: None, ..event };
+            event = Event { subject: event.speaker, leader: event.subject, role: None, ..event };
         }
 
-        let standing = event.standing.or(if event.asks { Some(RoleKind::Candidate) } else { None });
-        let names_role = |index: &usize| {
-            standing.is_some() && field::role_word(sentence.text(*index)) == standing
-        };
-        let role = (0..sentence.words.len()).rfind(names_role);
-
-        let mut constants = String::new();
-        if let (Some(standing), None) = (standing, role) {
-            constants += &format!("{{role={}}}", field::name_of(standing));
-        }
-        if let Some(found) = event.peer_symptom {
-            constants += &format!("{{event={}}}", found.symptom.id());
-        }
-        if event.stops {
-            constants += "{event=stop}";
-        }
-        if role.is_none() && constants.is_empty() && event.vote.or(event.leader).is_none() {
+        let role = if event.asks { event.role.or(Some(RoleKind::Candidate)) } else { event.role };
+        let role_word = role.and_then(|role| sentence.last_word_for(role));
+        let constants = constants(&event, if role_word.is_none() { role } else { None });
+        if role_word.is_none() && constants.is_empty() && event.vote.or(event.leader).is_none() {
             return None;
         }
 
-        let has_value = |index: &usize| {
-            Some(*index) == role || placeholder(&event, sentence.text(*index)).is_some()
-        };
         // Without a word for it, the event may be anywhere in the sentence.
-        let is_whole = !constants.is_empty() || event.subject.is_none() || is_hearsay;
-        let first = (0..sentence.words.len()).find(has_value).unwrap_or(0);
-        let first = if event.subject.is_none() { sentence.clause(first) } else { first };
-        let last = (0..sentence.words.len()).rfind(|index| is_whole || has_value(index))?;
+        let runs_to_end = !constants.is_empty() || event.subject.is_none() || is_hearsay;
+        let draft = Draft { line, sentence, event, role_word };
+        let text = draft.text(draft.words(runs_to_end)?) + &constants;
 
-        // A role in brackets differs from line to line.
-        let is_tag = |index: usize| {
-            field::role_word(sentence.text(index)).is_some()
-                && sentence.gap(index + 1).starts_with(']')
-        };
+        let pattern = Self::read(&text).ok()?;
+        if pattern.captures(line).is_some() { Some(pattern) } else { None }
+    }
+}
 
-        let mut text = String::from(if sentence.gap(first).ends_with('[') { "[" } else { "" });
-        for (index, word) in sentence.words.iter().enumerate().take(last + 1).skip(first) {
-            if first < index {
-                let before = sentence.text(index - 1);
-                text += &between(line, before, word.text);
+/// A line with the values that its pattern must capture.
+struct Draft<'a> {
+    line: &'a str,
+    sentence: Sentence<'a>,
+    event: Event<'a>,
+    /// The index of the word that names the role.
+    role_word: Option<usize>,
+}
+
+impl Draft<'_> {
+    /// The indexes of the words that the pattern covers: from the first value to the last, or to the end.
+    fn words(&self, runs_to_end: bool) -> Option<RangeInclusive<usize>> {
+        let indexes = 0..self.sentence.words.len();
+        let mut first = indexes.clone().find(|index| self.has_value(*index)).unwrap_or(0);
+        if self.event.subject.is_none() {
+            first = self.sentence.clause_start(first);
+        }
+
+        let last = indexes.rev().find(|index| runs_to_end || self.has_value(*index))?;
+        Some(first..=last)
+    }
+
+    fn has_value(&self, index: usize) -> bool {
+        self.role_word == Some(index)
+            || placeholder(&self.event, self.sentence.text(index)).is_some()
+    }
+
+    /// The pattern for these words, with the brackets around them.
+    fn text(&self, words: RangeInclusive<usize>) -> String {
+        let sentence = &self.sentence;
+        let (first, last) = words.into_inner();
+
+        let mut text = String::new();
+        if sentence.gap(first).ends_with('[') {
+            text.push('[');
+        }
+        for index in first..=last {
+            if index > first {
+                text += &between(self.line, sentence.text(index - 1), sentence.text(index));
             }
-            text += &match placeholder(&event, word.text) {
-                Some(placeholder) => placeholder,
-                None if Some(index) == role => "{role}".into(),
-                None if has_digit(word.text) || is_tag(index) => "{_}".into(),
-                None => word.text.into(),
-            };
+            text += &self.word(index);
         }
         if sentence.gap(last + 1).starts_with(']') {
             text.push(']');
         }
-
-        Self::read(&(text + &constants)).ok().filter(|pattern| pattern.captures(line).is_some())
+        text
     }
+
+    /// The pattern for one word.
+    fn word(&self, index: usize) -> String {
+        let word = self.sentence.text(index);
+        if let Some(placeholder) = placeholder(&self.event, word) {
+            return placeholder;
+        }
+        if self.role_word == Some(index) {
+            return "{role}".into();
+        }
+
+        // A number, and a role in brackets, differ from line to line.
+        let is_tag =
+            field::role_word(word).is_some() && self.sentence.gap(index + 1).starts_with(']');
+        if has_digit(word) || is_tag { "{_}".into() } else { word.into() }
+    }
+}
+
+/// The facts that no word of the line captures, such as `{event=stop}`.
+fn constants(event: &Event<'_>, implied_role: Option<RoleKind>) -> String {
+    let mut constants = String::new();
+    if let Some(role) = implied_role {
+        constants += &format!("{{role={}}}", field::name_of(role));
+    }
+    if let Some(found) = event.peer_symptom {
+        constants += &format!("{{event={}}}", found.symptom.id());
+    }
+    if event.stops {
+        constants += "{event=stop}";
+    }
+    constants
 }
 
 /// The text between two words of a line, for a pattern. It has digits only if the line's time stands there.
 fn between(line: &str, before: &str, after: &str) -> String {
-    let offset = |word: &str| word.as_ptr() as usize - line.as_ptr() as usize;
-    let gap = &line[offset(before) + before.len()..offset(after)];
+    let gap = &line[offset_in(line, before) + before.len()..offset_in(line, after)];
     match gap.find(|character: char| character.is_ascii_digit()) {
         Some(time) => format!("{}{{...}} ", &gap[..time]),
         None => gap.replace('{', "{{").replace('}', "}}"),
@@ -100,7 +142,7 @@ fn placeholder(event: &Event<'_>, word: &str) -> Option<String> {
         ("peer", symptom.map(|symptom| symptom.peer)),
     ];
     values.into_iter().find_map(|(name, value)| {
-        let start = (value?.as_ptr() as usize).checked_sub(word.as_ptr() as usize)?;
+        let start = offset_from(word, value?)?;
         if start < word.len() { Some(format!("{}{{{name}}}", &word[..start])) } else { None }
     })
 }

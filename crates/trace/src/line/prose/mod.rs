@@ -15,11 +15,11 @@ mod terms;
 mod vocabulary;
 
 use crate::format::pattern::MAX_MATCHED;
-use crate::text::words::{Word, start, words};
+use crate::text::words::{Word, offset_in, start, words};
 use alloc::vec::Vec;
 use core::ops::Range;
 pub(crate) use event::{Event, PeerSymptom};
-use vocabulary::{NOT, NOT_RAFT, REFUSES, SERVERS, is_in};
+use vocabulary::{NOT, NOT_RAFT, REFUSES, is_in};
 
 /// The word stems of which a sentence about an election has at least one.
 const KEYWORDS: [&[u8]; 15] = [
@@ -50,22 +50,26 @@ const FAILURES: [&[u8]; 6] =
 /// A fast test of whether a line may report an event.
 pub(crate) fn may_have_event(line: &str) -> bool {
     let bytes = start(line, MAX_MATCHED).as_bytes();
-    let begins = |at: usize, word: &&[u8]| {
-        bytes.get(at..at + word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word))
-    };
-    let is_word = |at: usize| {
-        let before = at.checked_sub(1).map_or(b' ', |at| bytes[at]);
-        // Also within `StateLeader`.
-        !before.is_ascii_alphabetic()
-            || before.is_ascii_lowercase() && bytes[at].is_ascii_uppercase()
-    };
+    let mut word_starts = (0..bytes.len()).filter(|at| is_word_start(bytes, *at));
+    word_starts.any(|at| {
+        let rest = &bytes[at..];
+        has_stem(rest, &KEYWORDS) || has_stem(rest, &LIFECYCLE) || has_stem(rest, &FAILURES)
+    })
+}
 
-    (0..bytes.len()).filter(|at| is_word(*at)).any(|at| {
-        let first = bytes[at].to_ascii_lowercase();
-        let has = |words: &[&[u8]]| {
-            words.iter().any(|keyword| keyword[0] == first && begins(at, keyword))
-        };
-        has(&KEYWORDS) || has(&LIFECYCLE) || has(&FAILURES)
+/// True if a word may start at this byte. That includes the second word of `StateLeader`.
+fn is_word_start(bytes: &[u8], at: usize) -> bool {
+    let previous = if at == 0 { b' ' } else { bytes[at - 1] };
+    !previous.is_ascii_alphabetic()
+        || previous.is_ascii_lowercase() && bytes[at].is_ascii_uppercase()
+}
+
+/// True if a text, which is not empty, starts with one of these stems in any case.
+fn has_stem(text: &[u8], stems: &[&[u8]]) -> bool {
+    let first = text[0].to_ascii_lowercase();
+    stems.iter().any(|stem| {
+        stem[0] == first
+            && text.get(..stem.len()).is_some_and(|start| start.eq_ignore_ascii_case(stem))
     })
 }
 
@@ -99,32 +103,37 @@ pub(crate) fn is_common_word(word: &str) -> bool {
 /// The server that a line names alone in brackets: `[node1]`, `[peer-1/FOLLOWER]`.
 pub(crate) fn tag(line: &str, time: Range<usize>) -> Option<&str> {
     let sentence = Sentence::of(line, time);
-    let is_tag = |index: &usize| {
-        let before = sentence.gap(*index);
-        let after = sentence.gap(index + 1);
-        before.ends_with('[') && after.starts_with([']', '/']) && sentence.is_name(*index)
-    };
-    (0..sentence.words.len()).find(is_tag).map(|index| sentence.text(index))
+    let index = (0..sentence.words.len()).find(|&index| {
+        sentence.gap(index).ends_with('[')
+            && sentence.gap(index + 1).starts_with([']', '/'])
+            && sentence.is_name(index)
+    })?;
+    Some(sentence.text(index))
 }
 
-/// The server that writes a line without an event, and true if the name is a plain word.
-pub(crate) fn speaker(line: &str, time: Range<usize>) -> Option<(&str, bool)> {
+/// The server that seems to write a line.
+pub(crate) struct Speaker<'a> {
+    pub(crate) name: &'a str,
+    /// True if the name is a plain word, and so may be no name at all.
+    pub(crate) is_word: bool,
+}
+
+/// The server that writes a line without an event.
+pub(crate) fn speaker(line: &str, time: Range<usize>) -> Option<Speaker<'_>> {
     let sentence = Sentence::of(line, time);
     let count = sentence.words.len();
 
-    // A name in the middle of a path or a sentence may be anything.
-    let stands_out = |index: usize| {
-        index == 0 || sentence.gap(index).ends_with('[') || sentence.is(index - 1, SERVERS)
-    };
-    let first = (0..count).find(|index| sentence.is_name(*index) && stands_out(*index));
-    // `got a request from node 3` is about another server.
-    let is_other =
-        |index: &usize| sentence.has(index.saturating_sub(2)..*index, "from to by of with for");
-    let name = first.filter(|index| !is_other(index));
+    if let Some(name) = (0..count).find(|index| sentence.is_prominent_name(*index)) {
+        // `got a request from node 3` is about another server.
+        let follows_preposition =
+            sentence.has(name.saturating_sub(2)..name, "from to by of with for");
+        if !follows_preposition {
+            return Some(Speaker { name: sentence.text(name), is_word: false });
+        }
+    }
 
-    let word = || (0..count).find(|index| sentence.is_word_in_brackets(*index));
-    let index = name.or_else(word)?;
-    Some((sentence.text(index), name.is_none()))
+    let word = (0..count).find(|index| sentence.is_word_in_brackets(*index))?;
+    Some(Speaker { name: sentence.text(word), is_word: true })
 }
 
 /// The number of bytes at the start of a line that are read as a sentence.
@@ -144,40 +153,54 @@ fn is_arrow(gap: &str) -> bool {
 
 impl<'a> Sentence<'a> {
     fn of(line: &'a str, time: Range<usize>) -> Self {
-        let at = |word: &Word<'_>| word.text.as_ptr() as usize - line.as_ptr() as usize;
         let mut words = words(start(line, MAX_BYTES));
-        words.retain(|word| !time.contains(&at(word)));
+        words.retain(|word| !time.contains(&offset_in(line, word.text)));
         Self { words }
     }
 
     /// The event of the sentence. A stop or a start takes precedence over roles, votes and symptoms.
     fn event(&self) -> Option<Event<'a>> {
-        let is_at = |index: usize, phrase: &[&str]| {
-            (index..).zip(phrase).all(|(at, word)| self.is(at, word))
-        };
-        if (0..self.words.len()).any(|index| NOT_RAFT.iter().any(|phrase| is_at(index, phrase))) {
+        if NOT_RAFT.iter().any(|phrase| self.has_phrase(phrase)) {
             return None;
         }
 
-        if let Some(name) = self.stopped() {
+        if let Some(name) = self.stopped_server() {
             return Some(Event { subject: Some(self.text(name)), stops: true, ..Event::default() });
         }
-        if let Some(event) = self.start() {
+        if let Some(event) = self.start_event() {
             return Some(event);
         }
 
-        let state = self.election_event().or_else(|| self.step_down());
-        let Some(other) = self.peer_symptom() else { return state };
-        // `timed out` may be the error of a connection, and `request vote failed` starts no election.
-        let is_weak = |event: &Event<'_>| {
-            event.begins && !self.has(0..self.words.len(), "election")
-                || (event.begins || event.asks) && event.term.is_none() && event.standing.is_none()
-        };
-        let Some(state) = state.filter(|event| !is_weak(event)) else { return Some(other) };
-        Some(Event {
-            peer_symptom: if state.subject == other.subject { other.peer_symptom } else { None },
-            ..state
-        })
+        let election = self.election_event().or_else(|| self.step_down_event());
+        let Some(failure) = self.peer_symptom() else { return election };
+        let Some(mut event) = election else { return Some(failure) };
+        if self.may_be_error_text(&event) {
+            return Some(failure);
+        }
+
+        if event.subject == failure.subject {
+            event.peer_symptom = failure.peer_symptom;
+        }
+        Some(event)
+    }
+
+    /// True if the words of an election may only describe a failed connection: `timed out` may be its error, and
+    /// `request vote failed` starts no election.
+    fn may_be_error_text(&self, event: &Event<'_>) -> bool {
+        let is_bare_timeout = event.begins && self.find("election").is_none();
+        let has_state = event.term.is_some() || event.role.is_some();
+        is_bare_timeout || (event.begins || event.asks) && !has_state
+    }
+
+    /// The index of the first word that is in the list.
+    fn find(&self, list: &str) -> Option<usize> {
+        (0..self.words.len()).find(|index| self.is(*index, list))
+    }
+
+    /// True if these words occur one after the other.
+    fn has_phrase(&self, phrase: &[&str]) -> bool {
+        (0..self.words.len())
+            .any(|first| (first..).zip(phrase).all(|(index, word)| self.is(index, word)))
     }
 
     fn text(&self, index: usize) -> &'a str {
@@ -201,22 +224,30 @@ impl<'a> Sentence<'a> {
         self.words.get(index).map_or("", |word| word.gap)
     }
 
-    /// The first word of the clause that this one is in.
-    fn clause(&self, index: usize) -> usize {
-        let ends = |index: &usize| self.gap(*index).contains([',', ';', ')', '|', '.']);
-        (1..=index).rev().find(ends).unwrap_or(0)
+    fn follows_punctuation(&self, index: usize) -> bool {
+        !self.gap(index).trim().is_empty()
+    }
+
+    /// True if the word is the first of the line, or follows any punctuation.
+    fn starts_phrase(&self, index: usize) -> bool {
+        index == 0 || self.follows_punctuation(index)
+    }
+
+    /// The index of the first word of the clause that this one is in.
+    fn clause_start(&self, index: usize) -> usize {
+        (1..=index).rfind(|word| self.gap(*word).contains([',', ';', ')', '|', '.'])).unwrap_or(0)
     }
 
     /// True if the clause negates this word, or makes it a question or a purpose.
     fn is_negated(&self, index: usize) -> bool {
-        let is_false = self.is(index + 1, "false");
+        if self.is(index + 1, "false") || self.gap(index + 1).starts_with('?') {
+            return true;
+        }
+
         // `needs 2 votes to become leader` states a purpose.
-        let is_infinitive =
-            |verb: usize| verb > 0 && self.is(verb - 1, "to") && self.is(verb, "become win be get");
-        is_false
-            || (self.clause(index)..=index).any(is_infinitive)
-            || self.gap(index + 1).starts_with('?')
-            || self.has(self.clause(index)..index, NOT)
-            || self.has(self.clause(index)..index, REFUSES)
+        let start = self.clause_start(index);
+        let is_purpose = (start.max(1)..=index)
+            .any(|verb| self.is(verb - 1, "to") && self.is(verb, "become win be get"));
+        is_purpose || self.has(start..index, NOT) || self.has(start..index, REFUSES)
     }
 }

@@ -8,46 +8,50 @@ use crate::line::names::numbered;
 use crate::text::words::{has_digit, is_number};
 
 impl Sentence<'_> {
-    /// True if the word at this place names a server: `node 3`, `S3`, `10.0.0.1:8300`.
+    /// True if the word at this index names a server: `node 3`, `S3`, `10.0.0.1:8300`.
     pub(super) fn is_name(&self, index: usize) -> bool {
         let word = self.text(index);
         if !has_digit(word) {
             return false;
         }
 
-        // `akka://system-0/user/member-9` names an actor by its last part. `[neo4j/0a1b2c3d]` is a database.
-        let is_inner = self.gap(index) == "://" && self.gap(index + 1) == "/";
-        let first = (0..=index).rev().find(|index| self.gap(*index) != "/").unwrap_or(0);
-        let ends_address = self.gap(first) == "://" && self.gap(index + 1) != "/";
-        if is_inner || self.gap(index) == "/" && !ends_address {
-            return false;
-        }
-
         // `<0.602.0>` is a process of Erlang.
-        if self.gap(index).ends_with('<') && self.gap(index + 1).starts_with('>') {
-            return false;
-        }
-        if self.is_thread(index) {
-            return false;
-        }
-
-        let is_joint = index > 0 && is_joint(self.gap(index));
-        if is_joint && self.is(index - 1, SERVERS) {
-            return true;
-        }
-        if is_joint && self.is(index - 1, OTHERS)
-            || is_source(word)
-            || is_unit(word)
-            || is_measure(word)
-        {
+        let is_process = self.gap(index).ends_with('<') && self.gap(index + 1).starts_with('>');
+        if is_process || self.is_path_segment(index) || self.is_thread(index) {
             return false;
         }
 
-        let (before, number) = numbered(word);
-        let noun = before.trim_end_matches(['-', '_', ':', '.', '#']);
-        let last = noun.rsplit(['-', '_']).next().unwrap_or(noun);
-        // A number alone is a clock, a process or a count.
-        !(number.is_some() && before.is_empty() || is_in(last, OTHERS) || word.starts_with("0x"))
+        // A noun before the word decides: `node 3`, but `term 3`.
+        if index > 0 && joins_noun(self.gap(index)) {
+            if self.is(index - 1, SERVERS) {
+                return true;
+            }
+            if self.is(index - 1, OTHERS) {
+                return false;
+            }
+        }
+        looks_like_name(word)
+    }
+
+    /// True for a name at the start of the line, in brackets, or after a noun such as `node`. One in the middle of a
+    /// path or a sentence may be anything.
+    pub(super) fn is_prominent_name(&self, index: usize) -> bool {
+        self.is_name(index)
+            && (index == 0 || self.gap(index).ends_with('[') || self.is(index - 1, SERVERS))
+    }
+
+    /// True for a part of a path, such as the database in `[neo4j/0a1b2c3d]`. The last part of a URL is an exception:
+    /// `akka://system-0/user/member-9` names an actor by it.
+    fn is_path_segment(&self, index: usize) -> bool {
+        let has_next_segment = self.gap(index + 1) == "/";
+        match self.gap(index) {
+            "://" => has_next_segment,
+            "/" => {
+                let first = (0..index).rfind(|word| self.gap(*word) != "/").unwrap_or(0);
+                has_next_segment || self.gap(first) != "://"
+            }
+            _ => false,
+        }
     }
 
     /// True if the word stands where Java's loggers print the thread, and does not mention a server:
@@ -59,30 +63,35 @@ impl Sentence<'_> {
             return false;
         }
 
-        let ends_logger = |index: usize| self.gap(index).contains(" - ");
-        let is_layout = before.contains("---")
-            || self.is(index + 1, LEVELS) && (ends_logger(index + 3) || ends_logger(index + 4))
-            || index > 0 && self.is(index - 1, LEVELS) && ends_logger(index + 2);
+        let precedes_level = self.is(index + 1, LEVELS)
+            && (self.follows_logger(index + 3) || self.follows_logger(index + 4));
+        let follows_level =
+            index > 0 && self.is(index - 1, LEVELS) && self.follows_logger(index + 2);
+        let is_layout = before.contains("---") || precedes_level || follows_level;
+
         let mut parts = self.text(index).split(|character: char| !character.is_ascii_alphabetic());
         is_layout && !parts.any(|part| is_in(part, SERVERS) || is_in(part, "s n"))
     }
 
-    /// True if the verb at this place follows its subject, a term or the start of a clause, apart from
+    /// True if the word follows the dash that ends the name of a Java logger.
+    fn follows_logger(&self, index: usize) -> bool {
+        self.gap(index).contains(" - ")
+    }
+
+    /// True if the verb at this index follows its subject, a term or the start of a clause, apart from
     /// auxiliary words.
     pub(super) fn is_direct(&self, verb: usize, subject: Option<usize>) -> bool {
         const AUXILIARY: &str =
             "has have had is am was been just now successfully finally i we from state role";
         const BEFORE: &str = "and so then info warn warning debug trace notice error";
-        let starts_clause = |index: usize| index == 0 || !self.gap(index).trim().is_empty();
 
-        let first = (0..=verb)
-            .rev()
-            .find(|index| {
-                starts_clause(*index)
-                    || !self.is(index - 1, AUXILIARY) && !self.is(index - 1, CHANGES)
-            })
-            .unwrap_or(0);
-        if starts_clause(first) {
+        let mut first = verb;
+        while !self.starts_phrase(first)
+            && (self.is(first - 1, AUXILIARY) || self.is(first - 1, CHANGES))
+        {
+            first -= 1;
+        }
+        if self.starts_phrase(first) {
             return true;
         }
 
@@ -93,22 +102,26 @@ impl Sentence<'_> {
     }
 
     /// True if the number before a verb is a server's: `1 became leader`, `[1] became leader`.
-    pub(super) fn is_number_of(&self, index: usize) -> bool {
-        let is_alone = self.gap(index).ends_with('[') && self.gap(index + 1).starts_with(']');
-        let begins = index == 0 || self.is(index - 1, LEVELS);
-        is_number(self.text(index)) && (begins || is_alone)
+    pub(super) fn is_server_number(&self, index: usize) -> bool {
+        let starts_message = index == 0 || self.is(index - 1, LEVELS);
+        is_number(self.text(index)) && (starts_message || self.is_in_brackets(index))
+    }
+
+    fn is_in_brackets(&self, index: usize) -> bool {
+        self.gap(index).ends_with('[') && self.gap(index + 1).starts_with(']')
     }
 
     /// True if the word is a small number after a noun that is not in the vocabulary, or after a topic: `box 2`, `ELEC 2`.
     pub(super) fn follows_noun(&self, index: usize) -> bool {
         let number = self.text(index);
+        if !is_number(number) || number.len() > 2 || self.gap(index) != " " {
+            return false;
+        }
+
         let noun = index.wrapping_sub(1);
-        is_number(number)
-            && number.len() <= 2
-            && self.gap(index) == " "
-            && self.text(noun).len() > 2
-            && (self.is_plain_name(noun)
-                || self.text(noun).bytes().all(|byte| byte.is_ascii_uppercase()))
+        let is_topic = self.text(noun).bytes().all(|byte| byte.is_ascii_uppercase());
+        self.text(noun).len() > 2
+            && (is_topic || self.is_plain_name(noun))
             && !self.is(noun, OTHERS)
     }
 
@@ -136,42 +149,57 @@ impl Sentence<'_> {
 
     /// True if the word before a verb can be a name without a number: `alice became leader`.
     pub(super) fn is_person(&self, index: usize) -> bool {
-        let begins = index == 0 || self.gap(index).contains(['[', ']', ':', '|', '>']);
-        begins && self.is_plain_name(index)
+        let starts_message = index == 0 || self.gap(index).contains(['[', ']', ':', '|', '>']);
+        starts_message && self.is_plain_name(index)
     }
 
     /// True if the word stands alone in brackets, and can be a name: `[alice]`, `[0]`.
     pub(super) fn is_word_in_brackets(&self, index: usize) -> bool {
-        let is_alone = self.gap(index).ends_with('[') && self.gap(index + 1).starts_with(']');
-        is_alone && (self.is_plain_name(index) || is_number(self.text(index)))
+        self.is_in_brackets(index) && (self.is_plain_name(index) || is_number(self.text(index)))
     }
 
     /// True if the word can be a name although it has no digit: `alice`, `A`.
     pub(super) fn is_plain_name(&self, index: usize) -> bool {
         let word = self.text(index);
-        // `RaftNode` is a class, `raft.server` a module, `LEAD` a topic.
-        let mut letters = word.chars().skip(1);
-        let is_lower = letters.clone().all(|letter| !letter.is_uppercase());
-        let is_word = letters.next().is_none() || is_lower;
-        let is_letter = word.len() == 1
-            && word != "I"
-            && word.bytes().all(|letter| letter.is_ascii_uppercase());
+        // `RaftNode` is a class, `LEAD` a topic, and `raft.server` a module.
+        let has_inner_capital = word.chars().skip(1).any(char::is_uppercase);
+        if has_inner_capital || word.contains(['.', ':']) || has_digit(word) {
+            return false;
+        }
 
-        is_word
-            && (is_letter
-                || ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|list| self.is(index, list)))
-            && !word.contains(['.', ':'])
-            && !has_digit(word)
+        let is_capital_letter =
+            word.len() == 1 && word.bytes().all(|letter| letter.is_ascii_uppercase());
+        if is_capital_letter && word != "I" {
+            return true;
+        }
+        ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|list| self.is(index, list))
     }
 }
 
+/// True if a word with a digit can be a server's name by itself: `S3`, but not `thread-3` or `214ms`.
+fn looks_like_name(word: &str) -> bool {
+    if is_source_location(word) || is_unit(word) || is_measure(word) || word.starts_with("0x") {
+        return false;
+    }
+
+    // A number alone is a clock, a process or a count.
+    let (prefix, number) = numbered(word);
+    if number.is_some() && prefix.is_empty() {
+        return false;
+    }
+
+    let compound = prefix.trim_end_matches(['-', '_', ':', '.', '#']);
+    let noun = compound.rsplit(['-', '_']).next().unwrap_or(compound);
+    !is_in(noun, OTHERS)
+}
+
 /// True if this punctuation joins a noun with its name: `node 3`, `peer=2`, `Node(2)`, `id: 1`.
-fn is_joint(gap: &str) -> bool {
+fn joins_noun(gap: &str) -> bool {
     matches!(gap.trim(), "" | "=" | ":" | "#" | "(" | "=\"" | ": \"" | "{" | "-")
 }
 
-/// True if the word is a place in a source file: `raft.go:911`.
-fn is_source(word: &str) -> bool {
+/// True if the word is a location in a source file: `raft.go:911`.
+fn is_source_location(word: &str) -> bool {
     const ENDS: &str = "go rs java cc cpp cxx c h hpp py js ts erl ex exs scala kt cs rb zig hs";
     let file = word.split(':').next().unwrap_or(word);
     file.rsplit_once('.').is_some_and(|(_, end)| is_in(end, ENDS))

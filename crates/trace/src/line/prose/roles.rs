@@ -14,16 +14,28 @@ pub(super) struct RoleMention {
     pub(super) from: usize,
     /// The index of the role.
     pub(super) to: usize,
+    /// True if the server has the role already: `is`, not `became`.
     pub(super) is_state: bool,
     /// True if the role stands alone in brackets or behind `role=`.
     pub(super) is_tag: bool,
+}
+
+/// The ways in which a sentence gives a server a role.
+#[derive(Clone, Copy, PartialEq)]
+enum Phrase {
+    /// `became leader`.
+    Change,
+    /// `is leader`.
+    State,
+    /// `[LEADER]`.
+    Tag,
 }
 
 impl<'a> Sentence<'a> {
     /// The role that counts: the last one in the text, or else a won election, or else the last tag.
     pub(super) fn main_role(&self, is_pre_vote: bool) -> Option<RoleMention> {
         let roles: Vec<RoleMention> =
-            (0..self.words.len()).filter_map(|index| self.role(index)).collect();
+            (0..self.words.len()).filter_map(|index| self.role_at(index)).collect();
         let in_text = roles.iter().rfind(|mention| !mention.is_tag);
         if in_text.is_none()
             && !is_pre_vote
@@ -50,84 +62,104 @@ impl<'a> Sentence<'a> {
         if is_described { Some(self.text(word)) } else { None }
     }
 
-    /// The role at this position, if the sentence says that its server has it.
-    fn role(&self, index: usize) -> Option<RoleMention> {
-        let gap = self.gap(index);
-        let next = self.gap(index + 1);
-        let is_alone =
-            gap.ends_with(['[', '(', '/', '<']) && next.starts_with([']', ')', '>', '/']);
-        let letter = || if is_alone { self.letter(index) } else { None };
-        let role = field::role_word(self.text(index)).or_else(letter)?;
+    /// The role at this index, if the sentence says that its server has it.
+    fn role_at(&self, index: usize) -> Option<RoleMention> {
+        let role = field::role_word(self.text(index)).or_else(|| self.role_letter(index))?;
+        let (from, phrase) = self.role_phrase(index)?;
 
-        let mention = |from, is_state, is_tag| {
-            if is_tag || !self.is_negated(index) {
-                Some(RoleMention { role, from, to: index, is_state, is_tag })
-            } else {
-                None
-            }
-        };
-        let is_role = |index: &usize| field::role_word(self.text(*index)).is_some();
-
-        // `Candidate -> Leader`, `Candidate {term = 1} -> Leader`.
-        if is_arrow(gap) {
-            let old = (index.saturating_sub(4)..index).rev().find(is_role);
-            return mention(old.unwrap_or(index), false, false);
+        let is_tag = phrase == Phrase::Tag;
+        if !is_tag && self.is_negated(index) {
+            return None;
         }
-        // `from follower to candidate`.
-        if index > 2
-            && self.is(index - 1, "to into")
-            && is_role(&(index - 2))
-            && !self.is_step_down(index - 2)
-        {
-            return mention(index - 2, false, false);
+        Some(RoleMention { role, from, to: index, is_state: phrase != Phrase::Change, is_tag })
+    }
+
+    /// The first word and the kind of the phrase that gives a server the role at this index.
+    fn role_phrase(&self, role: usize) -> Option<(usize, Phrase)> {
+        if let Some(from) = self.transition_start(role) {
+            return Some((from, Phrase::Change));
         }
         // The old role of `follower -> candidate`.
-        if is_arrow(next) {
+        if is_arrow(self.gap(role + 1)) {
             return None;
         }
 
-        let verb = (0..index).rev().find(|index| !self.is(*index, BETWEEN));
-        if let Some(verb) = verb
+        let gap = self.gap(role);
+        if let Some(verb) = (0..role).rfind(|index| !self.is(*index, BETWEEN))
             && !gap.contains(['(', '{', ',', '/'])
         {
-            let has_to = self.has(verb + 1..index, "to into back as");
-            if self.is(verb, BECOMES) || self.is(verb, CHANGES) && has_to {
-                return mention(verb, false, false);
+            let has_preposition = self.has(verb + 1..role, "to into back as");
+            if self.is(verb, BECOMES) || self.is(verb, CHANGES) && has_preposition {
+                return Some((verb, Phrase::Change));
             }
             if self.is(verb, IS) {
-                // `is now leader` begins with `is`.
-                let from = if verb > 0 && self.is(verb - 1, IS) { verb - 1 } else { verb };
-                // `S1 thinks bob is leader` says nothing about S1, and `bob` may be no name.
-                let is_hearsay =
-                    from > 1 && self.is(from - 2, BELIEVES) && self.is_plain_name(from - 1);
-                // `[IS LEADER] no leader is available` is a failed check, and `who is leader` a question.
-                let is_refuted = self.is(index + 1, "no") && self.is(index + 2, "leader")
-                    || self.is(from.wrapping_sub(1), "who which nobody someone anyone");
-                return if !is_hearsay && !is_refuted { mention(from, true, false) } else { None };
+                return Some((self.statement_start(verb, role)?, Phrase::State));
             }
         }
 
         // `[n2] leader in term 1`.
-        let begins = index == 0 || gap.contains([']', ':', '|']);
-        if begins && self.is(index + 1, "in at for of") && self.is(index + 2, "term epoch") {
-            return mention(index, true, false);
+        let starts_message = role == 0 || gap.contains([']', ':', '|']);
+        if starts_message && self.is(role + 1, "in at for of") && self.is(role + 2, "term epoch") {
+            return Some((role, Phrase::State));
         }
 
-        let is_named =
-            index > 0 && self.is(index - 1, "role state status") && !gap.contains(['[', '(', ',']);
-        // `[Node 3/LEADER]` and `[LEADER]`, but not `Node at 10.0.0.1:8300 [Leader]`.
-        if is_named || is_alone { mention(index, true, true) } else { None }
+        // `role=leader`, `[Node 3/LEADER]` and `[LEADER]`.
+        let is_field =
+            role > 0 && self.is(role - 1, "role state status") && !gap.contains(['[', '(', ',']);
+        if is_field || self.is_enclosed(role) { Some((role, Phrase::Tag)) } else { None }
+    }
+
+    /// The index of the old role in `Candidate {term = 1} -> Leader` or `from follower to candidate`. After an arrow
+    /// without an old role, it is that of the new one.
+    fn transition_start(&self, role: usize) -> Option<usize> {
+        if is_arrow(self.gap(role)) {
+            let old = (role.saturating_sub(4)..role).rfind(|index| self.is_role(*index));
+            return Some(old.unwrap_or(role));
+        }
+
+        if role <= 2 || !self.is(role - 1, "to into") {
+            return None;
+        }
+        let old = role - 2;
+        if self.is_role(old) && !self.is_step_down(old) { Some(old) } else { None }
+    }
+
+    /// The index of the first verb in `is now leader`; none if the phrase states no fact about its server.
+    fn statement_start(&self, verb: usize, role: usize) -> Option<usize> {
+        let start = if verb > 0 && self.is(verb - 1, IS) { verb - 1 } else { verb };
+
+        // `S1 thinks bob is leader` says nothing about S1, and `bob` may be no name.
+        let is_hearsay = start > 1 && self.is(start - 2, BELIEVES) && self.is_plain_name(start - 1);
+        // `[IS LEADER] no leader is available` is a failed check.
+        let is_refuted = self.is(role + 1, "no") && self.is(role + 2, "leader");
+        let is_question = self.is(start.wrapping_sub(1), "who which nobody someone anyone");
+        if is_hearsay || is_refuted || is_question { None } else { Some(start) }
+    }
+
+    fn is_role(&self, index: usize) -> bool {
+        field::role_word(self.text(index)).is_some()
+    }
+
+    /// True if the word stands alone between brackets or slashes.
+    fn is_enclosed(&self, index: usize) -> bool {
+        self.gap(index).ends_with(['[', '(', '/', '<'])
+            && self.gap(index + 1).starts_with([']', ')', '>', '/'])
+    }
+
+    /// The index of the last word that names this role.
+    pub(super) fn last_word_for(&self, role: RoleKind) -> Option<usize> {
+        (0..self.words.len()).rfind(|index| field::role_word(self.text(*index)) == Some(role))
     }
 
     /// The role of a letter between the server and its term, as in `[0][L][T3]`.
-    fn letter(&self, index: usize) -> Option<RoleKind> {
+    fn role_letter(&self, index: usize) -> Option<RoleKind> {
         let role = match self.text(index) {
             "L" => RoleKind::Leader,
             "C" => RoleKind::Candidate,
             "F" => RoleKind::Follower,
             _ => return None,
         };
-        self.tagged_term().map(|_| role)
+        if self.is_enclosed(index) && self.tagged_term().is_some() { Some(role) } else { None }
     }
 
     /// A won election: `won the election`, `achieved majority`, `elected myself`.

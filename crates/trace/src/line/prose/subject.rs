@@ -36,7 +36,7 @@ impl<'a> Sentence<'a> {
         if let Some(word) = previous {
             let follows_speaker = first_name.is_some_and(|first| first < word);
             if self.is_name(word)
-                || self.is_number_of(word)
+                || self.is_server_number(word)
                 || follows_speaker && self.is_bare_id(word)
             {
                 return previous;

@@ -17,41 +17,54 @@ const MESSAGES: &str =
 const CONNECTION_ERRORS: &str =
     "connection connectionrefusederror econnrefused unreachable unavailable timeout timed deadline";
 
+/// The words that report a symptom.
+struct SymptomPhrase {
+    /// The index of the first word.
+    start: usize,
+    symptom: Symptom,
+    /// The index of the other server's name.
+    peer: usize,
+}
+
 impl<'a> Sentence<'a> {
     /// The event of a refused vote or a failed connection.
     pub(super) fn peer_symptom(&self) -> Option<Event<'a>> {
         let count = self.words.len();
-        let (start, symptom, peer) =
+        let SymptomPhrase { start, symptom, peer } =
             (0..count).find_map(|index| self.refusal(index).or_else(|| self.failure(index)))?;
-        let is_server = self.is(peer - 1, SERVERS) || self.has(start..peer, MESSAGES);
 
-        let leader = (peer..count)
-            .find(|index| self.is(*index, "leader"))
-            .and_then(|index| self.name_after(index));
-        let leader =
-            if symptom.shows_leader() { leader.map(|index| self.text(index)) } else { None };
-        let peer_symptom = Some(PeerSymptom { symptom, peer: self.text(peer), leader, is_server });
+        let event = self.subject_and_term(start, count);
+        let is_fact =
+            !self.has(self.clause_start(start)..start, "will would should may if no never");
+        if !is_fact || event.speaker.is_some() {
+            return None;
+        }
 
-        let event = Event {
-            peer_symptom,
-            term: None,
-            is_state: true,
-            ..self.subject_and_term(start, count)
+        let found = PeerSymptom {
+            symptom,
+            peer: self.text(peer),
+            leader: if symptom.shows_leader() { self.leader_after(peer) } else { None },
+            is_server: self.is(peer - 1, SERVERS) || self.has(start..peer, MESSAGES),
         };
-        let is_fact = !self.has(self.clause(start)..start, "will would should may if no never");
-        (is_fact && event.speaker.is_none()).then_some(event)
+        Some(Event { peer_symptom: Some(found), term: None, is_state: true, ..event })
     }
 
-    /// The place of the name that follows this word, alone or after a noun such as `node`.
+    /// The name in the first `leader S1` from this word on.
+    fn leader_after(&self, word: usize) -> Option<&'a str> {
+        let noun = (word..self.words.len()).find(|index| self.is(*index, "leader"))?;
+        Some(self.text(self.name_after(noun)?))
+    }
+
+    /// The index of the name that follows this word, alone or after a noun such as `node`.
     fn name_after(&self, word: usize) -> Option<usize> {
         let index = word + 1 + usize::from(self.is(word + 1, SERVERS));
-        let is_alone = !self.gap(index + 1).trim().is_empty() || self.text(index + 1).is_empty();
+        let is_alone = self.follows_punctuation(index + 1) || self.text(index + 1).is_empty();
         let is_named = self.is_name(index) || is_number(self.text(index)) && is_alone;
         if is_named { Some(index) } else { None }
     }
 
-    /// The first word, the symptom and the peer of `denied vote to S3` or `vote denied by S3`.
-    fn refusal(&self, verb: usize) -> Option<(usize, Symptom, usize)> {
+    /// The phrase `denied vote to S3` or `vote denied by S3`, if its verb is at this index.
+    fn refusal(&self, verb: usize) -> Option<SymptomPhrase> {
         let is_negated = self.is(verb, "not") && self.is(verb + 1, "granting voting");
         if !is_negated && !self.is(verb, REFUSES) {
             return None;
@@ -59,59 +72,82 @@ impl<'a> Sentence<'a> {
 
         let before = verb.wrapping_sub(1);
         if self.is(before, VOTES) && self.is(verb + 1, "by") {
-            return Some((before, Symptom::Denied, self.name_after(verb + 1)?));
+            let peer = self.name_after(verb + 1)?;
+            return Some(SymptomPhrase { start: before, symptom: Symptom::Denied, peer });
         }
 
         let vote = (verb + 1..verb + 3).find(|index| self.is(*index, VOTES))?;
-        let link = (vote + 1..vote + 3).find(|index| self.is(*index, "to for from"))?;
-        let peer = self.name_after(link)?;
+        let preposition = (vote + 1..vote + 3).find(|index| self.is(*index, "to for from"))?;
+        let peer = self.name_after(preposition)?;
         if self.is(before, "received got") {
-            return Some((before, Symptom::Denied, peer));
+            return Some(SymptomPhrase { start: before, symptom: Symptom::Denied, peer });
+        }
+        Some(SymptomPhrase { start: verb, symptom: self.rejection_reason(peer + 1), peer })
+    }
+
+    /// The kind of rejection that the words from this index on describe.
+    fn rejection_reason(&self, first: usize) -> Symptom {
+        let end = self.words.len();
+        if self.has(first..end, "already") && self.has(first..end, "voted") {
+            return Symptom::RejectedVoted;
+        }
+        if self.has(first..end, "log") && self.has(first..end, "behind outdated older shorter") {
+            return Symptom::RejectedLog;
         }
 
-        let reason = || peer + 1..self.words.len();
-        let symptom = if self.has(reason(), "already") && self.has(reason(), "voted") {
-            Symptom::RejectedVoted
-        } else if self.has(reason(), "log") && self.has(reason(), "behind outdated older shorter") {
-            Symptom::RejectedLog
-        } else if self.has(reason(), "leader")
-            && self.has(reason(), "still have has alive")
-            && !self.has(reason(), "no not")
-        {
+        let has_leader =
+            self.has(first..end, "leader") && self.has(first..end, "still have has alive");
+        if has_leader && !self.has(first..end, "no not") {
             Symptom::RejectedLeader
         } else {
             Symptom::Rejected
-        };
-        Some((verb, symptom, peer))
+        }
     }
 
-    /// The same for `failed to send RequestVote to S3` or `RPC to S3 failed: connection refused`.
-    fn failure(&self, word: usize) -> Option<(usize, Symptom, usize)> {
-        let verb = if self.is(word, "failed fails unable") && self.is(word + 1, "to")
-            || self.is(word, "could") && self.is(word + 1, "not")
-        {
-            word + 2
-        } else if self.is(word, "cannot error") && self.text(word) != "ERROR" {
-            Some(word + 1).filter(|index| self.gap(*index) == " ")?
-        } else if self.is(word, MESSAGES) || self.is(word, "rpc") {
-            let is_link = |index: &usize| self.is(*index, "to") || is_arrow(self.gap(index + 1));
-            let peer = self.name_after((word..word + 3).find(is_link)?)?;
-            let fails = self.is(peer + 1, "failed timed")
-                && self.has(peer + 1..self.words.len(), CONNECTION_ERRORS);
-            return fails.then_some((word, Symptom::Unreachable, peer));
+    /// The phrase of a failed connection, if it starts at this index.
+    fn failure(&self, start: usize) -> Option<SymptomPhrase> {
+        let peer = if self.is(start, MESSAGES) || self.is(start, "rpc") {
+            self.receiver_of_failed_message(start)?
         } else {
-            return None;
+            self.unreachable_peer(self.failed_verb(start)?)?
         };
+        Some(SymptomPhrase { start, symptom: Symptom::Unreachable, peer })
+    }
 
-        let link = if self.is(verb, "reach contact dial") {
-            verb
-        } else {
-            (verb + 1..verb + 5).find(|index| self.is(*index, "to on"))?
-        };
+    /// The index of the name in `RPC to S3 failed: connection refused`.
+    fn receiver_of_failed_message(&self, message: usize) -> Option<usize> {
+        let before_name = (message..message + 3)
+            .find(|&index| self.is(index, "to") || is_arrow(self.gap(index + 1)))?;
+        let peer = self.name_after(before_name)?;
+
+        let has_failed = self.is(peer + 1, "failed timed")
+            && self.has(peer + 1..self.words.len(), CONNECTION_ERRORS);
+        if has_failed { Some(peer) } else { None }
+    }
+
+    /// The index of the last verb in `failed to send`, `could not send` or `error sending`.
+    fn failed_verb(&self, start: usize) -> Option<usize> {
+        let is_failed_to = self.is(start, "failed fails unable") && self.is(start + 1, "to");
+        let is_could_not = self.is(start, "could") && self.is(start + 1, "not");
+        if is_failed_to || is_could_not {
+            return Some(start + 2);
+        }
+
+        // `ERROR` is the level of the line.
+        let is_error = self.is(start, "cannot error") && self.text(start) != "ERROR";
+        if is_error && self.gap(start + 1) == " " { Some(start + 1) } else { None }
+    }
+
+    /// The index of the name in `send RequestVote to S3` or `reach S3`.
+    fn unreachable_peer(&self, verb: usize) -> Option<usize> {
         if !self.is(verb, CONNECTS) {
             return None;
         }
-        let peer = self.name_after(link)?;
-        Some((word, Symptom::Unreachable, peer))
+        if self.is(verb, "reach contact dial") {
+            return self.name_after(verb);
+        }
+
+        let preposition = (verb + 1..verb + 5).find(|index| self.is(*index, "to on"))?;
+        self.name_after(preposition)
     }
 }

@@ -7,13 +7,15 @@ pub(super) fn is_in(word: &str, list: &str) -> bool {
     let Some(first) = word.first().map(u8::to_ascii_lowercase) else { return false };
 
     // The lists are in lower case, so most positions fail at their first letter.
-    let is_at = |at: usize| {
-        let end = at + word.len();
-        (at == 0 || list[at - 1] == b' ')
-            && list.get(end).is_none_or(|byte| *byte == b' ')
-            && list.get(at..end).is_some_and(|known| known.eq_ignore_ascii_case(word))
-    };
-    list.iter().enumerate().any(|(at, letter)| *letter == first && is_at(at))
+    list.iter().enumerate().any(|(start, letter)| *letter == first && is_word_at(list, start, word))
+}
+
+/// True if the whole word of the list that starts at this byte is `word`.
+fn is_word_at(list: &[u8], start: usize, word: &[u8]) -> bool {
+    let end = start + word.len();
+    let is_delimited =
+        (start == 0 || list[start - 1] == b' ') && list.get(end).is_none_or(|byte| *byte == b' ');
+    is_delimited && list.get(start..end).is_some_and(|known| known.eq_ignore_ascii_case(word))
 }
 
 /// The verbs before a new role: `became leader`.
