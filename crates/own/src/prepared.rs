@@ -6,6 +6,7 @@ use crate::js::mistake::Mistake;
 use crate::judge::verdict::{Judgement, Outcome, judge};
 use explore::{Failure, Found, MAX_RECORDS};
 use scenario::Scenario;
+use sim::{Script, Time, Violation};
 
 /// The number of records spent on shortening a run. It is fixed, so that every machine gets the same result.
 const SHRINK_BUDGET: u64 = 20_000;
@@ -33,30 +34,35 @@ pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
     for text in staged.iter().copied().chain(others) {
         let Ok(run) = scenario::parse(text) else { continue };
         let judgement = judge(code, &run.script, run.end, MAX_RECORDS)?;
+        if judgement.outcome == Outcome::Passed {
+            continue;
+        }
+
         if let Outcome::Violation(violation) = judgement.outcome
             && !staged.contains(&text)
         {
-            let session = Session::new(code)?;
-            let found = Found {
-                script: session.script(&run.script),
-                failure: Failure::Broken(violation),
-                at: judgement.at.0,
-            };
-            let (Found { mut script, at: end, .. }, lengths) =
-                explore::internal::shrink(found, SHRINK_BUDGET);
-
-            script.settings.own = None;
-            let judgement = judge(code, &script, end, MAX_RECORDS)?;
-            return Ok(Some(FailedRun {
-                run: Scenario { script, end, ..Scenario::default() },
-                judgement,
-                lengths,
-            }));
+            let (time, _) = judgement.at;
+            return shortened(code, &run.script, violation, time).map(Some);
         }
-
-        if judgement.outcome != Outcome::Passed {
-            return Ok(Some(FailedRun { run, judgement, lengths: Vec::new() }));
-        }
+        return Ok(Some(FailedRun { run, judgement, lengths: Vec::new() }));
     }
     Ok(None)
+}
+
+/// Shortens a script in which the code violates a property at this time, and judges the result.
+fn shortened(
+    code: &str,
+    script: &Script,
+    violation: Violation,
+    at: Time,
+) -> Result<FailedRun, Mistake> {
+    let session = Session::new(code)?;
+    let found = Found { script: session.script(script), failure: Failure::Broken(violation), at };
+    let (Found { mut script, at: end, .. }, lengths) =
+        explore::internal::shrink(found, SHRINK_BUDGET);
+
+    // The session ends with this function, so the script must not refer to it.
+    script.settings.own = None;
+    let judgement = judge(code, &script, end, MAX_RECORDS)?;
+    Ok(FailedRun { run: Scenario { script, end, ..Scenario::default() }, judgement, lengths })
 }

@@ -52,35 +52,46 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
     })
 }
 
+/// The length of the string at the start of a text. It ends at one of these quotes, or else with its line.
 fn end_of_string(text: &str, quotes: &[char]) -> Option<usize> {
-    // The open braces of a template's `${…}`, in which a backtick belongs to another template.
     let is_template = quotes == ['`'];
+    // The open braces of a template's `${…}`, in which a backtick belongs to another template.
     let mut depth = 0;
-    let mut is_escaped = true;
-    let mut last = ' ';
+    let mut previous = ' ';
 
-    let end = text.char_indices().find(|&(_, character)| {
-        let character = if is_escaped { ' ' } else { character };
+    for (at, character) in text.char_indices().skip(1) {
+        // An escaped character has no meaning here.
+        if previous == '\\' {
+            previous = ' ';
+            continue;
+        }
+
         match character {
-            '{' if is_template && (last == '$' || depth > 0) => depth += 1,
+            '{' if is_template && (previous == '$' || depth > 0) => depth += 1,
             '}' if depth > 0 => depth -= 1,
             _ => {}
         }
-        is_escaped = character == '\\';
-        last = character;
-        depth == 0 && quotes.contains(&character) || character == '\n' && !is_template
-    });
-    end.map(|(at, character)| at + character.len_utf8())
+        let is_closed = depth == 0 && quotes.contains(&character);
+        if is_closed || character == '\n' && !is_template {
+            return Some(at + character.len_utf8());
+        }
+        previous = character;
+    }
+    None
 }
 
+/// The length of the regular expression at the start of a text; none if its line does not close it.
 fn end_of_pattern(text: &str) -> Option<usize> {
-    let mut is_escaped = true;
     let mut is_in_class = false;
-    let end = text.lines().next()?.find(|character| {
-        let character = if is_escaped { ' ' } else { character };
-        is_escaped = character == '\\';
-        is_in_class = character == '[' || is_in_class && character != ']';
-        character == '/' && !is_in_class
-    });
-    end.map(|at| at + 1)
+    let mut characters = text.lines().next()?.char_indices().skip(1);
+    while let Some((at, character)) = characters.next() {
+        match character {
+            '\\' => _ = characters.next(),
+            '[' => is_in_class = true,
+            ']' => is_in_class = false,
+            '/' if !is_in_class => return Some(at + 1),
+            _ => {}
+        }
+    }
+    None
 }

@@ -4,63 +4,13 @@
 //! the replies that the server really received, because users count them in many ways.
 
 use super::difference::{Difference, Part};
+use super::received::Received;
 use crate::js::engine::PERSISTENT;
 use crate::js::report::{self, Report};
 use raft::{
-    Body, Effect, Index, Input, LocalTime, Message, Node, NodeId, NodeSet, Output, Role, Rule,
+    Body, Effect, Fired, Index, Input, LocalTime, Message, Node, Output, Progress, Role, Rule,
     Term, Timer, Verdict,
 };
-use sim::Sorted;
-
-/// The replies that a server has received to the requests of its current term.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Received {
-    term: Term,
-    votes: NodeSet,
-    /// The senders of votes for an earlier term.
-    stale_votes: NodeSet,
-    acknowledged: Sorted<NodeId, Index>,
-    /// True if the last event was a message of another term, or a reply to one.
-    is_stale: bool,
-}
-
-impl Received {
-    /// Records the reply in `input`, if it is one. `request_term` is the term of the request that it answers.
-    pub(crate) fn record(&mut self, node: &Node, input: &Input, request_term: Option<Term>) {
-        // Each term starts afresh, with only the server's own vote.
-        if self.term != node.current_term() {
-            *self = Self { term: node.current_term(), ..Self::default() };
-        }
-        self.votes.insert(node.id());
-        self.is_stale = false;
-
-        let Input::Receive(Message { from, term, body, .. }) = input else { return };
-        self.is_stale = request_term.unwrap_or(*term) != self.term;
-
-        if *body == (Body::RequestVoteResponse { granted: true }) {
-            let votes = if self.is_stale { &mut self.stale_votes } else { &mut self.votes };
-            votes.insert(*from);
-        } else if let Body::AppendEntriesResponse { verdict, .. } = body
-            && let Verdict::Success { match_index } = verdict
-            && !self.is_stale
-        {
-            self.acknowledged.insert(*from, self.matched(*from).max(*match_index));
-        }
-    }
-
-    pub(super) fn matched(&self, peer: NodeId) -> Index {
-        self.acknowledged.get(&peer).copied().unwrap_or_default()
-    }
-
-    /// The last index that at least so many servers are known to have, the leader included.
-    fn replicated(&self, leader: &Node, copies: usize) -> Index {
-        let last_indexes =
-            || self.acknowledged.values().copied().chain([leader.log().last_index()]);
-        let has_copies =
-            |index: &Index| last_indexes().filter(|last| last >= index).count() >= copies;
-        last_indexes().filter(has_copies).max().unwrap_or_default()
-    }
-}
 
 /// The state and the output of the built-in Raft after an event, with all its disk writes completed.
 fn reference_step(before: &Node, input: &Input) -> (Node, Output) {
@@ -72,16 +22,22 @@ fn reference_step(before: &Node, input: &Input) -> (Node, Output) {
         let mut out = Output::default();
         node.step(LocalTime(0), input, &mut out);
 
-        let writes = out.effects.iter().rev().filter_map(|effect| {
-            let Effect::Persist(write, _) = effect else { return None };
-            Some(Input::Persisted(*write))
-        });
-        inputs.extend(writes);
+        // The inputs are a stack, so the first write goes in last.
+        for effect in out.effects.iter().rev() {
+            if let Effect::Persist(write, _) = effect {
+                inputs.push(Input::Persisted(*write));
+            }
+        }
         output.effects.append(&mut out.effects);
         output.rules.append(&mut out.rules);
     }
 
     (node, output)
+}
+
+/// The values with which this rule fired, if it did.
+fn fired(output: &Output, rule: Rule) -> Option<Fired> {
+    output.rules.iter().find(|fired| fired.rule() == rule).copied()
 }
 
 /// One event of a user server.
@@ -118,6 +74,14 @@ impl Comparison<'_> {
         if let Input::Receive(message) = self.input { Some(message) } else { None }
     }
 
+    const fn was_leader(&self) -> bool {
+        matches!(self.before.role(), Role::Leader(_))
+    }
+
+    fn is_leader(&self) -> bool {
+        self.report.role == report::Role::Leader
+    }
+
     fn is_granted(&self) -> bool {
         self.report.reply.as_ref().is_some_and(|(is_granted, _)| *is_granted)
     }
@@ -131,7 +95,7 @@ impl Comparison<'_> {
             rule,
             fired: None,
             is_unsafe: true,
-            leads: self.report.role == report::Role::Leader,
+            leads: self.is_leader(),
             term: self.report.term,
             peer: self.message().map(|message| message.from),
             entries: (Index::ZERO, Index::ZERO),
@@ -157,12 +121,16 @@ impl Comparison<'_> {
             if !is_follower && before == after {
                 return Some(self.forbidden(Part::Term, Rule::ElectionTimeout));
             }
-            let timer_stops =
-                !self.report.restarts_timer && self.report.role != report::Role::Leader;
-            return timer_stops.then(|| self.omitted(Part::Timer, Rule::ElectionTimeout));
+            let timer_stops = !self.report.restarts_timer && !self.is_leader();
+            return if timer_stops {
+                Some(self.omitted(Part::Timer, Rule::ElectionTimeout))
+            } else {
+                None
+            };
         }
 
-        if after < self.message()?.term {
+        let message_term = self.message()?.term;
+        if after < message_term {
             return Some(Difference {
                 is_unsafe: self.is_granted(),
                 ..self.omitted(Part::Term, Rule::NewerTerm)
@@ -174,7 +142,7 @@ impl Comparison<'_> {
         }
         if !is_follower {
             // A server that raises its own term has seen no higher one.
-            if self.message()?.term <= before {
+            if message_term <= before {
                 return None;
             }
             return Some(self.forbidden(Part::Role, Rule::RevertsToFollower));
@@ -183,7 +151,7 @@ impl Comparison<'_> {
         let vote = self.report.voted_for;
         let keeps_old_vote =
             vote.is_some() && vote == self.before.voted_for() && !self.is_granted();
-        keeps_old_vote.then(|| self.omitted(Part::Vote, Rule::NewerTerm))
+        if keeps_old_vote { Some(self.omitted(Part::Vote, Rule::NewerTerm)) } else { None }
     }
 
     /// Checks the reply to a request, and then the request's effects on the log, the commit index and the timer.
@@ -198,11 +166,12 @@ impl Comparison<'_> {
             Rule::Acknowledges,
         ];
 
-        self.report.reply.as_ref()?;
+        let (is_granted, _) = *self.report.reply.as_ref()?;
         let (reference, output) = reference_step(self.before, self.input);
-        let fired = |rule: Rule| output.rules.iter().find(|fired| fired.rule() == rule).copied();
-        let rule =
-            ANSWERS.into_iter().find(|rule| fired(*rule).is_some()).unwrap_or(Rule::Acknowledges);
+        let rule = ANSWERS
+            .into_iter()
+            .find(|rule| fired(&output, *rule).is_some())
+            .unwrap_or(Rule::Acknowledges);
 
         // Figure 2 has no such refusal: a committed entry conflicts only after an earlier mistake.
         if rule == Rule::ConflictsWithCommitted {
@@ -211,7 +180,7 @@ impl Comparison<'_> {
 
         let should_grant = matches!(rule, Rule::GrantsVote | Rule::Acknowledges);
         let is_append = self.handler == "appendEntries";
-        let difference = if self.is_granted() == should_grant {
+        let difference = if is_granted == should_grant {
             self.check_log(&reference, rule)
                 .or_else(|| self.check_follower_commit(&reference))
                 .or_else(|| self.check_timer(&output))?
@@ -222,7 +191,7 @@ impl Comparison<'_> {
             self.forbidden(Part::Answer, rule).affecting(Index::ZERO, last_affected)
         };
 
-        Some(Difference { fired: fired(difference.rule), ..difference })
+        Some(Difference { fired: fired(&output, difference.rule), ..difference })
     }
 
     /// Checks that AppendEntries from the leader restarts the election timer.
@@ -230,7 +199,7 @@ impl Comparison<'_> {
         let should_restart = expected.effects.contains(&Effect::Reset(Timer::Election));
         let is_omitted =
             self.handler == "appendEntries" && should_restart && !self.report.restarts_timer;
-        is_omitted.then(|| self.omitted(Part::Timer, Rule::FollowsLeader))
+        if is_omitted { Some(self.omitted(Part::Timer, Rule::FollowsLeader)) } else { None }
     }
 
     /// Finds the first entry that differs after AppendEntries. `reply_rule` is the rule behind the correct reply.
@@ -284,14 +253,18 @@ impl Comparison<'_> {
         // An entry of the leader's own term is in its log, with all before it (Log Matching).
         let is_in_leader_log = actual <= leader_commit
             && self.after.log().term_at(actual) == Some(self.message()?.term);
-        if expected < actual && !is_in_leader_log && !self.is_restored {
+        if actual > expected && !is_in_leader_log && !self.is_restored {
             return Some(
                 self.forbidden(Part::Commit, Rule::LearnsCommit).affecting(expected, actual),
             );
         }
 
-        (actual < expected && actual == before)
-            .then(|| self.omitted(Part::Commit, Rule::LearnsCommit))
+        let ignores_leader_commit = actual < expected && actual == before;
+        if ignores_leader_commit {
+            Some(self.omitted(Part::Commit, Rule::LearnsCommit))
+        } else {
+            None
+        }
     }
 
     /// Checks that a vote is recorded, and kept for the rest of its term.
@@ -307,70 +280,91 @@ impl Comparison<'_> {
             _ => return None,
         };
 
-        (self.report.voted_for != Some(expected)).then(|| self.forbidden(Part::Vote, rule))
+        if self.report.voted_for == Some(expected) {
+            None
+        } else {
+            Some(self.forbidden(Part::Vote, rule))
+        }
     }
 
     /// Checks that a candidate counts only the votes of its term, and leads once they are a majority.
     fn check_election(&self) -> Option<Difference> {
+        if self.was_leader() || self.report.role == report::Role::Follower {
+            return None;
+        }
         let Received { votes, stale_votes, is_stale, .. } = *self.received;
         let majority = self.after.config().voters.majority();
-        let counting_rule =
-            |is_stale| if is_stale { Rule::StaleResponse } else { Rule::CountsVote };
+        let has_won = votes.len() >= majority;
 
-        match (self.before.role(), self.report.role) {
-            (Role::Leader(_), _) | (_, report::Role::Follower) => None,
-            (_, report::Role::Leader) => {
-                let rule = counting_rule(majority <= votes.or(stale_votes).len());
-                let part = if majority <= self.report.votes.len() && is_stale {
-                    Part::Votes
-                } else {
-                    Part::Role
-                };
-                (votes.len() < majority).then(|| self.forbidden(part, rule))
+        // A new leader must have won.
+        if self.is_leader() {
+            if has_won {
+                return None;
             }
-            _ if !self.report.votes.without(votes).is_empty() => {
-                Some(self.forbidden(Part::Votes, counting_rule(is_stale)))
-            }
-            _ => (majority <= votes.len()).then(|| self.omitted(Part::Role, Rule::WinsElection)),
+            let needed_stale_votes = votes.or(stale_votes).len() >= majority;
+            let rule = if needed_stale_votes { Rule::StaleResponse } else { Rule::CountsVote };
+            let has_just_miscounted = is_stale && self.report.votes.len() >= majority;
+            let part = if has_just_miscounted { Part::Votes } else { Part::Role };
+            return Some(self.forbidden(part, rule));
         }
+
+        // A candidate must count only what it has received, and must not have won.
+        if !self.report.votes.without(votes).is_empty() {
+            let rule = if is_stale { Rule::StaleResponse } else { Rule::CountsVote };
+            return Some(self.forbidden(Part::Votes, rule));
+        }
+        if has_won { Some(self.omitted(Part::Role, Rule::WinsElection)) } else { None }
     }
 
-    /// Checks that `matchIndex` rests on acknowledgements, and that `nextIndex` falls after a rejection.
+    /// Checks a leader's `matchIndex` and `nextIndex` for each peer.
     fn check_progress(&self) -> Option<Difference> {
         let Role::Leader(leader) = self.after.role() else { return None };
-        let before =
+        let old_peers =
             if let Role::Leader(leader) = self.before.role() { &leader.peers[..] } else { &[] };
 
         leader.peers.iter().enumerate().find_map(|(position, peer)| {
-            let old = before.get(position);
-            let matched = self.received.matched(peer.id);
-            if matched.max(old.map_or(Index::ZERO, |old| old.match_index)) < peer.match_index {
-                let rule = if self.received.is_stale {
-                    Rule::StaleResponse
-                } else {
-                    Rule::CountsAcknowledgement
-                };
-                return Some(
-                    self.forbidden(Part::MatchIndex, rule).affecting(matched, peer.match_index),
-                );
-            }
-
-            let message = self
-                .message()
-                .filter(|message| message.from == peer.id && !self.received.is_stale)?;
-            let Body::AppendEntriesResponse { verdict: Verdict::Refused { previous, .. }, .. } =
-                message.body
-            else {
-                return None;
-            };
-
-            let next = (*self.report.next_index.get(position)?)?;
-            let retries =
-                self.report.requests.iter().any(|request| request.position.index < previous);
-            let keeps_next_index =
-                matched < previous && old?.next_index == previous.next() && previous < next;
-            (keeps_next_index && !retries).then(|| self.omitted(Part::NextIndex, Rule::StepsBack))
+            let old = old_peers.get(position);
+            self.check_match_index(peer, old).or_else(|| self.check_next_index(old?, position))
         })
+    }
+
+    /// Checks that `matchIndex` rises only as far as the peer has acknowledged.
+    fn check_match_index(&self, peer: &Progress, old: Option<&Progress>) -> Option<Difference> {
+        let acknowledged = self.received.matched(peer.id);
+        let previous = old.map_or(Index::ZERO, |old| old.match_index);
+        if peer.match_index <= acknowledged.max(previous) {
+            return None;
+        }
+
+        let rule =
+            if self.received.is_stale { Rule::StaleResponse } else { Rule::CountsAcknowledgement };
+        Some(self.forbidden(Part::MatchIndex, rule).affecting(acknowledged, peer.match_index))
+    }
+
+    /// Checks that `nextIndex` falls after a peer has rejected the entry before it. `old` is the peer's progress
+    /// before the event, and `position` its position among the peers.
+    fn check_next_index(&self, old: &Progress, position: usize) -> Option<Difference> {
+        let message = self.message()?;
+        if message.from != old.id || self.received.is_stale {
+            return None;
+        }
+        let Body::AppendEntriesResponse { verdict: Verdict::Refused { previous, .. }, .. } =
+            message.body
+        else {
+            return None;
+        };
+        let Some(&Some(next_index)) = self.report.next_index.get(position) else { return None };
+
+        let must_step_back =
+            previous > self.received.matched(old.id) && old.next_index == previous.next();
+        let retries_earlier =
+            self.report.requests.iter().any(|request| request.position.index < previous);
+        let steps_back = next_index <= previous || retries_earlier;
+        if must_step_back && !steps_back {
+            Some(self.omitted(Part::NextIndex, Rule::StepsBack))
+        } else {
+            None
+        }
     }
 
     /// Checks that the commit index never falls, and that a leader commits exactly what is safe.
@@ -378,15 +372,11 @@ impl Comparison<'_> {
         let before = self.before.commit_index();
         let after = self.report.commit_index;
         if after < before {
-            let rule = if self.report.role == report::Role::Leader {
-                Rule::Commits
-            } else {
-                Rule::LearnsCommit
-            };
+            let rule = if self.is_leader() { Rule::Commits } else { Rule::LearnsCommit };
             return Some(self.forbidden(Part::Commit, rule));
         }
 
-        if self.report.role != report::Role::Leader {
+        if !self.is_leader() {
             return None;
         }
         let voters = self.after.config().voters;
@@ -395,12 +385,12 @@ impl Comparison<'_> {
 
         if before == after {
             let is_due = is_current && after < on_majority && self.handler == "appendEntriesReply";
-            return is_due.then(|| self.omitted(Part::Commit, Rule::Commits));
+            return if is_due { Some(self.omitted(Part::Commit, Rule::Commits)) } else { None };
         }
 
         // An entry on every server is safe in any term (§5.4.2).
         let is_safe = is_current || after <= self.received.replicated(self.after, voters.len());
-        let rule = if on_majority < after {
+        let rule = if after > on_majority {
             Rule::Commits
         } else if is_safe {
             return None;
@@ -412,18 +402,17 @@ impl Comparison<'_> {
 
     /// Checks that the server sends AppendEntries only in a term that it leads.
     fn check_sender(&self) -> Option<Difference> {
-        let led = matches!(self.before.role(), Role::Leader(_));
-        let leads = self.report.role == report::Role::Leader;
-        let leads_term =
-            |term| led && term == self.before.current_term() || leads && term == self.report.term;
+        let mut appends = self.report.requests.iter().filter(|request| request.append.is_some());
+        let request = appends.find(|request| !self.leads_term(request.term))?;
 
-        let request = self
-            .report
-            .requests
-            .iter()
-            .find(|request| request.append.is_some() && !leads_term(request.term))?;
-        let rule = if led { Rule::RevertsToFollower } else { Rule::WinsElection };
+        let rule = if self.was_leader() { Rule::RevertsToFollower } else { Rule::WinsElection };
         Some(Difference { term: request.term, ..self.forbidden(Part::Sender, rule) })
+    }
+
+    /// True if the server leads this term before or after the event.
+    fn leads_term(&self, term: Term) -> bool {
+        self.was_leader() && term == self.before.current_term()
+            || self.is_leader() && term == self.report.term
     }
 
     /// Checks that a command is appended, and that requests describe the sender's state truthfully.
@@ -439,7 +428,7 @@ impl Comparison<'_> {
         let request = self.report.requests.first()?;
         let rule = match request.append {
             None => Rule::LogNotUpToDate,
-            Some((_, commit)) if self.report.commit_index < commit => Rule::LearnsCommit,
+            Some((_, commit)) if commit > self.report.commit_index => Rule::LearnsCommit,
             Some(_) => Rule::RefusesEntries,
         };
         Some(self.forbidden(Part::Request, rule))

@@ -10,6 +10,7 @@ use sim::Note;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+/// The user's own persistent fields.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Extras {
     durable: Option<Note>,
@@ -27,8 +28,8 @@ impl Extras {
     pub(crate) fn write_entry(&mut self, at: (Index, Term), entry: &str) {
         let entries = Arc::make_mut(&mut self.entries);
         match entries.binary_search_by_key(&at, |(key, _)| *key) {
-            Ok(place) => entries[place].1 = entry.into(),
-            Err(place) => entries.insert(place, (at, entry.into())),
+            Ok(position) => entries[position].1 = entry.into(),
+            Err(position) => entries.insert(position, (at, entry.into())),
         }
     }
 
@@ -48,11 +49,16 @@ impl Extras {
 
     /// The contents of the disk as JSON, for a server that starts in the state of this node.
     pub(crate) fn image(&self, node: &Node, commands: &Commands) -> String {
-        let entries = node.log().iter_from(Index(1)).map(|(index, entry)| {
-            let stored = self.entries.binary_search_by_key(&(index, entry.term), |(key, _)| *key);
-            stored.map_or_else(|_| commands.entry(entry), |place| self.entries[place].1.to_string())
-        });
-        let log = entries.collect::<Vec<_>>().join(",");
+        let mut entries = Vec::new();
+        for (index, entry) in node.log().iter_from(Index(1)) {
+            entries.push(
+                match self.entries.binary_search_by_key(&(index, entry.term), |(key, _)| *key) {
+                    Ok(position) => self.entries[position].1.to_string(),
+                    Err(_) => commands.entry(entry),
+                },
+            );
+        }
+        let log = entries.join(",");
 
         let vote = node.voted_for().map_or("null".to_owned(), |id| format!("\"{}\"", name(id)));
         let term = node.current_term().0;

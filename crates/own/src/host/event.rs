@@ -28,22 +28,28 @@ impl Event {
         Self { handler, arguments, request: None }
     }
 
+    /// The event for a message, whose JSON is `text`; none if user servers have no handler for it.
     pub(crate) fn received(message: &Message, text: String) -> Option<Self> {
         let from = message.from;
         let arguments = [&text, ",\"", &name(from), "\""].concat();
-        let request = |previous_index, last_index, round| {
-            Some(IncomingRequest { from, text, previous_index, last_index, round })
-        };
 
         Some(match &message.body {
             Body::RequestVoteRequest { .. } => {
-                Self { request: request(0, 0, Round::NONE), ..Self::of("requestVote", arguments) }
+                let request = IncomingRequest {
+                    from,
+                    text,
+                    previous_index: 0,
+                    last_index: 0,
+                    round: Round::NONE,
+                };
+                Self { request: Some(request), ..Self::of("requestVote", arguments) }
             }
             Body::AppendEntriesRequest { previous, entries, round, .. } => {
                 let previous_index = previous.index.0;
+                let last_index = previous_index + entries.len() as u64;
                 let request =
-                    request(previous_index, previous_index + entries.len() as u64, *round);
-                Self { request, ..Self::of("appendEntries", arguments) }
+                    IncomingRequest { from, text, previous_index, last_index, round: *round };
+                Self { request: Some(request), ..Self::of("appendEntries", arguments) }
             }
             Body::RequestVoteResponse { .. } => Self::of("requestVoteReply", arguments),
             Body::AppendEntriesResponse { .. } => Self::of("appendEntriesReply", arguments),

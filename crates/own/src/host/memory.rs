@@ -1,8 +1,8 @@
 //! The host's state for one user server, and the effects of that server's reports.
 
-use super::compare::Received;
 use super::disk::Extras;
-use super::event::{Event, REQUEST_SEPARATOR};
+use super::event::{Event, IncomingRequest, REQUEST_SEPARATOR};
+use super::received::Received;
 use super::wire::{Commands, quoted};
 use crate::js::process::{Process, Step};
 use crate::js::report::{self, NewEntry, Report};
@@ -48,7 +48,7 @@ impl Memory {
             && *term == now
         {
             self.leader = Some(*from);
-        } else if before < now {
+        } else if now > before {
             self.leader = None;
         }
     }
@@ -61,25 +61,19 @@ impl Memory {
         commands: &Commands,
         out: &mut dyn ProgramOut,
     ) -> Option<(Index, Entries)> {
+        // Only the fields that the user has declared in `disk` are written.
+        let term = if has_term { report.term } else { Term(0) };
         let voted_for = if has_vote { report.voted_for } else { None };
-        let vote = (if has_term { report.term } else { Term(0) }, voted_for);
-        if self.vote.replace(vote) != Some(vote) {
+        if self.vote != Some((term, voted_for)) {
+            self.vote = Some((term, voted_for));
             self.writes_requested += 1;
-            let (term, voted_for) = vote;
             out.effect(Effect::Persist(
                 WriteId::Vote { term, voted_for },
                 Write::Vote { term, voted_for },
             ));
         }
 
-        let log = report.log.as_ref().map(|(previous, entries)| {
-            self.durable = self.durable.min(*previous);
-            let entries = entries.iter().zip(previous.0 + 1..);
-            let entries: Vec<Entry> =
-                entries.map(|(entry, index)| self.entry(entry, Index(index), commands)).collect();
-            (*previous, Entries::from(entries))
-        });
-
+        let log = self.changed_suffix(report, commands);
         if has_log && let Some((previous, entries)) = log.clone() {
             self.writes_requested += 1;
             let id =
@@ -93,6 +87,18 @@ impl Memory {
         }
 
         log
+    }
+
+    /// The entries that an event has written, with the index before them. They are not yet durable.
+    fn changed_suffix(&mut self, report: &Report, commands: &Commands) -> Option<(Index, Entries)> {
+        let (previous, new_entries) = report.log.as_ref()?;
+        self.durable = self.durable.min(*previous);
+
+        let mut entries = Vec::with_capacity(new_entries.len());
+        for (entry, index) in new_entries.iter().zip(previous.0 + 1..) {
+            entries.push(self.entry(entry, Index(index), commands));
+        }
+        Some((*previous, Entries::from(entries)))
     }
 
     /// The entry for the node. One without a client's command is a no-op.
@@ -125,19 +131,7 @@ impl Memory {
         };
         let led = matches!(node.role(), Role::Leader(_));
         let leads = report.role == report::Role::Leader;
-
-        let acting = match report.role {
-            report::Role::Follower => Acting::Follower(self.leader),
-            report::Role::Candidate => Acting::Candidate(report.votes),
-            report::Role::Leader => {
-                let others = node.config().voters.iter().filter(|id| *id != node.id());
-                let peers = others.zip(&report.next_index).zip(&report.match_index);
-                let peers = peers.map(|((id, next), matched)| {
-                    (id, next.unwrap_or(last.next()), matched.unwrap_or_default())
-                });
-                Acting::Leader(peers.collect())
-            }
-        };
+        let acting = self.acting(node, report, last);
 
         let Report { term, voted_for, mut commit_index, .. } = *report;
         // A handler may assume that its writes are durable. Without followers, no message waits for them.
@@ -150,32 +144,47 @@ impl Memory {
         let last_applied = applied.max(commit_index.min(last));
         node.mirror(Mirror { term, voted_for, log, acting, commit_index, last_applied, durable });
 
-        if led != leads {
-            let (stopped, started) = if leads {
-                (Timer::Election, Timer::Heartbeat)
-            } else {
-                (Timer::Heartbeat, Timer::Election)
-            };
-            out.effect(Effect::Stop(stopped));
-            out.effect(Effect::Reset(started));
-        }
-
-        if led && !leads {
+        if leads && !led {
+            out.effect(Effect::Stop(Timer::Election));
+            out.effect(Effect::Reset(Timer::Heartbeat));
+        } else if led && !leads {
+            out.effect(Effect::Stop(Timer::Heartbeat));
+            out.effect(Effect::Reset(Timer::Election));
             for (.., id) in self.waiting.drain(..) {
                 out.effect(Effect::Reply(id, Answer::Unknown));
             }
         }
 
-        if applied < last_applied {
+        if last_applied > applied {
             out.effect(Effect::Apply { first: applied.next(), last: last_applied });
-            while let Some((index, term, id)) =
-                self.waiting.pop_front_if(|(index, ..)| *index <= last_applied)
-            {
-                let is_same_entry = node.log().term_at(index) == Some(term);
-                let answer =
-                    if is_same_entry { Answer::Applied { index } } else { Answer::Unknown };
-                out.effect(Effect::Reply(id, answer));
+            self.answer_clients(node, last_applied, out);
+        }
+    }
+
+    /// The reported role, with its state. `last` is the last index of the reported log.
+    fn acting(&self, node: &Node, report: &Report, last: Index) -> Acting {
+        match report.role {
+            report::Role::Follower => Acting::Follower(self.leader),
+            report::Role::Candidate => Acting::Candidate(report.votes),
+            report::Role::Leader => {
+                let others = node.config().voters.iter().filter(|id| *id != node.id());
+                let peers = others.zip(&report.next_index).zip(&report.match_index);
+                let peers = peers.map(|((id, next), matched)| {
+                    (id, next.unwrap_or(last.next()), matched.unwrap_or_default())
+                });
+                Acting::Leader(peers.collect())
             }
+        }
+    }
+
+    /// Answers the requests whose indexes have been applied.
+    fn answer_clients(&mut self, node: &Node, last_applied: Index, out: &mut dyn ProgramOut) {
+        while let Some((index, term, id)) =
+            self.waiting.pop_front_if(|(index, ..)| *index <= last_applied)
+        {
+            let is_same_entry = node.log().term_at(index) == Some(term);
+            let answer = if is_same_entry { Answer::Applied { index } } else { Answer::Unknown };
+            out.effect(Effect::Reply(id, answer));
         }
     }
 
@@ -193,8 +202,10 @@ impl Memory {
             out.send(message, note);
         }
 
-        if let Some(Ok(report)) = self.last.clone().as_ref().map(|step| &step.result)
-            && node.commit_index() < report.commit_index
+        // The commit of a server without followers has waited for this write.
+        if let Some(step) = self.last.clone()
+            && let Ok(report) = &step.result
+            && report.commit_index > node.commit_index()
         {
             self.mirror(node, report, None, out);
         }
@@ -235,11 +246,8 @@ impl Memory {
         let body = if event.handler == "requestVote" {
             Body::RequestVoteResponse { granted: *is_granted }
         } else {
-            let conflict = Conflict { term: None, first: Index(request.previous_index.max(1)) };
-            let refused = Verdict::Refused { previous: Index(request.previous_index), conflict };
-            let accepted = Verdict::Success { match_index: Index(request.last_index) };
             Body::AppendEntriesResponse {
-                verdict: if *is_granted { accepted } else { refused },
+                verdict: verdict(request, *is_granted),
                 round: request.round,
             }
         };
@@ -257,4 +265,14 @@ impl Memory {
             self.outbox.push_back((self.writes_requested, message, note));
         }
     }
+}
+
+/// A user server's `success`, with the indexes that the built-in Raft expects in a reply to AppendEntries.
+fn verdict(request: &IncomingRequest, is_success: bool) -> Verdict {
+    if is_success {
+        return Verdict::Success { match_index: Index(request.last_index) };
+    }
+
+    let conflict = Conflict { term: None, first: Index(request.previous_index.max(1)) };
+    Verdict::Refused { previous: Index(request.previous_index), conflict }
 }

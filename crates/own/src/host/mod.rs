@@ -7,5 +7,6 @@ mod event;
 mod memory;
 mod omissions;
 pub(crate) mod program;
+mod received;
 pub(crate) mod session;
 mod wire;

@@ -11,16 +11,18 @@ use raft::{NodeId, Rule};
 impl Comparison<'_> {
     /// The omissions of this event, one for each peer that misses a request.
     pub(crate) fn omissions(&self) -> Vec<Difference> {
-        if (self.handler, self.report.role) == ("electionTimeout", Role::Follower) {
+        if self.handler == "electionTimeout" && self.report.role == Role::Follower {
             return vec![self.omitted(Part::Role, Rule::ElectionTimeout)];
         }
 
-        let peers = self.after.config().voters.iter().filter(|id| *id != self.after.id());
-        let omission = |peer| {
-            let rule = self.missing_request(peer)?;
-            Some(Difference { peer: Some(peer), ..self.omitted(Part::Omission, rule) })
-        };
-        peers.filter_map(omission).collect()
+        let mut omissions = Vec::new();
+        for peer in self.after.config().voters.iter().filter(|id| *id != self.after.id()) {
+            if let Some(rule) = self.missing_request(peer) {
+                omissions
+                    .push(Difference { peer: Some(peer), ..self.omitted(Part::Omission, rule) });
+            }
+        }
+        omissions
     }
 
     /// The rule that a peer cannot follow because a request, or a part of it, is missing.
@@ -29,21 +31,24 @@ impl Comparison<'_> {
         match (self.handler, self.report.role, request) {
             ("electionTimeout", Role::Candidate, None) => Some(Rule::VotesForItself),
             ("heartbeat", Role::Leader, None) => Some(Rule::SendsHeartbeat),
-            (
-                "heartbeat",
-                Role::Leader,
-                Some(&Request { position, append: Some((count, commit)), .. }),
-            ) => {
-                let matched = self.received.matched(peer);
-                let last = self.after.log().last_index();
-                let withholds_entries = count == 0 && position.index <= matched && matched < last;
-                let withholds_commit = commit < self.report.commit_index.min(matched);
-
-                withholds_entries
-                    .then_some(Rule::AppendsEntries)
-                    .or(withholds_commit.then_some(Rule::LearnsCommit))
-            }
+            ("heartbeat", Role::Leader, Some(request)) => self.missing_from_heartbeat(request),
             _ => None,
+        }
+    }
+
+    /// The rule that a peer cannot follow because a heartbeat withholds entries or the commit index.
+    fn missing_from_heartbeat(&self, request: &Request) -> Option<Rule> {
+        let (entry_count, leader_commit) = request.append?;
+        let matched = self.received.matched(request.to);
+
+        let lacks_entries =
+            request.position.index <= matched && matched < self.after.log().last_index();
+        if lacks_entries && entry_count == 0 {
+            Some(Rule::AppendsEntries)
+        } else if leader_commit < self.report.commit_index.min(matched) {
+            Some(Rule::LearnsCommit)
+        } else {
+            None
         }
     }
 }

@@ -103,16 +103,21 @@ impl OwnServer {
     }
 
     /// Runs `work` on this thread's engine, which is loaded first if necessary.
-    pub(crate) fn with<T>(&self, work: impl FnOnce(&mut Machine) -> T) -> Result<T, Mistake> {
+    pub(crate) fn with_machine<T>(
+        &self,
+        work: impl FnOnce(&mut Machine) -> T,
+    ) -> Result<T, Mistake> {
         MACHINES.with_borrow_mut(|machines| {
-            let place = machines
-                .iter()
-                .rposition(|(server, _)| std::ptr::eq(*server, self))
-                .unwrap_or(machines.len());
-            if place == machines.len() {
-                machines.push((self, Machine::load(&locked(&self.code))?));
+            if let Some((_, machine)) =
+                machines.iter_mut().rfind(|(server, _)| std::ptr::eq(*server, self))
+            {
+                return Ok(work(machine));
             }
-            Ok(work(&mut machines[place].1))
+
+            let mut machine = Machine::load(&locked(&self.code))?;
+            let result = work(&mut machine);
+            machines.push((self, machine));
+            Ok(result)
         })
     }
 
@@ -131,11 +136,12 @@ impl Program for OwnServer {
         note: Option<&str>,
         out: &mut dyn ProgramOut,
     ) {
-        // Taken out, so that it is changed in place unless a keyframe shares it.
+        // The memory is taken out, so that it is changed in place unless a keyframe shares it.
         let shared = memory.take().and_then(|any| any.downcast::<Memory>().ok());
         let mut shared = shared.unwrap_or_default();
         let state = Arc::make_mut(&mut shared);
 
+        // At the first step after a start, the node holds what the disk has.
         if state.vote.is_none() {
             state.vote = Some((node.current_term(), node.voted_for()));
             state.durable = node.log().last_index();
@@ -246,25 +252,24 @@ impl OwnServer {
     ) {
         let handler = event.handler;
         let on_disk = self.definition.on_disk;
-        let before = (self.mode != Mode::Plain).then(|| (node.clone(), event.request_term()));
+        let before = match self.mode {
+            Mode::Plain => None,
+            Mode::Compared | Mode::Judged => Some((node.clone(), event.request_term())),
+        };
 
         let process = memory.process.get_or_insert_with(|| {
             let disk = memory.extras.image(node, &self.commands);
             Process::start(node.id(), node.config().voters.len(), &disk)
         });
-        let step = match self
-            .with(|machine| process.step(machine, handler, std::mem::take(&mut event.arguments)))
-        {
+        let arguments = std::mem::take(&mut event.arguments);
+        let step = match self.with_machine(|machine| process.step(machine, handler, arguments)) {
             Ok(step) => step,
             Err(mistake) => return self.stop(memory, handler, &mistake, out),
         };
 
-        let printed =
-            step.result.as_ref().map_or_else(|(_, printed)| printed, |report| &report.printed);
-        for line in printed {
+        for line in step.printed() {
             out.print(Arc::clone(line));
         }
-
         let report = match &step.result {
             Ok(report) => report,
             Err((mistake, _)) => return self.stop(memory, handler, mistake, out),
@@ -278,25 +283,27 @@ impl OwnServer {
 
         let Some((before, request_term)) = &before else { return };
         memory.received.record(node, input, *request_term);
-        let is_restored = is_first && self.definition.has_extras;
-        let received = &memory.received;
         let comparison = Comparison {
             handler,
             input,
             before,
             after: node,
             report,
-            received,
+            received: &memory.received,
             on_disk,
-            is_restored,
+            is_restored: is_first && self.definition.has_extras,
         };
+        self.record_differences(&comparison, out);
+    }
 
+    /// Keeps all differences of an event for the judge, or else puts the first one into its record.
+    fn record_differences(&self, comparison: &Comparison<'_>, out: &mut dyn ProgramOut) {
         let differences = comparison.differences();
         if self.mode == Mode::Judged {
-            locked(&self.findings)
-                .differences
-                .extend([differences, comparison.omissions()].concat());
-        } else if let Some(&Difference { part, rule, fired, .. }) = differences.first() {
+            let mut findings = locked(&self.findings);
+            findings.differences.extend(differences);
+            findings.differences.extend(comparison.omissions());
+        } else if let Some(&Difference { handler, part, rule, fired, .. }) = differences.first() {
             let line = line_with(&locked(&self.code), &format!("{handler}(")).unwrap_or(0);
             out.deviate(Deviation {
                 what: part.name(),

@@ -63,32 +63,21 @@ pub(crate) struct Engine {
 impl Engine {
     pub(crate) fn load(code: &str) -> Result<Self, Mistake> {
         let script = script(code)?;
-        let load = || {
-            let interpreter = QuickJs::new()?;
-            interpreter.run("runtime.js", &runtime())?;
-            interpreter.run("given.js", SERVER)?;
-
-            let file = format!(
-                "__load(module => function () {{{script}\n;return __name => eval(__name)}})"
-            );
-            interpreter
-                .run(USER_FILE, &file)
-                .map_err(|why| syntax_error(&interpreter, &script).unwrap_or(why))?;
-            let described = interpreter.call("__describe", &HANDLERS.join(" "))?;
-            Ok((interpreter, described))
-        };
-        let (interpreter, described) =
-            load().map_err(|thrown| Mistake::of(thrown, code, "", &[]))?;
+        let (interpreter, description) =
+            start_interpreter(&script).map_err(|thrown| Mistake::of(thrown, code, "", &[]))?;
 
         // The description has three lines: the handlers, the fields on disk, and all members.
-        let names = |line| described.lines().nth(line).unwrap_or_default().split_whitespace();
+        let [handlers, on_disk, members] = [0, 1, 2].map(|number| {
+            let line = description.lines().nth(number).unwrap_or_default();
+            Vec::from_iter(line.split_whitespace())
+        });
         let definition = Definition {
-            handlers: HANDLERS.map(|name| names(0).any(|listed| listed == name)),
-            on_disk: PERSISTENT.map(|name| names(1).any(|listed| listed == name)),
-            has_extras: names(1).any(|listed| listed != "role" && !PERSISTENT.contains(&listed)),
+            handlers: HANDLERS.map(|name| handlers.contains(&name)),
+            on_disk: PERSISTENT.map(|name| on_disk.contains(&name)),
+            has_extras: on_disk.iter().any(|name| *name != "role" && !PERSISTENT.contains(name)),
         };
 
-        let members = names(2).map(str::to_owned).collect();
+        let members = members.into_iter().map(str::to_owned).collect();
         Ok(Self { interpreter, definition, members, code: code.to_owned() })
     }
 
@@ -102,6 +91,23 @@ impl Engine {
         let result = self.interpreter.call(function, text);
         result.map_err(|thrown| Mistake::of(thrown, &self.code, handler, &self.members))
     }
+}
+
+/// Runs the runtime, the reference server and the user's script in a new interpreter. Also returns the runtime's
+/// description of what the script defines.
+fn start_interpreter(script: &str) -> Result<(QuickJs, String), Thrown> {
+    let interpreter = QuickJs::new()?;
+    interpreter.run("runtime.js", &runtime())?;
+    interpreter.run("given.js", SERVER)?;
+
+    let file =
+        format!("__load(module => function () {{{script}\n;return __name => eval(__name)}})");
+    if let Err(thrown) = interpreter.run(USER_FILE, &file) {
+        return Err(syntax_error(&interpreter, script).unwrap_or(thrown));
+    }
+
+    let description = interpreter.call("__describe", &HANDLERS.join(" "))?;
+    Ok((interpreter, description))
 }
 
 /// The runtime's modules, joined in one scope.

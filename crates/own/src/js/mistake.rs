@@ -78,7 +78,7 @@ fn only_loop(code: &str) -> Option<u32> {
     let mut loops = code.lines().zip(1..).filter(|(line, _)| is_loop(line));
 
     let (_, number) = loops.next()?;
-    loops.next().is_none().then_some(number)
+    if loops.next().is_none() { Some(number) } else { None }
 }
 
 /// The first line with this word from `first_line` on, or else anywhere in the file.

@@ -16,6 +16,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 const MAX_INSTANCES: usize = 4;
 /// The number of recent steps among which a long journal looks for an equal one to share.
 const RECENT: usize = 32;
+/// The number of steps after which a journal counts as long.
+const MIN_SHARING_LENGTH: usize = 1_024;
 
 /// An event and its result.
 #[derive(Debug, PartialEq, Eq)]
@@ -26,6 +28,17 @@ pub(crate) struct Step {
     pub(crate) result: Result<Report, (Mistake, Vec<Note>)>,
 }
 
+impl Step {
+    /// The console output of the handler.
+    pub(crate) fn printed(&self) -> &[Note] {
+        match &self.result {
+            Ok(report) => &report.printed,
+            Err((_, printed)) => printed,
+        }
+    }
+}
+
+/// The events of a server since its start.
 #[derive(Debug)]
 struct Journal {
     server: NodeId,
@@ -84,13 +97,12 @@ impl Process {
         let step = Step { handler, arguments, result };
 
         // Heartbeats repeat, so an idle server needs one pointer per event.
-        let equal = steps
-            .iter()
-            .skip(RECENT * RECENT)
-            .rev()
-            .take(RECENT)
-            .find(|earlier| ***earlier == step);
-        let step = equal.cloned().unwrap_or_else(|| Arc::new(step));
+        let mut recent = steps.iter().skip(MIN_SHARING_LENGTH).rev().take(RECENT);
+        let step = match recent.find(|earlier| earlier.as_ref() == &step) {
+            Some(equal) => Arc::clone(equal),
+            None => Arc::new(step),
+        };
+
         steps.push(Arc::clone(&step));
         self.position += 1;
         step
@@ -103,13 +115,14 @@ struct Instance {
     journal: Weak<Journal>,
     position: usize,
     /// The number of the machine's last call that used it.
-    used: u64,
+    last_used: u64,
 }
 
 /// An engine and its instances, by their slot in the runtime.
 pub(crate) struct Machine {
     pub(crate) engine: Engine,
     instances: Vec<Instance>,
+    /// The number of calls so far, by which the instances are ordered for eviction.
     calls: u64,
 }
 
@@ -135,50 +148,54 @@ impl Machine {
             None => self.start(journal)?,
         };
         self.calls += 1;
-        let instance = &mut self.instances[slot];
 
-        let call = |handler: &str, arguments: &str| {
-            let event = format!(r#"[{slot},"{handler}",[{arguments}]]"#);
-            self.engine.call("__event", &event, handler)
-        };
-
-        for step in past.iter().skip(instance.position) {
-            call(step.handler, &step.arguments)?;
+        for step in past.iter().skip(self.instances[slot].position) {
+            self.call_handler(slot, step.handler, &step.arguments)?;
         }
 
         // The new call counts as a step, even if it throws.
+        let instance = &mut self.instances[slot];
         instance.position = past.len() + 1;
-        instance.used = self.calls;
+        instance.last_used = self.calls;
 
-        Report::read(&call(handler, arguments)?).ok_or_else(|| {
-            Refused::new(
-                "type",
-                "The server's state cannot be read. Leave the built-in functions unchanged.".into(),
-            )
-            .into()
+        let text = self.call_handler(slot, handler, arguments)?;
+        Report::read(&text).ok_or_else(|| {
+            let message =
+                "The server's state cannot be read. Leave the built-in functions unchanged.";
+            Refused::new("type", message.into()).into()
         })
     }
 
-    /// Starts an instance in the slot of one that is no longer needed, or was used least recently.
+    /// Calls a handler of the instance in this slot, and returns the text of its report.
+    fn call_handler(&self, slot: usize, handler: &str, arguments: &str) -> Result<String, Mistake> {
+        let event = format!(r#"[{slot},"{handler}",[{arguments}]]"#);
+        self.engine.call("__event", &event, handler)
+    }
+
+    /// The slot of a server's instance that is no longer needed; at the limit, that of the least recently used one.
+    fn reusable_slot(&self, server: NodeId) -> Option<usize> {
+        let slots = (0..self.instances.len()).filter(|slot| self.instances[*slot].server == server);
+        if let Some(unused) =
+            slots.clone().find(|slot| self.instances[*slot].journal.strong_count() == 0)
+        {
+            return Some(unused);
+        }
+
+        if slots.clone().count() < MAX_INSTANCES {
+            return None;
+        }
+        slots.min_by_key(|slot| self.instances[*slot].last_used)
+    }
+
+    /// Starts an instance for a journal, and returns its slot.
     fn start(&mut self, journal: &Arc<Journal>) -> Result<usize, Mistake> {
         let server = journal.server;
-        let instances =
-            || self.instances.iter().enumerate().filter(|(_, instance)| instance.server == server);
-        let unused = instances().find(|(_, instance)| instance.journal.strong_count() == 0);
-        let oldest = if instances().count() >= MAX_INSTANCES {
-            instances().min_by_key(|(_, instance)| instance.used)
-        } else {
-            None
-        };
-        let slot = unused.or(oldest).map_or(self.instances.len(), |(slot, _)| slot);
+        let slot = self.reusable_slot(server).unwrap_or(self.instances.len());
+        let arguments = format!("[{slot},{},{}]", server.number(), journal.start);
+        self.engine.call("__start", &arguments, "")?;
 
-        self.engine.call(
-            "__start",
-            &format!("[{slot},{},{}]", server.number(), journal.start),
-            "",
-        )?;
-
-        let instance = Instance { server, journal: Arc::downgrade(journal), position: 0, used: 0 };
+        let instance =
+            Instance { server, journal: Arc::downgrade(journal), position: 0, last_used: 0 };
         match self.instances.get_mut(slot) {
             Some(old) => *old = instance,
             None => self.instances.push(instance),

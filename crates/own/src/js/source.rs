@@ -18,54 +18,82 @@ pub fn normalized(text: &str) -> String {
 
 /// The file without module syntax. A default export becomes `module.exports`.
 pub(super) fn script(code: &str) -> Result<String, Refused> {
-    let code = code.strip_prefix("#!").map_or_else(|| code.to_owned(), |rest| format!("//{rest}"));
+    let code = match code.strip_prefix("#!") {
+        Some(rest) => format!("//{rest}"),
+        None => code.to_owned(),
+    };
+
+    // The words are the pieces without spaces and comments. Each has its position among the pieces.
     let (kinds, mut pieces): (Vec<Token>, Vec<&str>) = tokens(&code).unzip();
-    let is_code = |at: &usize| !matches!(kinds[*at], Token::Space | Token::Comment);
-    let places: Vec<usize> = (0..pieces.len()).filter(is_code).collect();
-    let words: Vec<&str> = places.iter().map(|at| pieces[*at]).collect();
+    let positions: Vec<usize> = (0..pieces.len())
+        .filter(|at| !matches!(kinds[*at], Token::Space | Token::Comment))
+        .collect();
+    let words: Vec<&str> = positions.iter().map(|at| pieces[*at]).collect();
 
     let mut depth = 0_i32;
-    let mut exported = None;
-    for at in 0..words.len() {
-        let is_top = depth == 0 && (at == 0 || words[at - 1] != ".");
-        depth += i32::from("([{".contains(words[at])) - i32::from(")]}".contains(words[at]));
-        // The text that replaces the next `count` words.
-        let (replacement, count) = match words[at..] {
-            _ if !is_top => continue,
-            ["import", ..] => {
-                let line = pieces[..places[at]].concat().matches('\n').count() as u32 + 1;
-                let text = "`import` is not available. Put all code into one file; `server`, `send`, \
-                     `restartElectionTimer` and `each` are globals.";
-                return Err(Refused { kind: "error", line, says: text.into() });
+    let mut default_name = None;
+    for (index, &word) in words.iter().enumerate() {
+        let is_top_level = depth == 0 && (index == 0 || words[index - 1] != ".");
+        depth += i32::from("([{".contains(word)) - i32::from(")]}".contains(word));
+        if !is_top_level {
+            continue;
+        }
+
+        if word == "import" {
+            let line = pieces[..positions[index]].concat().matches('\n').count() as u32 + 1;
+            let text = "`import` is not available. Put all code into one file; `server`, `send`, \
+                 `restartElectionTimer` and `each` are globals.";
+            return Err(Refused { kind: "error", line, says: text.into() });
+        }
+
+        if let Some(export) = Export::at_start(&words[index..]) {
+            for position in positions.iter().skip(index).take(export.length) {
+                pieces[*position] = "";
             }
+            pieces[positions[index]] = export.replacement;
+            default_name = export.default_name.or(default_name);
+        }
+    }
+
+    if let Some(name) = default_name {
+        pieces.extend(["\n;module.exports = ", name]);
+    }
+    Ok(pieces.concat())
+}
+
+/// The words of an `export` that a script cannot have.
+struct Export<'a> {
+    /// The number of those words.
+    length: usize,
+    replacement: &'static str,
+    /// The class, function or variable that becomes the default export once it is defined.
+    default_name: Option<&'a str>,
+}
+
+impl<'a> Export<'a> {
+    fn at_start(words: &[&'a str]) -> Option<Self> {
+        match *words {
             ["export", "default", "class" | "function", name, ..]
                 if !["{", "(", "extends"].contains(&name) =>
             {
-                exported = Some(name);
-                (";", 2)
+                Some(Self { length: 2, replacement: ";", default_name: Some(name) })
             }
-            ["export", "default", ..] => (";module.exports =", 2),
+            ["export", "default", ..] => {
+                Some(Self { length: 2, replacement: ";module.exports =", default_name: None })
+            }
             ["export", "{", ..] => {
-                let list = words[at..].split(|word| *word == "}").next().unwrap_or_default();
-                exported = list
-                    .windows(3)
-                    .find(|window| window[1..] == ["as", "default"])
-                    .map(|window| window[0])
-                    .or(exported);
-                (";", list.len() + 1)
+                let list = words.split(|word| *word == "}").next().unwrap_or_default();
+                let renamed = list.windows(3).find(|window| window[1..] == ["as", "default"]);
+                Some(Self {
+                    length: list.len() + 1,
+                    replacement: ";",
+                    default_name: renamed.map(|window| window[0]),
+                })
             }
-            ["export", ..] => (";", 1),
-            _ => continue,
-        };
-
-        for place in places.iter().skip(at).take(count) {
-            pieces[*place] = "";
+            ["export", ..] => Some(Self { length: 1, replacement: ";", default_name: None }),
+            _ => None,
         }
-        pieces[places[at]] = replacement;
     }
-
-    pieces.extend(exported.into_iter().flat_map(|name| ["\n;module.exports = ", name]));
-    Ok(pieces.concat())
 }
 
 /// The first line that has this word in it, outside of comments.

@@ -30,56 +30,99 @@ pub fn trail(code: &str, script: &Script, record: u64, field: &str) -> Option<(T
 impl Blame {
     /// The blame for a suspect; none if no line of the user's ran in its event.
     pub(super) fn of(mut suspect: Suspect, code: &str, script: &Script) -> Option<Self> {
-        let Difference { part, rule, handler, .. } = suspect.difference;
         let watched = watched_field(&suspect.difference);
-        let (Trail { lines, changed, knew }, _) = trail(code, script, suspect.record, &watched)?;
+        let (trail, _) = trail(code, script, suspect.record, &watched)?;
+        let path = Path { code, lines: &trail.lines, changed: trail.changed };
 
-        let text = |line: u32| code.lines().nth(line as usize - 1).unwrap_or_default();
-        let mut assignments =
-            lines.iter().copied().filter(|line| assigns(text(*line), part.name()));
-
+        let Difference { part, handler, .. } = suspect.difference;
         let line = if let Part::Disk(field) = part {
             declaration(code, field)?
-        } else if lines.is_empty() {
+        } else if trail.lines.is_empty() {
             // The handler is empty, or it is the reference server's.
             empty_function(code, handler)?
-        } else if part == Part::Omission {
-            lines
-                .iter()
-                .copied()
-                .rfind(|line| text(*line).contains("send("))
-                .or(lines.last().copied())?
-        } else if is_step_down(&suspect.difference) {
-            let changed = changed?;
-            assignments.find(|line| line.abs_diff(changed) <= 3).unwrap_or(changed)
-        } else if let Some(changed) = changed
-            && part == Part::Role
-        {
-            // Becoming leader is right in itself; the last condition before it counted the votes.
-            let before = lines.split_inclusive(|line| *line == changed).next()?;
-            *before.iter().rfind(|line| line_with(text(**line), "if").is_some()).unwrap_or(&changed)
-        } else if was_cleared(&suspect.difference, &knew) {
+        } else if was_cleared(&suspect.difference, &trail.knew) {
             suspect.difference = Difference {
                 part: Part::Vote,
                 rule: Rule::KeepsVote,
                 fired: None,
                 ..suspect.difference
             };
-            *lines.iter().find(|line| assigns(text(**line), Part::Vote.name()))?
-        } else if changed.is_none() && matches!(part, Part::Commit | Part::NextIndex) {
-            // Code that never mentions the field leaves it to another handler.
-            let mentions = |line: &u32| text(*line).contains(part.name());
-            // No other handler gets `leaderCommit`.
-            let last = if rule == Rule::LearnsCommit { lines.last().copied() } else { None };
-            assignments.next_back().or(lines.iter().copied().rfind(mentions)).or(last)?
-        } else if rule == Rule::AppendsCommand {
-            *lines.first()?
+            path.assignments(Part::Vote).next()?
         } else {
-            changed.or_else(|| assignments.next_back()).or(lines.last().copied())?
+            path.blamed_line(&suspect.difference)?
         };
 
-        Some(Self { suspect, line, knew })
+        Some(Self { suspect, line, knew: trail.knew })
     }
+}
+
+/// The lines of the user's file that ran in one event.
+struct Path<'a> {
+    code: &'a str,
+    lines: &'a [u32],
+    /// The last line that changed the watched field.
+    changed: Option<u32>,
+}
+
+impl Path<'_> {
+    /// The line that is responsible for a difference.
+    fn blamed_line(&self, difference: &Difference) -> Option<u32> {
+        let Difference { part, rule, .. } = *difference;
+        let last_line = self.lines.last().copied();
+
+        if part == Part::Omission {
+            return self.last_containing("send(").or(last_line);
+        }
+        if is_step_down(difference) {
+            let term_update = self.changed?;
+            let nearby = self.assignments(part).find(|line| line.abs_diff(term_update) <= 3);
+            return Some(nearby.unwrap_or(term_update));
+        }
+        if rule == Rule::AppendsCommand {
+            return self.lines.first().copied();
+        }
+
+        // Becoming leader is right in itself; the last condition before it counted the votes.
+        if let Some(changed) = self.changed {
+            return Some(if part == Part::Role {
+                self.last_condition_up_to(changed).unwrap_or(changed)
+            } else {
+                changed
+            });
+        }
+
+        let skipped_assignment = self.assignments(part).next_back();
+        if !matches!(part, Part::Commit | Part::NextIndex) {
+            return skipped_assignment.or(last_line);
+        }
+
+        // Code that never mentions the field leaves it to another handler. No other handler gets `leaderCommit`.
+        let mention = skipped_assignment.or(self.last_containing(part.name()));
+        if rule == Rule::LearnsCommit { mention.or(last_line) } else { mention }
+    }
+
+    /// The lines that assign to the field of this part, in the order in which they ran.
+    fn assignments(&self, part: Part) -> impl DoubleEndedIterator<Item = u32> {
+        self.lines
+            .iter()
+            .copied()
+            .filter(move |line| assigns(line_text(self.code, *line), part.name()))
+    }
+
+    fn last_containing(&self, text: &str) -> Option<u32> {
+        self.lines.iter().copied().rfind(|line| line_text(self.code, *line).contains(text))
+    }
+
+    /// The last `if` that ran before this line first did, or in it.
+    fn last_condition_up_to(&self, end: u32) -> Option<u32> {
+        let earlier = self.lines.split_inclusive(|line| *line == end).next()?;
+        earlier.iter().copied().rfind(|line| line_with(line_text(self.code, *line), "if").is_some())
+    }
+}
+
+/// The text of a line, from 1.
+fn line_text(code: &str, line: u32) -> &str {
+    code.lines().nth(line as usize - 1).unwrap_or_default()
 }
 
 /// True for stepping down and clearing the vote, which both belong where the term is updated.
@@ -132,14 +175,16 @@ fn without_comments(code: &str) -> String {
 /// The line that defines a method without a statement.
 fn empty_function(code: &str, name: &str) -> Option<u32> {
     let code = without_comments(code);
-    let is_empty = |(at, _): &(usize, &str)| {
-        let body =
-            code[*at..].split_once(')').and_then(|(_, rest)| rest.trim_start().strip_prefix('{'));
-        body.is_some_and(|body| body.trim_start().starts_with('}'))
-    };
-
-    let (at, _) = code.match_indices(&format!("{name}(")).find(is_empty)?;
+    let (at, _) =
+        code.match_indices(&format!("{name}(")).find(|(at, _)| has_empty_body(&code[*at..]))?;
     Some(1 + code[..at].matches('\n').count() as u32)
+}
+
+/// True if the parameters of the method at the start of this text are followed by `{}`.
+fn has_empty_body(method: &str) -> bool {
+    let Some((_, rest)) = method.split_once(')') else { return false };
+    let body = rest.trim_start().strip_prefix('{');
+    body.is_some_and(|body| body.trim_start().starts_with('}'))
 }
 
 /// The line that declares a field in `memory`.
@@ -161,15 +206,18 @@ pub(super) fn exception_line(
     let field = if is_state && mistake.subject != "command" { &mistake.subject } else { "log" };
     let (trail, thrown_at) = trail(code, script, record, field)?;
 
-    let line = match mistake.error.kind {
-        "reply" => trail.lines.last().copied(),
-        _ if is_state => trail.changed,
-        _ => None,
-    };
+    // The runtime checks the state and the reply after the handler, so its stack has no line of the user's.
+    let last_line = trail.lines.last().copied();
+    if is_state && trail.changed.is_some() {
+        return trail.changed;
+    }
+    if mistake.error.kind == "reply" && last_line.is_some() {
+        return last_line;
+    }
+    if thrown_at > 0 {
+        return Some(thrown_at);
+    }
 
     // A thrown value that is no `Error` has no stack.
-    let throws = |line: &u32| {
-        code.lines().nth(*line as usize - 1).is_some_and(|text| text.contains("throw"))
-    };
-    line.or(Some(thrown_at).filter(|line| *line > 0)).or(trail.lines.last().copied().filter(throws))
+    last_line.filter(|line| line_text(code, *line).contains("throw"))
 }

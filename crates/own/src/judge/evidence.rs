@@ -44,34 +44,34 @@ pub(super) struct Evidence {
     crashes: Vec<(u64, NodeId)>,
 }
 
-fn affects(difference: &Difference, index: Index) -> bool {
-    difference.entries.0 < index && index <= difference.entries.1
-}
-
 impl Evidence {
+    /// Notes a record with the differences of its event.
     pub(super) fn add(&mut self, record: &Record, differences: Vec<Difference>) {
+        for difference in differences {
+            self.suspects.push(Suspect { record: record.number, time: record.time, difference });
+        }
+
         if let Action::Event(Event::Timeout(server, timer)) = record.action {
             self.timeouts.push((record.number, server, timer));
         }
-
-        let Record { number: record, time, ref followed, .. } = *record;
-        self.suspects.extend(differences.into_iter().map(|difference| Suspect {
-            record,
-            time,
-            difference,
-        }));
-
-        if let Some(change) = followed.change.filter(|change| change.to == RoleKind::Down) {
-            self.crashes.push((record, change.server));
+        if let Some(change) = record.followed.change
+            && change.to == RoleKind::Down
+        {
+            self.crashes.push((record.number, change.server));
         }
+        self.add_ballots(record);
+    }
 
-        if let Some(request) = followed.message.as_ref()
+    /// Notes the RequestVote that a record delivers, and the answers that it sends.
+    fn add_ballots(&mut self, record: &Record) {
+        let followed = &record.followed;
+        if let Some(request) = &followed.message
             && followed.server.is_some()
             && matches!(request.body, Body::RequestVoteRequest { .. })
         {
             self.ballots.push(Ballot {
-                record,
-                time,
+                record: record.number,
+                time: record.time,
                 voter: request.to,
                 candidate: request.from,
                 term: request.term,
@@ -79,36 +79,37 @@ impl Evidence {
             });
         }
 
-        let replies = followed
-            .sent
-            .iter()
-            .filter(|sent| matches!(sent.kind, MessageKind::Vote | MessageKind::VoteDenial));
-        for sent in replies {
-            let is_answered = |ballot: &&mut Ballot| {
-                ballot.voter == sent.id.from
-                    && ballot.candidate == sent.id.to
-                    && ballot.term == sent.term
-                    && ballot.answer.is_none()
-            };
-            if let Some(ballot) = self.ballots.iter_mut().rfind(is_answered) {
-                ballot.answer = Some(sent.kind == MessageKind::Vote);
+        for reply in &followed.sent {
+            if !matches!(reply.kind, MessageKind::Vote | MessageKind::VoteDenial) {
+                continue;
+            }
+
+            let mut unanswered = self.ballots.iter_mut().filter(|ballot| ballot.answer.is_none());
+            let answered = unanswered.rfind(|ballot| {
+                ballot.voter == reply.id.from
+                    && ballot.candidate == reply.id.to
+                    && ballot.term == reply.term
+            });
+            if let Some(ballot) = answered {
+                ballot.answer = Some(reply.kind == MessageKind::Vote);
             }
         }
     }
 
     /// The first two ballots that pass `fits` and went to one voter from different candidates of a term.
-    pub(super) fn pair(&self, fits: impl Fn(&Ballot) -> bool) -> Option<[Ballot; 2]> {
-        let ballots = || self.ballots.iter().filter(|ballot| fits(ballot));
-        ballots().find_map(|second| {
-            let is_rival = |ballot: &&Ballot| {
-                (ballot.voter, ballot.term) == (second.voter, second.term)
-                    && ballot.candidate != second.candidate
-            };
-            Some([
-                *ballots().take_while(|ballot| ballot.record < second.record).find(is_rival)?,
-                *second,
-            ])
-        })
+    pub(super) fn rival_ballots(&self, fits: impl Fn(&Ballot) -> bool) -> Option<[Ballot; 2]> {
+        let ballots: Vec<Ballot> = self.ballots.iter().copied().filter(fits).collect();
+        for (index, second) in ballots.iter().enumerate() {
+            let rival = ballots[..index].iter().find(|first| {
+                first.voter == second.voter
+                    && first.term == second.term
+                    && first.candidate != second.candidate
+            });
+            if let Some(first) = rival {
+                return Some([*first, *second]);
+            }
+        }
+        None
     }
 
     /// The suspects in which a server did something that Raft forbids, and that pass `fits`.
@@ -128,70 +129,79 @@ impl Evidence {
         violation: &Violation,
         record: u64,
     ) -> Option<(Suspect, Vec<Ballot>)> {
-        let in_this_record = |parts: &[Part]| {
-            self.forbidden(|difference| parts.contains(&difference.part))
-                .find(|suspect| suspect.record == record)
-        };
-        let direct = in_this_record(&[Part::Answer, Part::Log, Part::Commit]);
-
+        let direct = self.mistake_in(record, &[Part::Answer, Part::Log, Part::Commit]);
         let suspect = match violation.property {
             Property::ElectionSafety | Property::OneVotePerTerm => {
-                return self
-                    .second_vote(violation)
-                    .or_else(|| Some((self.election_mistake(violation)?, Vec::new())));
+                return self.of_election(violation);
             }
-            Property::TermNeverFalls => in_this_record(&[Part::Term]),
-            Property::CommitNeverFalls => in_this_record(&[Part::Commit]),
-            Property::LeaderAppendOnly => direct,
-            Property::LeaderCompleteness => {
-                let mut early = self.forbidden(|difference| {
-                    difference.part == Part::Commit && affects(difference, violation.index)
-                });
-                early
-                    .next()
-                    .or_else(|| self.election_mistake(violation))
-                    .or_else(|| self.entry_mistake(violation))
-            }
+            Property::TermNeverFalls => self.mistake_in(record, &[Part::Term])?,
+            Property::CommitNeverFalls => self.mistake_in(record, &[Part::Commit])?,
+            Property::LeaderAppendOnly => direct?,
+            Property::LeaderCompleteness => self
+                .early_commit(violation.index)
+                .or_else(|| self.election_mistake(violation))
+                .or_else(|| self.entry_mistake(violation))?,
             Property::CommittedIsKept | Property::AcknowledgedIsKept => {
-                let volatile =
-                    self.forbidden(|difference| difference.part == Part::Disk("log")).next();
-                volatile.or(direct).or_else(|| self.entry_mistake(violation))
+                self.volatile_log().or(direct).or_else(|| self.entry_mistake(violation))?
             }
             Property::LogMatching | Property::StateMachineSafety | Property::IndexesInOrder => {
-                direct.or_else(|| self.entry_mistake(violation))
+                direct.or_else(|| self.entry_mistake(violation))?
             }
             Property::LeaderInTime
             | Property::AgreementInTime
             | Property::ReadsAreCurrent
-            | Property::AppliedOnce => None,
+            | Property::AppliedOnce => return None,
         };
 
-        let suspect = self.origin(suspect?, violation.index);
-        Some((
-            suspect,
-            self.ballots.iter().filter(|ballot| ballot.record == suspect.record).copied().collect(),
-        ))
+        let cause = self.origin(suspect, violation.index);
+        let ballots = self.ballots.iter().filter(|ballot| ballot.record == cause.record);
+        Some((cause, ballots.copied().collect()))
     }
 
-    /// A vote that a crash removed from the memory of this server.
-    fn forgotten_vote(&self, server: NodeId, term: Term, before: u64) -> Option<Suspect> {
-        let is_vote = |difference: &Difference| matches!(difference.part, Part::Disk(field) if field != "log");
-        let lost = self
-            .forbidden(|difference| {
-                is_vote(difference) && (difference.server, difference.term) == (server, term)
-            })
-            .next()?;
+    /// The cause of two leaders or two votes in one term, with the two votes if there are such.
+    fn of_election(&self, violation: &Violation) -> Option<(Suspect, Vec<Ballot>)> {
+        if let Some(found) = self.second_vote(violation) {
+            return Some(found);
+        }
+        Some((self.election_mistake(violation)?, Vec::new()))
+    }
 
-        self.crashes
+    /// The first mistake of this record in one of these parts.
+    fn mistake_in(&self, record: u64, parts: &[Part]) -> Option<Suspect> {
+        self.forbidden(|difference| parts.contains(&difference.part))
+            .find(|suspect| suspect.record == record)
+    }
+
+    /// The first commit of the entry at this index that was not safe.
+    fn early_commit(&self, index: Index) -> Option<Suspect> {
+        self.forbidden(|difference| difference.part == Part::Commit && affects(difference, index))
+            .next()
+    }
+
+    /// The first change of a log that is not on disk.
+    fn volatile_log(&self) -> Option<Suspect> {
+        self.forbidden(|difference| difference.part == Part::Disk("log")).next()
+    }
+
+    /// A vote that a crash before this record removed from the memory of this server.
+    fn forgotten_vote(&self, server: NodeId, term: Term, before: u64) -> Option<Suspect> {
+        let mut volatile_votes = self.forbidden(|difference| {
+            let is_vote_or_term = matches!(difference.part, Part::Disk(field) if field != "log");
+            is_vote_or_term && difference.server == server && difference.term == term
+        });
+        let vote = volatile_votes.next()?;
+
+        let has_crashed = self
+            .crashes
             .iter()
-            .any(|(at, id)| *id == server && (lost.record..before).contains(at))
-            .then_some(lost)
+            .any(|(record, id)| *id == server && (vote.record..before).contains(record));
+        if has_crashed { Some(vote) } else { None }
     }
 
     /// A voter that granted two candidates in the term of the violation.
     fn second_vote(&self, violation: &Violation) -> Option<(Suspect, Vec<Ballot>)> {
-        let pair =
-            self.pair(|ballot| ballot.answer == Some(true) && ballot.term == violation.term)?;
+        let pair = self
+            .rival_ballots(|ballot| ballot.answer == Some(true) && ballot.term == violation.term)?;
         let Ballot { record, time, voter, term, .. } = pair[1];
 
         let difference = if let Some(lost) = self.forgotten_vote(voter, term, record) {
@@ -211,99 +221,125 @@ impl Evidence {
 
     /// A mistake in the election that the violation is about.
     fn election_mistake(&self, violation: &Violation) -> Option<Suspect> {
-        let Violation { property, server, other, term, .. } = *violation;
-        let is_involved =
-            |id| id == server || property == Property::ElectionSafety && Some(id) == other;
-        let answers_involved = |difference: &Difference| {
-            difference.handler == "requestVote" && difference.peer.is_some_and(is_involved)
-        };
-
-        let mut causes = self.forbidden(|difference| {
-            difference.term == term
-                && match (property, difference.part, difference.rule) {
-                    (Property::OneVotePerTerm, Part::Vote | Part::Term, _)
-                    | (
-                        Property::OneVotePerTerm,
-                        Part::Answer,
-                        Rule::VotedForAnother | Rule::StaleRequest,
-                    ) => difference.server == server && difference.entries.1 == Index::ZERO,
-                    (Property::OneVotePerTerm, ..) => false,
-                    (Property::LeaderCompleteness, Part::Answer, Rule::LogNotUpToDate) => {
-                        answers_involved(difference)
-                    }
-                    (Property::LeaderCompleteness, Part::Request, Rule::LogNotUpToDate)
-                    | (_, Part::Role, _) => is_involved(difference.server),
-                    (_, Part::Votes, _) => difference.leads && is_involved(difference.server),
-                    (Property::ElectionSafety, Part::Vote | Part::Term, _)
-                    | (Property::ElectionSafety, _, Rule::VotedForAnother) => {
-                        is_involved(difference.server) || answers_involved(difference)
-                    }
-                    _ => false,
-                }
-        });
-
-        if let Some(cause) = causes.next() {
+        if let Some(cause) =
+            self.forbidden(|difference| spoils_election(difference, violation)).next()
+        {
             return Some(self.origin(cause, Index::ZERO));
         }
-        if property == Property::LeaderCompleteness {
+        if violation.property == Property::LeaderCompleteness {
             return None;
         }
 
-        let voters = [Some(server), other].into_iter().flatten();
-        voters.filter(|id| is_involved(*id)).find_map(|id| self.forgotten_vote(id, term, u64::MAX))
+        involved_servers(violation)
+            .find_map(|server| self.forgotten_vote(server, violation.term, u64::MAX))
     }
 
     /// The last mistake with the entry of the violation, unless several kinds of mistake touched it.
     fn entry_mistake(&self, violation: &Violation) -> Option<Suspect> {
-        let is_local =
-            matches!(violation.property, Property::LogMatching | Property::IndexesInOrder);
-        let fits = |difference: &Difference| {
-            // A wrong `matchIndex` does harm only through a wrong commit.
-            affects(difference, violation.index)
-                && difference.part != Part::MatchIndex
-                && !(is_local
-                    && (difference.server != violation.server || difference.part == Part::Commit))
-        };
+        let mut mistakes = self.forbidden(|difference| harms_entry(difference, violation));
+        if let Some(last) = mistakes.next_back() {
+            let is_only_kind =
+                mistakes.all(|suspect| suspect.difference.rule == last.difference.rule);
+            return if is_only_kind { Some(last) } else { None };
+        }
 
-        let Some(last) = self.forbidden(fits).next_back() else {
-            let misleads = |difference: &Difference| {
-                difference.part == Part::Sender
-                    || difference.part == Part::Request && difference.rule != Rule::LogNotUpToDate
-            };
-            return self
-                .forbidden(|difference| misleads(difference) && difference.term == violation.term)
-                .next_back();
-        };
-
-        self.forbidden(fits)
-            .all(|suspect| suspect.difference.rule == last.difference.rule)
-            .then_some(last)
+        // The receiver may have been right, and misled by a request.
+        self.forbidden(|difference| {
+            is_wrong_append_request(difference) && difference.term == violation.term
+        })
+        .next_back()
     }
 
     /// The earlier mistake that misled the suspect, or the suspect itself.
     fn origin(&self, suspect: Suspect, index: Index) -> Suspect {
-        let effect = suspect.difference;
-        let mut earlier = self.forbidden(|cause| {
-            cause.term == effect.term
-                && match (effect.part, cause.part) {
-                    (Part::Commit, Part::MatchIndex) => {
-                        effect.rule == Rule::Commits
-                            && cause.server == effect.server
-                            && affects(cause, index)
-                    }
-                    (Part::Role, Part::Votes) => {
-                        effect.rule != Rule::RevertsToFollower && cause.server == effect.server
-                    }
-                    (Part::Log, Part::Request) => {
-                        cause.rule == Rule::RefusesEntries && Some(cause.server) == effect.peer
-                    }
-                    (Part::Log | Part::Commit | Part::Answer, Part::Sender) => {
-                        effect.handler == "appendEntries" && Some(cause.server) == effect.peer
-                    }
-                    _ => false,
-                }
-        });
+        let mut causes = self.forbidden(|cause| leads_to(cause, &suspect.difference, index));
+        causes.find(|cause| cause.record <= suspect.record).unwrap_or(suspect)
+    }
+}
 
-        earlier.find(|cause| cause.record <= suspect.record).unwrap_or(suspect)
+/// True if a difference concerns the entry at this index.
+fn affects(difference: &Difference, index: Index) -> bool {
+    let (after, last) = difference.entries;
+    index > after && index <= last
+}
+
+/// The server that violates a property, and the first leader if there are two.
+fn involved_servers(violation: &Violation) -> impl Iterator<Item = NodeId> {
+    let rival = if violation.property == Property::ElectionSafety { violation.other } else { None };
+    std::iter::once(violation.server).chain(rival)
+}
+
+/// True if a difference can have given the election of a violation its wrong result.
+fn spoils_election(difference: &Difference, violation: &Violation) -> bool {
+    let Difference { part, rule, .. } = *difference;
+    if difference.term != violation.term {
+        return false;
+    }
+
+    let is_by_involved = involved_servers(violation).any(|server| server == difference.server);
+    let answers_involved = difference.handler == "requestVote"
+        && involved_servers(violation).any(|server| Some(server) == difference.peer);
+    let changes_vote_or_term = matches!(part, Part::Vote | Part::Term);
+
+    if violation.property == Property::OneVotePerTerm {
+        let is_wrong_grant =
+            part == Part::Answer && matches!(rule, Rule::VotedForAnother | Rule::StaleRequest);
+        let is_about_entries = difference.entries.1 != Index::ZERO;
+        return is_by_involved && (changes_vote_or_term || is_wrong_grant) && !is_about_entries;
+    }
+
+    // A server that has not won must not lead, whichever property that violates.
+    if part == Part::Role {
+        return is_by_involved;
+    }
+    if part == Part::Votes {
+        return is_by_involved && difference.leads;
+    }
+
+    if violation.property == Property::LeaderCompleteness {
+        let concerns_winner =
+            part == Part::Answer && answers_involved || part == Part::Request && is_by_involved;
+        return concerns_winner && rule == Rule::LogNotUpToDate;
+    }
+    (changes_vote_or_term || rule == Rule::VotedForAnother) && (is_by_involved || answers_involved)
+}
+
+/// True if a difference can have damaged the entry of a violation.
+fn harms_entry(difference: &Difference, violation: &Violation) -> bool {
+    // A wrong `matchIndex` does harm only through a wrong commit.
+    if !affects(difference, violation.index) || difference.part == Part::MatchIndex {
+        return false;
+    }
+
+    let is_about_one_log =
+        matches!(violation.property, Property::LogMatching | Property::IndexesInOrder);
+    let changes_that_log = difference.server == violation.server && difference.part != Part::Commit;
+    !is_about_one_log || changes_that_log
+}
+
+/// True for an AppendEntries whose sender does not lead, or that misdescribes its log.
+fn is_wrong_append_request(difference: &Difference) -> bool {
+    difference.part == Part::Sender
+        || difference.part == Part::Request && difference.rule != Rule::LogNotUpToDate
+}
+
+/// True if one mistake can have caused another. `index` is that of the violation.
+fn leads_to(cause: &Difference, effect: &Difference, index: Index) -> bool {
+    if cause.term != effect.term {
+        return false;
+    }
+
+    let is_same_server = cause.server == effect.server;
+    let is_by_sender = Some(cause.server) == effect.peer;
+    match (cause.part, effect.part) {
+        (Part::MatchIndex, Part::Commit) => {
+            is_same_server && effect.rule == Rule::Commits && affects(cause, index)
+        }
+        (Part::Votes, Part::Role) => is_same_server && effect.rule != Rule::RevertsToFollower,
+        (Part::Request, Part::Log) => is_by_sender && cause.rule == Rule::RefusesEntries,
+        (Part::Sender, Part::Log | Part::Commit | Part::Answer) => {
+            is_by_sender && effect.handler == "appendEntries"
+        }
+        _ => false,
     }
 }

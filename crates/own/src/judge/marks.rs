@@ -9,7 +9,7 @@ const CONTINUES: [&str; 8] =
 const INCOMPLETE: [&str; 6] = ["const", "let", "var", "new", "in", "of"];
 
 /// The place of the next token.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Place {
     /// The start of a block.
     First,
@@ -17,78 +17,114 @@ enum Place {
     Statement,
     /// The body of an `if`, `else` or loop.
     Body,
+    /// The middle of a statement.
+    #[default]
     Inside,
 }
 
 /// The code with a mark before each statement that begins a block, or a line within one.
 pub(super) fn marked(code: &str) -> String {
     let mut text = String::new();
-    // Each open bracket, with the token before it.
-    let mut open_brackets: Vec<(&str, &str)> = Vec::new();
+    let mut syntax = Syntax::default();
     let mut line = 1;
-    let mut last_line = 0;
-    let mut previous = "";
-    let mut place = Place::Inside;
-    let mut is_case = false;
-    let mut ends_do = false;
+    let mut line_of_previous = 0;
 
     for (token, piece) in tokens(code) {
         if !matches!(token, Token::Space | Token::Comment) {
-            let is_in_block = matches!(
-                open_brackets.last(),
-                Some(("{", ")" | ">" | "else" | "try" | "catch" | "finally" | "do" | "case"))
-            );
-            let begins_statement =
-                place == Place::First || place != Place::Inside && last_line < line;
-            if token == Token::Word
-                && begins_statement
-                && is_in_block
-                && !CONTINUES.contains(&piece)
-            {
+            if token == Token::Word && syntax.begins_statement(piece, line > line_of_previous) {
+                // The body of an `if` without braces must remain one statement.
                 let mark = format!("__at({line},{})", piece == "return");
-                text +=
-                    &if place == Place::Body { format!("if({mark});else ") } else { mark + ";" };
+                text += &if syntax.place == Place::Body {
+                    format!("if({mark});else ")
+                } else {
+                    mark + ";"
+                };
             }
-
-            let mut current = piece;
-            place = match piece {
-                "(" | "[" | "{" => {
-                    open_brackets.push((piece, previous));
-                    Place::First
-                }
-                ")" | "]" | "}" => match open_brackets.pop() {
-                    Some(("(", "if" | "for" | "while")) => Place::Body,
-                    Some(("{", "do")) => {
-                        ends_do = true;
-                        Place::Inside
-                    }
-                    Some(_) | None => Place::Statement,
-                },
-                "while" if std::mem::take(&mut ends_do) => {
-                    current = "";
-                    Place::Inside
-                }
-                ":" if std::mem::take(&mut is_case) => {
-                    current = "case";
-                    Place::First
-                }
-                "else" => Place::Body,
-                "+" | "-" if previous == piece => Place::Statement,
-                _ if piece == ";" || token != Token::Sign && !INCOMPLETE.contains(&piece) => {
-                    Place::Statement
-                }
-                _ => Place::Inside,
-            };
-
-            is_case |= is_in_block && previous != "." && ["case", "default"].contains(&piece);
-            previous = current;
-            last_line = line;
+            syntax.advance(token, piece);
+            line_of_previous = line;
         }
 
         line += piece.matches('\n').count();
         text += piece;
     }
     text
+}
+
+/// The part of JavaScript's grammar that tells where statements begin.
+#[derive(Default)]
+struct Syntax<'a> {
+    /// Each open bracket, with the token before it.
+    open_brackets: Vec<(&'a str, &'a str)>,
+    previous: &'a str,
+    place: Place,
+    /// True between `case` or `default` and its colon.
+    is_in_case_label: bool,
+    /// True between the block of a `do` and its `while`.
+    awaits_do_condition: bool,
+}
+
+impl<'a> Syntax<'a> {
+    /// True if the innermost bracket holds statements, and not an object or an expression.
+    fn is_in_block(&self) -> bool {
+        matches!(
+            self.open_brackets.last(),
+            Some(("{", ")" | ">" | "else" | "try" | "catch" | "finally" | "do" | "case"))
+        )
+    }
+
+    /// True if a statement in a block begins with this word, which is the next token.
+    fn begins_statement(&self, word: &str, starts_line: bool) -> bool {
+        let is_at_boundary = match self.place {
+            Place::First => true,
+            Place::Statement | Place::Body => starts_line,
+            Place::Inside => false,
+        };
+        is_at_boundary && self.is_in_block() && !CONTINUES.contains(&word)
+    }
+
+    /// Moves past a token.
+    fn advance(&mut self, token: Token, piece: &'a str) {
+        let previous = std::mem::replace(&mut self.previous, piece);
+        if matches!(piece, "case" | "default") && previous != "." && self.is_in_block() {
+            self.is_in_case_label = true;
+        }
+
+        self.place = match piece {
+            "(" | "[" | "{" => {
+                self.open_brackets.push((piece, previous));
+                Place::First
+            }
+            ")" | "]" | "}" => self.close_bracket(),
+            // No body follows the condition of a `do`.
+            "while" if self.awaits_do_condition => {
+                self.awaits_do_condition = false;
+                self.previous = "";
+                Place::Inside
+            }
+            ":" if self.is_in_case_label => {
+                self.is_in_case_label = false;
+                self.previous = "case";
+                Place::First
+            }
+            "else" => Place::Body,
+            ";" => Place::Statement,
+            "+" | "-" if previous == piece => Place::Statement,
+            _ if token == Token::Sign || INCOMPLETE.contains(&piece) => Place::Inside,
+            _ => Place::Statement,
+        };
+    }
+
+    /// Closes the innermost bracket, and returns the place after it.
+    fn close_bracket(&mut self) -> Place {
+        match self.open_brackets.pop() {
+            Some(("(", "if" | "for" | "while")) => Place::Body,
+            Some(("{", "do")) => {
+                self.awaits_do_condition = true;
+                Place::Inside
+            }
+            Some(_) | None => Place::Statement,
+        }
+    }
 }
 
 #[cfg(test)]

@@ -33,10 +33,6 @@ impl Trail {
         field: &str,
     ) -> Option<(Self, u32)> {
         let session = Session::new(&marked(&normalized(code))).ok()?;
-        let call = |function, text| {
-            session.0.with(|machine| machine.engine.call(function, text, "")).ok()?.ok()
-        };
-
         let watched = session.script(script);
         let mut run = Run::new(&watched);
         let mut plain = Run::new(script);
@@ -44,8 +40,10 @@ impl Trail {
 
         for number in 1..=record {
             if number == record {
-                call("__watch", field)?;
+                call_runtime(&session, "__watch", field)?;
             }
+
+            // The two exceptions of one record differ in their lines, and so do the digests.
             let records = [run.step(&watched, Time::NEVER)?, plain.step(script, Time::NEVER)?];
             if let [Some(fault), Some(_)] = records.map(|record| record.followed.fault.as_ref()) {
                 thrown_at = fault.line;
@@ -54,16 +52,25 @@ impl Trail {
             }
         }
 
-        let report = call("__trail", "")?;
-        let mut parts = report.lines();
-        let trail = Self {
-            changed: parts.next()?.parse().ok().filter(|line| *line > 0),
-            lines: parts.next()?.split(' ').filter_map(|line| line.parse().ok()).collect(),
-            knew: parts
-                .filter_map(|line| line.split_once(' '))
-                .map(|(name, value)| (name.into(), value.into()))
-                .collect(),
-        };
+        let trail = Self::parse(&call_runtime(&session, "__trail", "")?)?;
         Some((trail, thrown_at))
     }
+
+    /// Reads the runtime's text: the line that changed the field or 0, all lines, and then one value per line.
+    fn parse(text: &str) -> Option<Self> {
+        let mut parts = text.lines();
+        let changed = parts.next()?.parse().ok().filter(|line| *line > 0);
+        let lines = parts.next()?.split(' ').filter_map(|line| line.parse().ok()).collect();
+
+        let values = parts.filter_map(|part| part.split_once(' '));
+        let knew = values.map(|(name, value)| (name.into(), value.into())).collect();
+        Some(Self { lines, changed, knew })
+    }
+}
+
+/// Calls a function of `runtime/trail.js`; none if it throws.
+fn call_runtime(session: &Session, function: &str, argument: &str) -> Option<String> {
+    let result =
+        session.0.with_machine(|machine| machine.engine.call(function, argument, "")).ok()?;
+    result.ok()
 }

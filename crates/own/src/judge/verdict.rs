@@ -1,7 +1,7 @@
 //! Plays one run with a user's server, up to its first failure.
 
 use super::blame::{Blame, exception_line};
-use super::evidence::{Ballot, Evidence};
+use super::evidence::{Ballot, Evidence, Suspect};
 use super::features::unsupported;
 use crate::host::program::{Mode, OwnServer};
 use crate::host::session::Session;
@@ -63,7 +63,8 @@ fn invalidates(act: &Act, outcome: &Outcome) -> bool {
     is_unsupported || (replaces_disk && *outcome != Outcome::Passed)
 }
 
-/// Plays a script in a fresh engine until `end`, and further if progress is still undecided then.
+/// Plays a script in a fresh engine until `end`, and further if progress is still undecided then. Finds the cause
+/// of a failure in the code.
 ///
 /// # Errors
 /// The reason why the file cannot be loaded.
@@ -89,42 +90,35 @@ pub fn judge(
     };
     let (mut outcome, at) = trial.play(end, max_records);
     let (stop_time, stop_record) = at;
-    let Trial { evidence, mistake, watch, run, .. } = trial;
 
+    // An action that user servers cannot follow leaves no verdict, unless the engine's own limit ended the run.
     let is_at_limit = matches!(&outcome, Outcome::Stopped { fault, .. } if is_limit(fault));
     let mut performed = script.acts.iter().filter(|timed| timed.at <= stop_time);
-    if !is_at_limit && performed.any(|timed| invalidates(&timed.act, &outcome)) {
-        outcome = unsupported(&script).map_or(outcome, Outcome::Unsupported);
+    if !is_at_limit
+        && performed.any(|timed| invalidates(&timed.act, &outcome))
+        && let Some(feature) = unsupported(&script)
+    {
+        outcome = Outcome::Unsupported(feature);
     }
 
-    let cause = match &mut outcome {
-        Outcome::Violation(violation) => evidence.of_violation(violation, stop_record),
-        Outcome::Stalled(stall) => {
-            let watched = (watch.map_or(0, |(first, _)| first), run.world().record().number);
-            let running = run.world().servers().iter().filter(|server| server.running().is_some());
-            let running = running.map(|server| server.node().id()).collect();
-            evidence.of_stall(*stall, watched, running).map(|suspect| (suspect, Vec::new()))
-        }
-        Outcome::Stopped { fault, correction, .. } => {
-            if let Some(mistake) = mistake
-                && !is_limit(fault)
-            {
-                fault.line =
-                    exception_line(&mistake, code, &script, stop_record).unwrap_or(fault.line);
-                *correction = mistake.correction;
-            }
-            None
-        }
-        Outcome::Passed | Outcome::TooLong | Outcome::Unsupported(_) => None,
-    };
+    // An exception gets its exact line and its correction.
+    if let Outcome::Stopped { fault, correction, .. } = &mut outcome
+        && !is_at_limit
+        && let Some(mistake) = trial.mistake.take()
+    {
+        fault.line = exception_line(&mistake, code, &script, stop_record).unwrap_or(fault.line);
+        *correction = mistake.correction;
+    }
 
-    let (suspect, ballots) = cause.unzip();
+    let (suspect, ballots) = trial.cause(&outcome, stop_record).unzip();
     Ok(Judgement {
         outcome,
         at,
         blame: suspect.and_then(|suspect| Blame::of(suspect, code, &script)),
         ballots: ballots.unwrap_or_default(),
-        contest: evidence.pair(|ballot| ballot.answer.is_some() && ballot.record <= stop_record),
+        contest: trial
+            .evidence
+            .rival_ballots(|ballot| ballot.answer.is_some() && ballot.record <= stop_record),
     })
 }
 
@@ -141,21 +135,22 @@ struct Trial<'a> {
 }
 
 impl Trial<'_> {
+    /// Plays up to the first failure. Returns the outcome, with its time and its record.
     fn play(&mut self, end: Time, max_records: u64) -> (Outcome, (Time, u64)) {
         self.observe();
         while self.step(end) {
-            let at = self.moment();
-            match self.failure() {
-                Some(Outcome::Violation(violation))
-                    if violation.property == Property::OneVotePerTerm =>
+            let at @ (_, record) = self.moment();
+            if let Some(failure) = self.failure() {
+                if let Outcome::Violation(violation) = failure
+                    && violation.property == Property::OneVotePerTerm
+                    && let Some(consequence) = self.second_leader(violation.term, max_records)
                 {
-                    return self
-                        .second_leader(violation.term, max_records)
-                        .unwrap_or((Outcome::Violation(violation), at));
+                    return consequence;
                 }
-                Some(failure) => return (failure, at),
-                None if max_records < at.1 => return (Outcome::TooLong, at),
-                None => {}
+                return (failure, at);
+            }
+            if record > max_records {
+                return (Outcome::TooLong, at);
             }
         }
 
@@ -170,6 +165,30 @@ impl Trial<'_> {
         match self.liveness {
             Some(Liveness::Stalled(stall)) => (Outcome::Stalled(stall), at),
             Some(Liveness::Live | Liveness::Unknown) | None => (Outcome::Passed, at),
+        }
+    }
+
+    /// The difference that caused a violation in this record or a stall, with the votes that show it.
+    fn cause(&self, outcome: &Outcome, record: u64) -> Option<(Suspect, Vec<Ballot>)> {
+        match outcome {
+            Outcome::Violation(violation) => self.evidence.of_violation(violation, record),
+            Outcome::Stalled(stall) => {
+                let world = self.run.world();
+                let first_watched = self.watch.as_ref().map_or(0, |(first, _)| *first);
+                let running = world.servers().iter().filter(|server| server.running().is_some());
+                let running = running.map(|server| server.node().id()).collect();
+
+                let suspect = self.evidence.of_stall(
+                    *stall,
+                    (first_watched, world.record().number),
+                    running,
+                )?;
+                Some((suspect, Vec::new()))
+            }
+            Outcome::Stopped { .. }
+            | Outcome::Passed
+            | Outcome::TooLong
+            | Outcome::Unsupported(_) => None,
         }
     }
 
@@ -200,6 +219,7 @@ impl Trial<'_> {
         None
     }
 
+    /// Plays one record, and collects its findings. False if there is none up to this time.
     fn step(&mut self, until: Time) -> bool {
         let Some(record) = self.run.step(self.script, until) else { return false };
         let findings = self.session.0.take_findings();
@@ -209,11 +229,14 @@ impl Trial<'_> {
         true
     }
 
+    /// Checks progress, once all actions are done.
     fn observe(&mut self) {
         let world = self.run.world();
         if self.liveness.is_none() && self.run.acts_done() == self.script.acts.len() {
-            let begin = || (world.record().number, LivenessWatch::new(self.script, world));
-            self.liveness = self.watch.get_or_insert_with(begin).1.observe(world);
+            let (_, watch) = self.watch.get_or_insert_with(|| {
+                (world.record().number, LivenessWatch::new(self.script, world))
+            });
+            self.liveness = watch.observe(world);
         }
     }
 
