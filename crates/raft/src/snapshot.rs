@@ -7,7 +7,6 @@ use crate::io::message::{Body, Chunk, SnapshotInfo};
 use crate::io::{Effect, Out};
 use crate::node::Node;
 use crate::node::configurations::Configurations;
-use crate::node::progress::OutgoingSnapshot;
 use crate::node::role::{Follower, IncomingSnapshot, Role};
 use crate::rule::{Fired, Rule};
 use crate::storage::{Snapshot, Write, WriteId};
@@ -194,14 +193,12 @@ impl Node {
         offset: u64,
         out: &mut impl Out,
     ) {
-        let sent = |of: &OutgoingSnapshot| of.snapshot.last == last;
-        let Some((sender, peer)) = self
-            .record_response(from, term)
-            .filter(|(_, peer)| peer.outgoing.as_ref().is_some_and(sent))
-        else {
+        let response = self.record_response(from, term);
+        let Some((sender, peer)) = response.filter(|(_, peer)| peer.is_receiving(last)) else {
             out.fired(Fired::StaleResponse { from, theirs: term });
             return;
         };
+
         // An unchanged offset answers a duplicate chunk; the next chunk is already in flight.
         if peer.seek_snapshot(last, offset) {
             sender.send_snapshot(peer, out);

@@ -123,15 +123,17 @@ impl Node {
     ) {
         let last = Index(previous.0.saturating_add(entries.len() as u64));
         let log = self.log();
-        let differs = |(index, entry): &(Index, &Entry)| log.term_at(*index) != Some(entry.term);
-        let Some((first, _)) = entries.after(previous).find(differs) else {
+        let first_different =
+            entries.after(previous).find(|(index, entry)| log.term_at(*index) != Some(entry.term));
+        let Some((first, _)) = first_different else {
             if !entries.is_empty() {
                 out.fired(Fired::HasEntries { last });
             }
             return;
         };
+
         let present = (first.0 - previous.next().0) as usize;
-        out.fired(if log.last_index() < first {
+        out.fired(if first > log.last_index() {
             Fired::AppendsEntries { first, last }
         } else {
             Fired::ReplacesEntries { first, last }

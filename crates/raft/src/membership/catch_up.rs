@@ -4,7 +4,6 @@
 
 use crate::io::{Answer, Effect, Out};
 use crate::node::Node;
-use crate::node::progress::Progress;
 use crate::node::role::{CatchUp, Leader, Role};
 use crate::quorum::configuration::{Change, Configuration, MemberChange};
 use crate::rule::Fired;
@@ -72,33 +71,33 @@ impl Node {
             return;
         };
         let CatchUp { server, request, rounds, target, round_start } = *catch_up;
-        let has_caught_up = |peer: &Progress| peer.id == server && target <= peer.match_index;
-        if !acknowledged.contains(server) || !peers.iter().any(has_caught_up) {
+        let has_caught_up =
+            peers.iter().any(|peer| peer.id == server && peer.match_index >= target);
+        if !acknowledged.contains(server) || !has_caught_up {
             return;
         }
 
         let rounds = rounds + 1;
         out.fired(Fired::EndsCatchUpRound { server, round: rounds });
 
-        let in_time = self.now.is_within(self.config.election_timeout, round_start);
-        let change = Change::Simple(vec![MemberChange::Voter(server)]);
-        match in_time.then(|| self.validate_change(&change, out)) {
-            Some(Ok(configuration)) => {
-                self.set_catch_up(None);
-                self.append_configuration(configuration, Some(request), out);
-                return;
+        let is_last_round = rounds >= self.config.catch_up_rounds;
+        if self.now.is_within(self.config.election_timeout, round_start) {
+            let change = Change::Simple(vec![MemberChange::Voter(server)]);
+            match self.validate_change(&change, out) {
+                Ok(configuration) => {
+                    self.set_catch_up(None);
+                    self.append_configuration(configuration, Some(request), out);
+                    return;
+                }
+                // The server is fast enough, but the change was not allowed in any round.
+                Err(reason) if is_last_round => out.fired(reason),
+                Err(_) => {}
             }
-            // The server is fast enough, but the change was not allowed in any round.
-            Some(Err(reason)) if self.config.catch_up_rounds <= rounds => {
-                out.fired(reason);
-                self.fail_catch_up(server, request, out);
-                return;
-            }
-            None if self.config.catch_up_rounds <= rounds => {
-                self.fail_catch_up(server, request, out);
-                return;
-            }
-            Some(Err(_)) | None => {}
+        }
+
+        if is_last_round {
+            self.fail_catch_up(server, request, out);
+            return;
         }
 
         let target = self.log().last_index();

@@ -179,16 +179,16 @@ impl Node {
 
     /// Removes the peers that are no members, after a last heartbeat that announces the commit.
     fn remove_peers(&mut self, members: NodeSet, out: &mut impl Out) {
-        let is_peer = |peer: &Progress| members.contains(peer.id);
         let Role::Leader(Leader { peers, .. }) = &self.role else { return };
-        if peers.iter().all(is_peer) {
+        if peers.iter().all(|peer| members.contains(peer.id)) {
             return;
         }
+
         let Some((sender, leader)) = self.split_leader() else { return };
         for peer in leader.peers.iter_mut().filter(|peer| !members.contains(peer.id)) {
             sender.send_heartbeat(peer, out);
         }
-        leader.peers.retain(is_peer);
+        leader.peers.retain(|peer| members.contains(peer.id));
     }
 
     /// True if this server may become a candidate. "A server that is not part of its own latest

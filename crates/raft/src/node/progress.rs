@@ -109,12 +109,20 @@ impl Progress {
         self.max_in_flight = batch.max(1);
     }
 
+    /// True if the snapshot that ends at this entry is being sent to the follower.
+    pub(crate) fn is_receiving(&self, last: LogPosition) -> bool {
+        self.outgoing.as_ref().is_some_and(|outgoing| outgoing.snapshot.last == last)
+    }
+
     /// Records that the follower needs the chunk from `offset` on. True if it must be sent: forward
     /// always, backward once for each heartbeat.
     pub(crate) fn seek_snapshot(&mut self, last: LogPosition, offset: u64) -> bool {
-        let is_current = |outgoing: &&mut OutgoingSnapshot| outgoing.snapshot.last == last;
-        let Some(outgoing) = self.outgoing.as_mut().filter(is_current) else { return false };
-        let advances = outgoing.offset < offset;
+        let Some(outgoing) = &mut self.outgoing else { return false };
+        if outgoing.snapshot.last != last {
+            return false;
+        }
+
+        let advances = offset > outgoing.offset;
         let rewinds = offset < outgoing.offset && outgoing.may_rewind;
         if advances || rewinds {
             outgoing.may_rewind &= !rewinds;

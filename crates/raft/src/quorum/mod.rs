@@ -90,10 +90,13 @@ pub fn committed_index(
 
 /// The greatest index that at least `needed` of these copies reach.
 pub(crate) fn quorum_index(needed: usize, copies: impl Iterator<Item = Index> + Clone) -> Index {
-    let has_quorum = |index| needed <= copies.clone().filter(|copy| index <= *copy).count();
-    copies.clone().fold(Index::ZERO, |greatest, index| {
-        if greatest < index && has_quorum(index) { index } else { greatest }
-    })
+    let mut greatest = Index::ZERO;
+    for index in copies.clone() {
+        if index > greatest && copies.clone().filter(|copy| *copy >= index).count() >= needed {
+            greatest = index;
+        }
+    }
+    greatest
 }
 
 #[cfg(test)]

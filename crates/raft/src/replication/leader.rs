@@ -153,18 +153,22 @@ impl Node {
         conflict: Conflict,
         out: &mut impl Out,
     ) {
-        let backtracks = !self.config.disregards(Rule::StepsBack, out);
+        // Each rule can be disabled, to show why Raft needs it. Without this one, the leader retries the same index.
+        let is_backtracking_off = self.config.disregards(Rule::StepsBack, out);
         let earlier = self.backtrack_index(previous, conflict);
         let Some((sender, leader)) = self.split_leader() else { return };
         let Some(peer) = leader.peers.iter_mut().find(|peer| peer.id == follower) else { return };
 
-        let next_index =
-            if backtracks { earlier.max(peer.match_index.next()) } else { previous.next() };
+        let next_index = if is_backtracking_off {
+            previous.next()
+        } else {
+            earlier.max(peer.match_index.next())
+        };
         peer.become_probe(next_index, sender.config.batch);
         out.fired(Fired::StepsBack { follower, next_index });
         sender.send_probe(peer, out);
 
-        // The bug that this rule prevents: the follower's hint is taken for an acknowledgement.
+        // A rejection proves no match. With that rule disabled, the leader takes the follower's hint for one.
         if sender.config.disregards(Rule::RefusalMatchesNothing, out) {
             let claimed = conflict.first.previous().min(sender.log.last_index());
             peer.match_index = peer.match_index.max(claimed);
