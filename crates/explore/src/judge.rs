@@ -104,9 +104,10 @@ impl Played {
         self.worlds += 1;
         let is_wanted =
             |broken: &&Violation| property.is_none_or(|wanted| wanted == broken.property);
-        let waits = property.is_some_and(Property::is_of_time);
+        let extra_records =
+            if property.is_some_and(Property::is_of_time) { MAX_WAITING } else { 0 };
 
-        for _ in 0..self.max_records + if waits { MAX_WAITING } else { 0 } {
+        for _ in 0..self.max_records + extra_records {
             let record = run.step(script, end)?;
             self.records += 1;
             if let Some(broken) = record.followed.violations.iter().find(is_wanted) {
@@ -204,23 +205,28 @@ impl Played {
             return true;
         }
 
-        let end = found.at + Span::ms(100);
-        let mut count_failures = |script: &Script| {
-            let seeds = (0..SEEDS).map(|more| script.seed.wrapping_add(1 + more));
-            let mut fails = |seed: u64| {
-                let script = Script { seed, ..script.clone() };
-                match found.failure {
-                    Failure::Broken(_) => self.fails_like(&script, &found.failure, end),
-                    Failure::Stuck => self.gets_stuck(&script),
-                }
-                .is_some()
-            };
-            seeds.filter(|seed| fails(*seed)).count()
-        };
-
-        let with_all = count_failures(&with_rules(&found.script));
+        let with_all_rules = self.count_failures(&with_rules(&found.script), found);
         let is_liveness = found.failure.property().is_none_or(Property::is_of_time);
-        if is_liveness { count_failures(&found.script) > 3 * with_all } else { with_all == 0 }
+        if is_liveness {
+            self.count_failures(&found.script, found) > 3 * with_all_rules
+        } else {
+            with_all_rules == 0
+        }
+    }
+
+    /// The number of other seeds under which a script fails as the found run does.
+    fn count_failures(&mut self, script: &Script, found: &Found) -> usize {
+        let end = found.at + Span::ms(100);
+        let mut count = 0;
+        for offset in 1..=SEEDS {
+            let script = Script { seed: script.seed.wrapping_add(offset), ..script.clone() };
+            let failure = match found.failure {
+                Failure::Broken(_) => self.fails_like(&script, &found.failure, end),
+                Failure::Stuck => self.gets_stuck(&script),
+            };
+            count += usize::from(failure.is_some());
+        }
+        count
     }
 }
 

@@ -66,16 +66,19 @@ impl LivenessWatch {
             matches!(record.act().map(ActKind::of), Some(ActKind::Client(sim::ClientAct::Put(..))));
         let is_refused =
             record.followed.settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
-        let idle =
-            leader(world).filter(|node| is_write && is_refused && has_committed(node, world));
+        let idle_leader = if is_write && is_refused {
+            leader(world).filter(|node| has_committed(node, world))
+        } else {
+            None
+        };
 
         Self {
-            calm_from: is_calm(script, world).then(|| calm_from(world)),
+            calm_from: if is_calm(script, world) { Some(calm_from(world)) } else { None },
             first_record: record.number,
             syncs: world.servers().iter().map(|server| server.disk().syncs()).collect(),
             stable: None,
             led_at: Time::ZERO,
-            dropped: idle.map(|node| (node.current_term(), node.log().last_index().next())),
+            dropped: idle_leader.map(|node| (node.current_term(), node.log().last_index().next())),
         }
     }
 

@@ -4,7 +4,7 @@ use crate::exhaustive::goal::{Goal, restores};
 use crate::exhaustive::model::replica::{Event, command};
 use crate::exhaustive::model::{Model, Step};
 use crate::exhaustive::start::Start;
-use crate::table::witness::{Driver, is_disk_blocked};
+use crate::table::witness::{Driver, Witness, is_disk_blocked};
 use alloc::vec::Vec;
 use raft::{Entry, Index, LogPosition, Message, NodeId, NodeSet, Term};
 use sim::internal::Monitor;
@@ -30,39 +30,25 @@ pub(super) fn replay(
     (model, goal): (&Model, Goal),
     path: &[Step],
 ) -> Option<Example> {
-    let play = |stalled: NodeSet, recovery: &[Act]| {
-        let mut driver = start.origin.clone().drive(stalled)?;
-        recovery.iter().try_for_each(|act| driver.step(act.clone()))?;
-        for step in path {
-            // Without a stall, a violation can come before the end of the path.
-            if wanted_violation(start, goal, &driver.world).is_none() {
-                perform_step(&mut driver, model, *step)?;
-            }
-        }
-
-        if let Goal::Loss(entry) = goal {
-            drop_copies(&mut driver, entry)?;
-        }
-        if is_reached(start, goal, &driver.world) { Some(driver.witness) } else { None }
-    };
-
+    let replay = Replay { start, model, goal, path };
     let mut stalled = start.stalled;
     let mut recovery = start.recovery.clone();
-    let mut witness = play(stalled, &recovery)?;
-    // Leave out each stall, and then each action of the recovery, if the goal is reached without it.
+    let mut witness = replay.play(stalled, &recovery)?;
+
+    // Each stall is left out, and then each action of the recovery, if the goal is reached without it.
     for id in start.stalled.iter() {
         let fewer = stalled.without([id].into_iter().collect());
-        if let Some(shorter) = play(fewer, &recovery) {
+        if let Some(shorter) = replay.play(fewer, &recovery) {
             stalled = fewer;
             witness = shorter;
         }
     }
 
-    for place in (0..recovery.len()).rev() {
-        let act = recovery.remove(place);
-        match play(stalled, &recovery) {
+    for position in (0..recovery.len()).rev() {
+        let act = recovery.remove(position);
+        match replay.play(stalled, &recovery) {
             Some(shorter) => witness = shorter,
-            None => recovery.insert(place, act),
+            None => recovery.insert(position, act),
         }
     }
 
@@ -76,6 +62,38 @@ pub(super) fn replay(
 
     let violation = wanted_violation(start, goal, run.world());
     Some(Example { violation, script: witness.script, end })
+}
+
+/// A path of the model, to be played in the simulator.
+struct Replay<'a> {
+    start: &'a Start,
+    model: &'a Model,
+    goal: Goal,
+    path: &'a [Step],
+}
+
+impl Replay<'_> {
+    /// Plays the path with these stalled disks, after these actions. Returns its run if that reaches the goal.
+    fn play(&self, stalled: NodeSet, recovery: &[Act]) -> Option<Witness> {
+        let Self { start, model, goal, path } = *self;
+        let mut driver = start.origin.clone().drive(stalled)?;
+        for act in recovery {
+            driver.step(act.clone())?;
+        }
+
+        for step in path {
+            // Without a stall, a violation can come before the end of the path.
+            if wanted_violation(start, goal, &driver.world).is_some() {
+                break;
+            }
+            perform_step(&mut driver, model, *step)?;
+        }
+
+        if let Goal::Loss(entry) = goal {
+            drop_copies(&mut driver, entry)?;
+        }
+        if is_reached(start, goal, &driver.world) { Some(driver.witness) } else { None }
+    }
 }
 
 /// Drops the messages in flight that would bring a lost entry back.
@@ -112,17 +130,21 @@ fn perform_step(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
     }
 }
 
-/// The name of a message in flight; that of its link if it is the oldest there.
+/// The id of a message in flight; that of its link if it is the oldest there.
 fn find(world: &World, message: &Message) -> Option<MessageId> {
-    let on_link = || {
-        world
-            .messages()
-            .filter(|flight| (flight.id.from, flight.id.to) == (message.from, message.to))
-    };
-    let age = |flight: &&InFlight| (flight.sent_at, flight.id.number);
-    let found = on_link().filter(|flight| flight.message == *message).min_by_key(age)?.id;
-    let is_oldest = on_link().min_by_key(age)?.id == found;
-    Some(if is_oldest { MessageId { number: 0, ..found } } else { found })
+    let mut on_link: Vec<&InFlight> = world.messages().collect();
+    on_link.retain(|flight| flight.id.from == message.from && flight.id.to == message.to);
+    let oldest_on_link = oldest(&on_link)?;
+
+    on_link.retain(|flight| flight.message == *message);
+    let id = oldest(&on_link)?;
+    Some(if id == oldest_on_link { MessageId { number: 0, ..id } } else { id })
+}
+
+/// The id of the message that was sent first.
+fn oldest(flights: &[&InFlight]) -> Option<MessageId> {
+    let first = flights.iter().min_by_key(|flight| (flight.sent_at, flight.id.number))?;
+    Some(first.id)
 }
 
 fn is_reached(start: &Start, goal: Goal, world: &World) -> bool {

@@ -166,11 +166,16 @@ pub(crate) fn meaningless_question(timeline: &Timeline, goal: Goal) -> Option<Ob
     }
 
     let Goal::Violation(wanted) = goal else { return None };
-    let impossible = impossible_start(settings);
+    if impossible_start(settings).is_some() {
+        return Some(Obstacle::ImpossibleStart);
+    }
+
     let mut violated = timeline.world().broken().iter().map(|(_, violation)| violation.property);
-    let counts =
-        |property: &Property| wanted.map_or(!property.is_of_time(), |wanted| wanted == *property);
-    impossible.map(|_| Obstacle::ImpossibleStart).or(violated.find(counts).map(Obstacle::Violated))
+    let property = violated.find(|property| match wanted {
+        Some(wanted) => *property == wanted,
+        None => !property.is_of_time(),
+    })?;
+    Some(Obstacle::Violated(property))
 }
 
 /// The first feature of the run that the search's model lacks.

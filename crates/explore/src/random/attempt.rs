@@ -102,8 +102,8 @@ impl Attempt {
         self.violation.is_some() || self.fault.is_some() || self.max_records <= self.records
     }
 
-    /// Plays one record, unless it is later than `until`. True if a rule that is off would have
-    /// decided in it; none if nothing happens until then.
+    /// Plays one record, unless it is later than `until`. True if a disabled rule would have
+    /// fired in it; none if nothing happens until then.
     pub(crate) fn step(&mut self, until: Time) -> Option<bool> {
         if self.is_over() {
             return None;
@@ -121,11 +121,12 @@ impl Attempt {
         if let Some(target) = &self.target {
             let world = self.run.world();
             self.violation = None;
-            self.fault = target.is_reached(world).then(|| world.now());
+            self.fault = if target.is_reached(world) { Some(world.now()) } else { None };
         }
 
-        let missed = missed(&self.run);
-        Some(core::mem::replace(&mut self.missed, missed) < missed)
+        let missed_before = self.missed;
+        self.missed = missed(&self.run);
+        Some(self.missed > missed_before)
     }
 
     /// Plays until this time.

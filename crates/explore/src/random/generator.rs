@@ -188,28 +188,36 @@ impl Generator {
         (Attempt::new(script, property), theme, awaits_agreement)
     }
 
-    /// Performs random actions of the theme, and keeps the moments at which a rule that is off would
-    /// have decided.
+    /// Performs random actions of the theme, and keeps the moments at which a disabled rule would
+    /// have fired.
     fn inject_faults(&mut self, attempt: &mut Attempt, theme: Theme) {
-        let max = self.rng.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
-        let gap = LENGTH.0 / (max as u64 + 1);
-        for count in 0..max {
+        let max_actions = self.rng.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
+        let mean_gap = LENGTH.0 / (max_actions as u64 + 1);
+
+        for count in 0..max_actions {
             let now = attempt.run.world().now();
-            let until = now + Span(self.rng.word() % (2 * gap));
+            let until = now + Span(self.rng.word() % (2 * mean_gap));
+            // Whole milliseconds keep the scenario readable.
             let until = Time(until.0 / 1_000 * 1_000).max(now);
-            if attempt.end <= until {
+            if until >= attempt.end {
                 return;
             }
 
-            while let Some(is_missed) = attempt.step(until) {
-                if is_missed {
+            while let Some(has_skipped_rule) = attempt.step(until) {
+                if has_skipped_rule {
                     self.keep(attempt, theme);
                 }
             }
 
             let act = self.act(attempt, theme, count);
-            if attempt.is_over() || act.is_some_and(|act| !attempt.perform(act)) {
+            if attempt.is_over() {
                 return;
+            }
+            if let Some(act) = act {
+                let is_performed = attempt.perform(act);
+                if !is_performed {
+                    return;
+                }
             }
         }
     }

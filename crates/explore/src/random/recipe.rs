@@ -122,11 +122,9 @@ impl Recipe<'_> {
         let (early, others) = self.leader_and_others()?;
         let late = self.rng.of(&others)?;
 
-        self.attempt.perform(LinkAct::Cut(LinkSelector {
-            from: Some(early),
-            to: None,
-            both: false,
-        }));
+        // The leader gets an entry that nobody else has, and restarts as a follower.
+        let outgoing = LinkSelector { from: Some(early), to: None, both: false };
+        self.attempt.perform(LinkAct::Cut(outgoing));
         self.write(Target::Leader);
         self.wait(60);
         self.attempt.perform(ServerAct::Crash(early));
@@ -134,16 +132,10 @@ impl Recipe<'_> {
         self.attempt.perform(ServerAct::Restart(early));
 
         // The candidate does not learn that the election is over.
-        self.attempt.perform(LinkAct::Cut(LinkSelector {
-            from: Some(early),
-            to: Some(late),
-            both: false,
-        }));
+        let to_candidate = LinkSelector { from: Some(early), to: Some(late), both: false };
+        self.attempt.perform(LinkAct::Cut(to_candidate));
         self.attempt.perform(ServerAct::ElectionTimeout(late));
-        let is_candidate = |world: &World| {
-            world.server(late).is_some_and(|server| server.standing() == RoleKind::Candidate)
-        };
-        self.until(Span::ms(5), is_candidate);
+        self.until(Span::ms(5), |world| has_role(world, late, RoleKind::Candidate));
 
         let requests = self.attempt.run.world().messages();
         let requests = requests.filter(|flight| flight.id.from == late);
@@ -152,16 +144,16 @@ impl Recipe<'_> {
             self.attempt.perform(MessageAct::Delay(*request, Span::ms(1_000)));
         }
 
+        // The former leader wins that term, and its voters become followers before the requests arrive.
         self.attempt.perform(ServerAct::ElectionTimeout(early));
         self.until(Span::ms(5), |world| world.leader() == Some(early));
         let voters: Vec<NodeId> = others.into_iter().filter(|id| *id != late).collect();
         for voter in &voters {
             self.attempt.perform(ServerAct::ElectionTimeout(*voter));
         }
-        let follows = |world: &World, id: &NodeId| {
-            world.server(*id).is_some_and(|server| server.standing() == RoleKind::Follower)
-        };
-        self.until(Span::ms(1), |world| voters.iter().all(|voter| follows(world, voter)));
+        self.until(Span::ms(1), |world| {
+            voters.iter().all(|voter| has_role(world, *voter, RoleKind::Follower))
+        });
 
         for request in requests {
             self.attempt.perform(MessageAct::Deliver(request));
@@ -178,8 +170,10 @@ impl Recipe<'_> {
 
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
-        let is_up = |id: &NodeId| !stay_down(self.attempt.run.world()).contains(*id);
-        let fast = self.rng.of(&others).filter(is_up)?;
+        let fast = self.rng.of(&others)?;
+        if stay_down(self.attempt.run.world()).contains(fast) {
+            return None;
+        }
 
         self.attempt.perform(ServerAct::Crash(fast));
         self.write(Target::Leader);
@@ -217,4 +211,8 @@ impl Recipe<'_> {
             self.attempt.play(now + step);
         }
     }
+}
+
+fn has_role(world: &World, id: NodeId, role: RoleKind) -> bool {
+    world.server(id).is_some_and(|server| server.standing() == role)
 }

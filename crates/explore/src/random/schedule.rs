@@ -8,7 +8,7 @@ use crate::random::attempt::Attempt;
 use crate::random::rng::Rng;
 use alloc::string::ToString;
 use alloc::vec::Vec;
-use raft::NodeId;
+use raft::{Index, NodeId, Term};
 use sim::internal::broadcast_time;
 use sim::{
     ClientAct, LinkAct, LinkSelector, MessageAct, MessageId, MessageKind, RoleKind, Server,
@@ -94,17 +94,14 @@ impl<'a> Schedule<'a> {
     /// The next candidate: mostly one that can win, and often a former leader.
     fn candidate(&mut self) -> Option<NodeId> {
         let world = self.attempt.run.world();
-        let end = |server: &Server| {
-            let last = server.node().log().last_position();
-            (last.term, last.index)
-        };
-        let can_win = |one: &&Server| {
-            let voters = world.servers().iter().filter(|other| end(other) <= end(one));
-            world.all().majority() <= voters.count() && world.leader() != Some(one.node().id())
-        };
+        let mut electable = Vec::new();
+        for server in world.servers() {
+            let id = server.node().id();
+            if can_win(server, world) && world.leader() != Some(id) {
+                electable.push(id);
+            }
+        }
 
-        let mut electable: Vec<NodeId> =
-            world.servers().iter().filter(can_win).map(|server| server.node().id()).collect();
         if electable.iter().any(|id| self.leaders.contains(id)) && !self.rng.once_in(4) {
             electable.retain(|id| self.leaders.contains(id));
         }
@@ -252,4 +249,15 @@ fn arriving(world: &World, kind: MessageKind, since: Time) -> impl Iterator<Item
         })
         .map(|flight| flight.id)
         .filter(|id| world.connects(id.from, id.to))
+}
+
+/// True if a server's log is at least as up to date as those of a majority (§5.4.1).
+fn can_win(candidate: &Server, world: &World) -> bool {
+    let voters = world.servers().iter().filter(|voter| log_end(voter) <= log_end(candidate));
+    voters.count() >= world.all().majority()
+}
+
+fn log_end(server: &Server) -> (Term, Index) {
+    let last = server.node().log().last_position();
+    (last.term, last.index)
 }

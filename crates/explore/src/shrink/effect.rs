@@ -107,11 +107,10 @@ impl Decision {
     /// Returns `None` for a decision that only repeats an action: one in the action's own record, or a
     /// candidate's vote for itself.
     fn of(record: &Record, server: Option<NodeId>, fired: Option<Fired>) -> Option<Self> {
-        let says_more = |(_, fired): &(NodeId, Fired)| {
-            record.act().is_none() && !matches!(fired, Fired::VotesForItself { .. })
-        };
-        let (server, fired) = server.zip(fired).filter(says_more)?;
-        Some(Self { record: record.number, at: record.time, server, fired })
+        if record.act().is_some() || matches!(fired, Some(Fired::VotesForItself { .. })) {
+            return None;
+        }
+        Some(Self { record: record.number, at: record.time, server: server?, fired: fired? })
     }
 }
 
@@ -163,11 +162,15 @@ impl Played {
         other: &Self,
         follows: impl Fn(&&Decision) -> bool,
     ) -> Option<&Decision> {
-        let parts = NodeSet::first(NodeId::MAX).iter().filter_map(|server| {
-            let is_of_server = |decision: &&Decision| decision.server == server;
-            let mut there = other.made.iter().filter(is_of_server).map(|decision| decision.fired);
-            self.made.iter().filter(is_of_server).find(|here| there.next() != Some(here.fired))
-        });
-        parts.filter(follows).min_by_key(|decision| decision.at)
+        let servers = NodeSet::first(NodeId::MAX).iter();
+        let departures = servers.filter_map(|server| self.first_departure(other, server));
+        departures.filter(follows).min_by_key(|decision| decision.at)
+    }
+
+    /// The first decision of a server that differs from its corresponding one in the other run.
+    fn first_departure(&self, other: &Self, server: NodeId) -> Option<&Decision> {
+        let mut ours = self.made.iter().filter(|decision| decision.server == server);
+        let mut theirs = other.made.iter().filter(|decision| decision.server == server);
+        ours.find(|decision| theirs.next().is_none_or(|other| other.fired != decision.fired))
     }
 }

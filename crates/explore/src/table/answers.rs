@@ -275,8 +275,32 @@ impl<'a> Question<'a> {
     /// guarantees do not hold. An unknown log may be the most up to date, so then only committed entries count.
     #[must_use]
     pub fn safe_lengths(&self) -> Option<Vec<usize>> {
-        let world = self.timeline.world();
-        let kept: Vec<&[u64]> = match (self.is_at_rest(), self.has_quorum()) {
+        if self.doubt().is_some() {
+            return None;
+        }
+        let knows_all_copies = self.is_at_rest() && self.unknown().and(self.up).is_empty();
+        let lasting_prefixes = self.lasting_prefixes();
+
+        let mut lengths = Vec::new();
+        for log in &self.logs.0 {
+            let mut length = committed(self.timeline.world(), log);
+            if knows_all_copies {
+                // A committed entry is gone if all servers that have it stay down.
+                let copies = self.up.iter().map(|id| common(log, self.logs.of(id)));
+                length = length.min(copies.max().unwrap_or(0));
+            }
+
+            for prefix in &lasting_prefixes {
+                length = length.max(common(log, prefix));
+            }
+            lengths.push(length);
+        }
+        Some(lengths)
+    }
+
+    /// The prefixes of logs that no future leader can overwrite, whether they are committed or not.
+    fn lasting_prefixes(&self) -> Vec<&[u64]> {
+        match (self.is_at_rest(), self.has_quorum()) {
             (true, false) => self.up.iter().map(|id| self.logs.of(id)).collect(),
             (true, true) if self.unknown().and(self.up).is_empty() => {
                 [self.logs.safe_prefix(self.up)].into()
@@ -286,20 +310,7 @@ impl<'a> Question<'a> {
                 [self.logs.prefix_from(Default::default(), self.up)].into()
             }
             (true | false, _) => Vec::new(),
-        };
-
-        let knows_all_copies = self.is_at_rest() && self.unknown().and(self.up).is_empty();
-        let safe = |log: &Vec<u64>| {
-            let mut committed = committed(world, log);
-            if knows_all_copies {
-                // A committed entry is gone if all servers that have it stay down.
-                let copies = self.up.iter().map(|id| common(log, self.logs.of(id)));
-                committed = committed.min(copies.max().unwrap_or(0));
-            }
-            kept.iter().map(|prefix| common(log, prefix)).fold(committed, usize::max)
-        };
-
-        self.doubt().is_none().then(|| self.logs.0.iter().map(safe).collect())
+        }
     }
 
     fn driver(&self) -> Option<Driver> {
@@ -441,7 +452,7 @@ fn replay(table: &Table, History { leaderships, logs }: History) -> Option<Witne
     });
 
     let fits = terms_fit && commits_fit && leader_fits && logs_of(world) == logs;
-    (fits && world.broken().is_empty()).then_some(driver.witness)
+    if fits && world.broken().is_empty() { Some(driver.witness) } else { None }
 }
 
 /// The number of committed entries in a log.

@@ -168,13 +168,17 @@ impl Model {
             return 0;
         }
 
-        let is_twin = |server: &usize| {
-            let info = self.info(head, *server);
-            info.term.0 < head.phase.into()
-                && (0..*server)
-                    .any(|lower| self.info(head, lower).symmetry_key == info.symmetry_key)
-        };
-        (1..self.size).filter(is_twin).fold(0, |bits, server| bits | 1 << server)
+        let mut twins = 0;
+        for server in 1..self.size {
+            let info = self.info(head, server);
+            let is_dormant = info.term.0 < head.phase.into();
+            if is_dormant
+                && (0..server).any(|lower| self.info(head, lower).symmetry_key == info.symmetry_key)
+            {
+                twins |= 1 << server;
+            }
+        }
+        twins
     }
 
     /// The first state of a new term without the servers' names; none for any other state.
@@ -261,13 +265,22 @@ impl Model {
     #[inline]
     fn is_dead(&self, head: &Head, message: u32) -> bool {
         let info = &self.tables.message_info[message as usize];
+        if self.down >> info.to & 1 == 1 {
+            return true;
+        }
+        if !self.reductions.prunes || info.outlives_term {
+            return false;
+        }
+
         let receiver = self.info(head, info.to);
-        let term = receiver.durable_term;
-        let is_late = |is_granted| info.term == term && !(is_granted && receiver.is_candidate);
-        self.down >> info.to & 1 == 1
-            || self.reductions.prunes
-                && !info.outlives_term
-                && (info.term.0 < term.0.max(head.phase.into()) || info.vote.is_some_and(is_late))
+        if info.term.0 < receiver.durable_term.0.max(head.phase.into()) {
+            return true;
+        }
+
+        // Of the answers to a RequestVote in this term, only a vote for a candidate matters.
+        let Some(is_granted) = info.vote else { return false };
+        let is_counted = is_granted && receiver.is_candidate;
+        info.term == receiver.durable_term && !is_counted
     }
 
     /// Makes the servers of earlier terms dormant, and forgets the history that only they could contradict.
@@ -292,6 +305,7 @@ impl Model {
         }
     }
 
+    /// True if a step reaches the goal. `from` is the number of its server's state before the step.
     fn reaches_goal(
         &mut self,
         head: &mut Head,
@@ -301,9 +315,12 @@ impl Model {
         let replicas = &self.tables.replicas;
         match self.goal {
             Goal::Violation(property) => {
-                (outcome.is_checked || outcome.writes)
-                    && self.check_step(head, (from, step.event), outcome) & property.map_or(!0, bit)
-                        != 0
+                if !outcome.is_checked && !outcome.writes {
+                    return false;
+                }
+                let violated = self.check_step(head, (from, step.event), outcome);
+                let wanted = property.map_or(!0, bit);
+                violated & wanted != 0
             }
             Goal::Loss(LogPosition { index, term }) => {
                 let has = |log: &Log| log.holds(index, term);

@@ -67,7 +67,7 @@ impl Replica {
         let disk = server.disk().durable();
 
         Self {
-            disk: (disk != persistent(&node)).then(|| disk.clone()),
+            disk: if disk == persistent(&node) { None } else { Some(disk.clone()) },
             writes: pending_writes(server).cloned().collect(),
             is_stalled: server.disk().state() == DiskState::Stalled,
             has_free_crash: false,
@@ -154,7 +154,7 @@ impl Replica {
         new.has_election_timer |= is_follower && self.node.current_term() < new.node.current_term();
         new.has_free_crash &= !new.writes.is_empty();
         new.writes.shrink_to_fit();
-        new.disk = (disk != *persistent(&new.node)).then_some(disk);
+        new.disk = if disk == *persistent(&new.node) { None } else { Some(disk) };
         new
     }
 

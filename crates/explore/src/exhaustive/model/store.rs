@@ -193,9 +193,14 @@ impl Store {
 
     /// The positions from the first state to this one.
     pub(crate) fn path(&self, at: usize) -> Vec<usize> {
-        let parent =
-            |at: &usize| (*at > 0).then(|| u32::from_le_bytes(field(&self.bytes, *at)) as usize);
-        let mut positions: Vec<usize> = core::iter::successors(Some(at), parent).collect();
+        let mut positions = Vec::from([at]);
+        let mut state = at;
+        while state > 0 {
+            // A stored state begins with the position of its parent.
+            state = u32::from_le_bytes(field(&self.bytes, state)) as usize;
+            positions.push(state);
+        }
+
         positions.reverse();
         positions
     }
