@@ -6,7 +6,7 @@ use crate::parts::{Pace, Shown};
 use crate::shape::svg;
 use crate::stage::Look;
 use raft::{NodeId, Timer};
-use sim::{Fate, MessageId, MessageKind, RoleKind, Span, Time, World};
+use sim::{Fate, MessageId, MessageKind, RoleKind, Server, Span, Time, World};
 use view::geometry::{Point, Round, along, path, translate};
 use view::internal::drawing::{CROSSED_FROM, icons};
 
@@ -56,6 +56,16 @@ pub(crate) struct TimerRing {
     pub(crate) radius: f64,
 }
 
+/// The times at which a server's election timeout starts and expires, if it can start an election.
+fn election_timer(server: &Server) -> Option<(Time, Time)> {
+    let awaits_leader = matches!(
+        server.standing(),
+        RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate
+    );
+    let running = server.running()?;
+    if awaits_leader && running.frozen().is_none() { running.runs(Timer::Election) } else { None }
+}
+
 /// Extends the tracks of the items that are still present, ends the others, and starts one for each new item.
 fn update_tracks<T: PartialEq>(
     tracks: &mut Vec<Track<T>>,
@@ -84,49 +94,44 @@ impl Flights {
     }
 
     /// Records the world at this moment. `staged` has the appearance of the messages on a stage.
-    pub(crate) fn see(
+    pub(crate) fn record(
         &mut self,
         world: &World,
         ring: &dyn Fn(NodeId) -> Option<TimerRing>,
         staged: &[(MessageId, Look)],
         now: Time,
     ) {
-        let palette = self.palette;
-        let in_flight = world.messages().filter(|flight| flight.fate != Fate::Waits);
-        let in_flight = in_flight.filter_map(|flight| {
-            let staged = staged.iter().find(|(id, _)| *id == flight.id);
-            let plain = || Look {
-                colour: palette.term(flight.message.term).line,
-                is_lost: flight.fate == Fate::LostHalfway,
-                label: String::new(),
-                way: String::new(),
+        let mut flights = Vec::new();
+        for flight in world.messages().filter(|flight| flight.fate != Fate::Waits) {
+            let (Some(from), Some(to)) = (ring(flight.id.from), ring(flight.id.to)) else {
+                continue;
             };
-            Some(Flight {
+            let look = match staged.iter().find(|(id, _)| *id == flight.id) {
+                Some((_, look)) => look.clone(),
+                None => Look {
+                    colour: self.palette.term(flight.message.term).line,
+                    is_lost: flight.fate == Fate::LostHalfway,
+                    label: String::new(),
+                    way: String::new(),
+                },
+            };
+            flights.push(Flight {
                 id: flight.id,
                 kind: MessageKind::from(&flight.message.body),
-                look: staged.map_or_else(plain, |(_, look)| look.clone()),
-                ends: (ring(flight.id.from)?.centre, ring(flight.id.to)?.centre),
+                look,
+                ends: (from.centre, to.centre),
                 sent: (flight.sent_at, flight.arrives_at),
-            })
-        });
-        update_tracks(&mut self.messages, now, in_flight);
+            });
+        }
+        update_tracks(&mut self.messages, now, flights.into_iter());
 
-        let running = world.servers().iter().filter_map(|server| {
-            let waits = matches!(
-                server.standing(),
-                RoleKind::Follower | RoleKind::PreCandidate | RoleKind::Candidate
-            );
-            let running = server.running().filter(|running| waits && running.frozen().is_none())?;
-            let term = server.node().current_term();
-            let server = server.node().id();
-            Some(Timeout {
-                server,
-                ring: ring(server)?,
-                colour: palette.term(term).line,
-                runs: running.runs(Timer::Election)?,
-            })
+        let timeouts = world.servers().iter().filter_map(|server| {
+            let node = server.node();
+            let runs = election_timer(server)?;
+            let colour = self.palette.term(node.current_term()).line;
+            Some(Timeout { server: node.id(), ring: ring(node.id())?, colour, runs })
         });
-        update_tracks(&mut self.timeouts, now, running);
+        update_tracks(&mut self.timeouts, now, timeouts);
     }
 
     /// The messages with their animations. Those in flight at the end stay visible.

@@ -244,7 +244,7 @@ impl Scenes {
                 }
             }
         }
-        self.flights.see(self.store.timeline().world(), &dial, &looks, now);
+        self.flights.record(self.store.timeline().world(), &dial, &looks, now);
     }
 
     /// Draws every record up to the end. If captions are needed, `story_rows` is the number of rows in each.

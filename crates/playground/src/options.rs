@@ -93,14 +93,20 @@ impl Options {
 
     /// A fresh cluster.
     fn fresh(&self) -> Result<InitialRun, String> {
-        let of = |name: &str, value: Option<String>| value.map(|value| (name.to_owned(), value));
         let servers = self.servers.as_ref().map(ToString::to_string);
         let seed = self.seed.as_ref().map(ToString::to_string);
-        let own = [of("servers", servers), of("seed", seed), of("profile", self.profile.clone())];
-        let mut pairs: Vec<(String, String)> = own.into_iter().flatten().collect();
-        pairs.extend(
-            self.settings.iter().flatten().map(|(name, value)| (name.clone(), value.clone())),
-        );
+
+        let mut pairs: Vec<(String, String)> = Vec::new();
+        for (name, value) in
+            [("servers", servers), ("seed", seed), ("profile", self.profile.clone())]
+        {
+            if let Some(value) = value {
+                pairs.push((name.to_owned(), value));
+            }
+        }
+        for (name, value) in self.settings.iter().flatten() {
+            pairs.push((name.clone(), value.clone()));
+        }
 
         let fresh = scenario::fresh(&pairs).map_err(|error| error.say(Language::ENGLISH))?;
         let scenario = Scenario { script: fresh.script, ..Scenario::default() };

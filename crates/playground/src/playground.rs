@@ -260,15 +260,19 @@ impl Playground {
     #[must_use]
     pub fn branches(&self) -> Vec<BranchInfo> {
         let number = |id: BranchId| u32::try_from(id.0).unwrap_or(u32::MAX);
-        let all = self.timeline.branches().iter().enumerate();
-        all.map(|(position, branch)| BranchInfo {
-            id: number(BranchId(position)),
-            parent: branch.parent().map(|(id, ..)| number(id)),
-            left: branch.parent().map(|(_, at, _)| ms(at)),
-            end: ms(branch.end()),
-            current: BranchId(position) == self.timeline.current(),
-        })
-        .collect()
+
+        let mut branches = Vec::new();
+        for (position, branch) in self.timeline.branches().iter().enumerate() {
+            let id = BranchId(position);
+            branches.push(BranchInfo {
+                id: number(id),
+                parent: branch.parent().map(|(parent, ..)| number(parent)),
+                left: branch.parent().map(|(_, at, _)| ms(at)),
+                end: ms(branch.end()),
+                current: id == self.timeline.current(),
+            });
+        }
+        branches
     }
 
     /// Plays another branch, from the same moment.

@@ -9,6 +9,7 @@ use playback::internal::search::grouped;
 use raft::Rule;
 use scenario::{Language, Line, fill, key, say};
 use sim::Property;
+use std::cmp::Ordering;
 
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
@@ -125,17 +126,14 @@ fn outcome_template(
         }
         _ => false,
     };
+    let is_first_run = replay.is_some_and(|replay| replay.is_first);
 
     let say = |line| language.say(line).to_owned();
     match &report.outcome {
-        Outcome::Passed
-            if workshop.exercise.name == "1"
-                && replay.is_some_and(|replay| replay.is_first)
-                && has_elected_first =>
-        {
+        Outcome::Passed if workshop.exercise.name == "1" && is_first_run && has_elected_first => {
             say(key!("exercise.chose"))
         }
-        Outcome::Passed if leader.is_some() && replay.is_some_and(|replay| replay.is_first) => {
+        Outcome::Passed if leader.is_some() && is_first_run => {
             row(language, &format!("works-{}", workshop.exercise.name))
         }
         Outcome::Passed => say(key!("exercise.works")),
@@ -159,14 +157,12 @@ fn outcome_template(
 /// The key of the text for a closing bracket that is missing or surplus, and that bracket.
 fn unmatched_bracket(code: &str) -> Option<(Line, &'static str)> {
     let count = |sign: &str| own::tokens::tokens(code).filter(|(_, token)| *token == sign).count();
-    let mut pairs = [["(", ")"], ["{", "}"], ["[", "]"]].into_iter();
-    let [opens, closes] = pairs.find(|[opens, closes]| count(opens) != count(closes))?;
-    Some((
-        if count(closes) < count(opens) {
-            key!("exercise.bracket")
-        } else {
-            key!("exercise.surplus-bracket")
-        },
-        closes,
-    ))
+    for (opening, closing) in [("(", ")"), ("{", "}"), ("[", "]")] {
+        match count(closing).cmp(&count(opening)) {
+            Ordering::Less => return Some((key!("exercise.bracket"), closing)),
+            Ordering::Greater => return Some((key!("exercise.surplus-bracket"), closing)),
+            Ordering::Equal => {}
+        }
+    }
+    None
 }

@@ -11,14 +11,18 @@ pub(crate) fn diff(template: &str, code: &str) -> String {
     let mut parts = Vec::new();
 
     while let Some(line) = rest.first() {
-        let common =
-            |from: usize| given[from..].iter().zip(rest).take_while(|(a, b)| a == b).count();
-        let (count, from) =
-            (0..given.len()).map(|from| (common(from), from)).max().unwrap_or_default();
+        let matches = (0..given.len()).map(|from| (common_length(&given[from..], rest), from));
+        let (count, from) = matches.max().unwrap_or_default();
+
         parts.push(if count == 0 { format!("+{line}") } else { format!("{from} {count}") });
         rest = &rest[count.max(1)..];
     }
     parts.join("\n")
+}
+
+/// The number of lines with which both lists start.
+fn common_length(one: &[&str], other: &[&str]) -> usize {
+    one.iter().zip(other).take_while(|(left, right)| left == right).count()
 }
 
 /// The code that these changes give; none if they do not fit the template, or if it is too long.

@@ -3,7 +3,7 @@
 use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::editing::archive;
-use crate::exercise::{ALL, Exercise};
+use crate::exercise::{ALL, Exercise, Step};
 use crate::job::{Job, News, Work};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
@@ -210,18 +210,23 @@ impl Workshop {
 
         // A failure from a link or the lab is tried again until it is fixed.
         let first = self.exercise.runs().next();
-        let is_other = self.replay.as_ref().is_some_and(|replay| !replay.is_first);
-        // The lab can play the first run past its end. So does the progress check, which repeats anyway.
-        let is_later = |report: &Report| {
-            let is_past = first.as_ref().is_some_and(|first| first.end < Time(report.stop.0));
-            is_past && !matches!(report.outcome, Outcome::Stuck(_))
+        let run = match self.failure() {
+            Some(report) if self.needs_own_run(report, first.as_ref().map(|first| first.end)) => {
+                Some(report.run.clone())
+            }
+            Some(_) | None => first.map(|first| printed(first.script, first.end)),
         };
-        let failed = self
-            .failure()
-            .filter(|report| !report.run.is_empty() && (is_other || is_later(report)));
-        let run = failed.map(|report| report.run.clone());
-        let run = run.or_else(|| first.map(|run| printed(run.script, run.end)));
         self.start(Phase::Running, run.map(Work::Play), out);
+    }
+
+    /// True if the exercise's first run, which has this end, would not repeat a failure.
+    fn needs_own_run(&self, failure: &Report, first_end: Option<Time>) -> bool {
+        let is_other_run = self.replay.as_ref().is_some_and(|replay| !replay.is_first);
+
+        // The lab can play the first run past its end. So does the progress check, which repeats anyway.
+        let is_past_end = first_end.is_some_and(|end| Time(failure.stop.0) > end);
+        let is_stall = matches!(failure.outcome, Outcome::Stuck(_));
+        !failure.run.is_empty() && (is_other_run || is_past_end && !is_stall)
     }
 
     fn search(&mut self, out: &mut Vec<Request>) {
@@ -342,30 +347,34 @@ impl Workshop {
         Some(replay)
     }
 
-    /// Finds the step that helps: the one of a wrong choice, else that of the mistake, else the one
-    /// that is being worked on, else the first whose lines the code lacks.
+    /// Offers the step that helps with this report. Its hints start afresh if it is another one than before.
     fn choose_step(&mut self, report: &Report) {
         if report.outcome == Outcome::Passed {
             self.help = Help::default();
             return;
         }
 
-        let steps = || self.exercise.steps();
-        let chosen =
-            steps().find(|step| (1..step.choices.len()).any(|wrong| step.with(wrong) == self.code));
-        let step = chosen
-            .or_else(|| steps().find(|step| step.key == report.blame.key))
-            .or_else(|| self.help.step.clone().filter(|step| step.with(0) != self.code))
-            .or_else(|| {
-                steps().find(|step| !step.added(0).lines().all(|line| self.code.contains(line)))
-            })
-            .or_else(|| steps().last());
-
         let has_error = matches!(report.outcome, Outcome::Error(..));
-        let step = if has_error { None } else { step };
+        let step = if has_error { None } else { self.helpful_step(report) };
         if step.as_ref().map(|step| step.key) != self.help.step.as_ref().map(|step| step.key) {
             self.help = Help { step, ..Help::default() };
         }
+    }
+
+    /// The step of a wrong choice, else that of the mistake, else the one that is being worked on, else the first
+    /// whose lines the code lacks. The right choice of a step is number 0.
+    fn helpful_step(&self, report: &Report) -> Option<Step> {
+        let steps: Vec<Step> = self.exercise.steps().collect();
+
+        let of_wrong_choice = steps
+            .iter()
+            .find(|step| (1..step.choices.len()).any(|wrong| step.with(wrong) == self.code));
+        let of_mistake = steps.iter().find(|step| step.key == report.blame.key);
+        let in_progress = self.help.step.as_ref().filter(|step| step.with(0) != self.code);
+        let first_missing =
+            steps.iter().find(|step| !step.added(0).lines().all(|line| self.code.contains(line)));
+
+        of_wrong_choice.or(of_mistake).or(in_progress).or(first_missing).or(steps.last()).cloned()
     }
 
     /// Goes to the moment of a link, once its run has been played.

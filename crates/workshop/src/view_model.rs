@@ -85,7 +85,7 @@ impl<'a> ViewModel<'a> {
                 None
             },
             is_of_search: workshop.search.has_begun,
-            dots: has_dots.then_some(&workshop.search.dots),
+            dots: if has_dots { Some(&workshop.search.dots) } else { None },
             cells: cells(workshop, language),
             marks: marks(workshop, language),
             proof: failure.map(|report| Proof::of(workshop, report, language)),
@@ -250,15 +250,17 @@ fn place_to_fix(workshop: &Workshop, blame: &Blame) -> Msg {
     };
 
     let lines: Vec<&str> = workshop.code.lines().map(str::trim).collect();
-    let place = lines.iter().position(|line| line.starts_with(step.old.trim()));
-    let line = place.map_or(blame.line.max(1), |place| place as u32 + 1);
+    let index = lines.iter().position(|line| line.starts_with(step.old.trim()));
+    let line = index.map_or(blame.line.max(1), |index| index as u32 + 1);
 
     let adds_lines = step.choices.first().is_some_and(|right| right.ends_with(step.old));
-    match line.checked_sub(2).and_then(|before| lines.get(before as usize)) {
-        _ if !adds_lines => Msg::Edit(line),
-        Some(&"") => Msg::Edit(line - 1),
-        Some(_) | None => Msg::Insert(line),
+    if !adds_lines {
+        return Msg::Edit(line);
     }
+
+    // New lines go before that one, into an empty line if there is one.
+    let follows_empty_line = line >= 2 && lines.get(line as usize - 2) == Some(&"");
+    if follows_empty_line { Msg::Edit(line - 1) } else { Msg::Insert(line) }
 }
 
 fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {
