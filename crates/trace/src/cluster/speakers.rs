@@ -9,10 +9,11 @@ use crate::cluster::event::Event;
 use crate::file::Limit;
 use crate::format::symptom::Symptom;
 use crate::line::Reader;
+use crate::line::likeness::{NameKind, are_alike, is_same};
 use crate::line::message::Message;
-use crate::line::names::{Names, Roster, Slot, are_alike, numbered};
+use crate::line::names::{Names, Roster, Slot};
 use crate::line::report::{Basis, Number, Origin, Report};
-use crate::text::words::{has_digit, is_number, is_one_of};
+use crate::text::words::has_digit;
 use alloc::vec::Vec;
 use sim::{RoleKind, Sorted};
 
@@ -119,7 +120,7 @@ impl Subjects {
     fn are_names_of_one_server(&self, names: &Names) -> bool {
         let mut kinds = Vec::new();
         for server in &self.acting {
-            let kind = Kind::of(names.get(*server));
+            let kind = NameKind::of(names.get(*server));
             if kinds.contains(&kind) {
                 return false;
             }
@@ -419,27 +420,6 @@ fn resembles_any(server: Slot, is_file: bool, others: &[Slot], reader: &Reader) 
     })
 }
 
-/// The kind of a server's name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
-    Address,
-    Number,
-    Name,
-}
-
-impl Kind {
-    fn of(name: &str) -> Self {
-        let is_address = name.split_once(':').is_some_and(|(_, port)| {
-            port.starts_with(|character: char| character.is_ascii_digit())
-        });
-        match name {
-            _ if is_address => Self::Address,
-            _ if is_number(name) => Self::Number,
-            _ => Self::Name,
-        }
-    }
-}
-
 /// Chooses the server that a writer is. `is_alone` is true if the cluster has no other writer.
 fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) -> Writer {
     let compare = |server: Slot| {
@@ -467,36 +447,6 @@ fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) ->
         Some(namesake) if !is_alone => Writer::Is(*namesake),
         Some(_) | None => Writer::HasMany,
     }
-}
-
-/// True if both names are of one server, as `node1` and `1`; false if they have different numbers, as
-/// `node1` and `node3`. None if that cannot be said, as of a machine and an address.
-fn is_same(one: &str, other: &str) -> Option<bool> {
-    const NOUNS: [&str; 11] =
-        ["s", "n", "node", "server", "peer", "replica", "raft", "member", "broker", "id", "voter"];
-    const MIN_PORT: u64 = 1_000;
-
-    let (word, number) = word_and_number(one)?;
-    let (other_word, other_number) = word_and_number(other)?;
-
-    // A port says nothing about the number in a file's name.
-    if (number >= MIN_PORT) != (other_number >= MIN_PORT) {
-        return None;
-    }
-
-    let has_bare_number = word.is_empty() || other_word.is_empty();
-    let are_synonyms = is_one_of(word, &NOUNS) && is_one_of(other_word, &NOUNS);
-    let are_comparable = word.eq_ignore_ascii_case(other_word) || has_bare_number || are_synonyms;
-    if are_comparable { Some(number == other_number) } else { None }
-}
-
-/// Splits `node-1` into `node` and 1; none unless the name's only digits are at its end.
-fn word_and_number(name: &str) -> Option<(&str, u64)> {
-    let (prefix, number) = numbered(name);
-    if has_digit(prefix) {
-        return None;
-    }
-    Some((prefix.trim_end_matches(['-', '_', ' ', '#']), number?))
 }
 
 #[cfg(test)]

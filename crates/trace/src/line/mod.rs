@@ -6,6 +6,7 @@
 mod assemble;
 pub(crate) mod context;
 mod cut;
+pub(crate) mod likeness;
 mod merge;
 pub(crate) mod message;
 pub(crate) mod names;

@@ -84,37 +84,6 @@ pub(crate) fn numbered(name: &str) -> (&str, Option<u64>) {
     (before, number.parse().ok())
 }
 
-/// True if both names have the same form, such as two numbers, two addresses or `node-1` and `node-2`.
-pub(crate) fn are_alike(one: &str, other: &str) -> bool {
-    let are_words = !has_digit(one) && !has_digit(other);
-    are_words || Form::of(one) == Form::of(other)
-}
-
-/// The properties that the names of one cluster's servers share.
-#[derive(PartialEq)]
-struct Form {
-    is_address: bool,
-    /// The length of a hash; 0 for any other name.
-    hash_length: usize,
-    /// The word before the number, in lower case.
-    prefix: String,
-}
-
-impl Form {
-    fn of(name: &str) -> Self {
-        let (prefix, number) = numbered(name);
-        let is_numeric =
-            name.contains(':') || name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-        let is_hash = !is_numeric && (has_digit(prefix) || has_digit(name) && number.is_none());
-
-        Self {
-            is_address: is_numeric && number != name.parse().ok(),
-            hash_length: if is_hash { name.len() } else { 0 },
-            prefix: if is_numeric || is_hash { String::new() } else { prefix.to_ascii_lowercase() },
-        }
-    }
-}
-
 /// The servers of a cluster.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Roster {
