@@ -57,11 +57,16 @@ pub(crate) fn may_have_event(line: &str) -> bool {
     })
 }
 
-/// True if a word may start at this byte. That includes the second word of `StateLeader`.
+/// True if a stem may start at this byte. That includes the second word of `StateLeader`.
 fn is_word_start(bytes: &[u8], at: usize) -> bool {
+    // Every stem starts with a letter or a bracket, so the digits of timestamps and ids are skipped.
+    let first = bytes[at];
+    if !first.is_ascii_alphabetic() && first != b'[' {
+        return false;
+    }
+
     let previous = if at == 0 { b' ' } else { bytes[at - 1] };
-    !previous.is_ascii_alphabetic()
-        || previous.is_ascii_lowercase() && bytes[at].is_ascii_uppercase()
+    !previous.is_ascii_alphabetic() || previous.is_ascii_lowercase() && first.is_ascii_uppercase()
 }
 
 /// True if a text, which is not empty, starts with one of these stems in any case.
@@ -249,5 +254,19 @@ impl<'a> Sentence<'a> {
         let is_purpose = (start.max(1)..=index)
             .any(|verb| self.is(verb - 1, "to") && self.is(verb, "become win be get"));
         is_purpose || self.has(start..index, NOT) || self.has(start..index, REFUSES)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_fast_test_finds_every_stem() {
+        for stem in [&KEYWORDS[..], &LIFECYCLE, &FAILURES].concat() {
+            let stem = core::str::from_utf8(stem).expect("text");
+            assert!(may_have_event(&alloc::format!("12:00:01 {stem}")), "{stem}");
+        }
+        assert!(!may_have_event("12:00:01 cheerleader 7"));
     }
 }
