@@ -128,13 +128,8 @@ impl Attempt {
         if acts.iter().any(|act| self.world().allows(act).is_ok()) {
             return None;
         }
-        self.obstacle_to_first_action(position)
-    }
 
-    /// The reason why a click on the button at this position would skip its first action.
-    #[must_use]
-    pub fn obstacle_to_first_action(&self, position: usize) -> Option<Obstacle> {
-        let first = self.buttons.get(position)?.acts.first()?;
+        let first = acts.first()?;
         Some(Obstacle::Refused(first.clone(), self.world().allows(first).err()?))
     }
 

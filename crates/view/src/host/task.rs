@@ -4,7 +4,7 @@ use crate::state::figure::FigureMsg;
 use crate::state::store::Store;
 use scenario::internal::typography::join;
 use scenario::internal::{Attempt, Obstacle};
-use scenario::say;
+use scenario::{Language, say};
 use serde::Serialize;
 
 /// A request that operates a figure. [`Asked`](super::queries::Asked) has the others, and cannot grow.
@@ -34,11 +34,11 @@ impl TaskRequest {
         let Some(task) = TaskView::of(store).filter(|it| position < it.buttons.len()) else {
             return Err(say!(store.language, "task-no-button").to_owned());
         };
-        if store.clickable_attempt().is_none() {
+        let Some(attempt) = store.clickable_attempt() else {
             return Err(say!(store.language, "task-playing").to_owned());
-        }
+        };
 
-        match store.button_obstacle(position) {
+        match attempt.obstacle(position) {
             None => Ok(FigureMsg::Click(position)),
             // At a dead end, one button's own reason does not help.
             Some(_) if task.stuck => Err(task.says),
@@ -121,18 +121,17 @@ impl TaskView {
             stuck,
             playing,
             clicks: clicks as u32,
-            buttons: buttons(attempt, store),
+            buttons: buttons(attempt, store.clickable_attempt(), language),
             again: say!(language, "start-again"),
         })
     }
 }
 
-fn buttons(attempt: &Attempt, store: &Store) -> Vec<ButtonView> {
-    let is_clickable = store.clickable_attempt().is_some();
+fn buttons(attempt: &Attempt, clickable: Option<&Attempt>, language: Language) -> Vec<ButtonView> {
     let mut buttons = Vec::new();
     for (position, button) in attempt.buttons.iter().enumerate() {
-        let label = button.label.read(store.language).to_owned();
-        let disabled = !is_clickable || store.button_obstacle(position).is_some();
+        let label = button.label.read(language).to_owned();
+        let disabled = clickable.is_none_or(|it| it.obstacle(position).is_some());
         buttons.push(ButtonView { label, disabled });
     }
     buttons

@@ -6,7 +6,7 @@ use crate::state::intent::Intent;
 use crate::state::lost_write::LostWrite;
 use crate::state::player::Speed;
 use crate::state::store::Store;
-use scenario::internal::{Attempt, Obstacle};
+use scenario::internal::Attempt;
 use sim::Span;
 
 /// The number of election timeouts that play after a reader's action: enough for an election with split votes.
@@ -30,18 +30,6 @@ impl Store {
             return None;
         }
         self.embedded.as_ref()?.first_attempt.as_deref()
-    }
-
-    /// The reason why the button at this position of the clickable task is disabled.
-    pub(crate) fn button_obstacle(&self, position: usize) -> Option<Obstacle> {
-        let attempt = self.clickable_attempt()?;
-        if let Some(obstacle) = attempt.obstacle(position) {
-            return Some(obstacle);
-        }
-
-        // At a dead end, the remaining actions of a button cannot win, and would not be what its label says.
-        let is_stuck = self.embedded.as_ref()?.is_stuck;
-        if is_stuck { attempt.obstacle_to_first_action(position) } else { None }
     }
 
     /// The number of times that actions were added to this run.
@@ -83,9 +71,6 @@ impl Store {
 
     /// Completes the current turn, and starts that of this button.
     fn click(&mut self, position: usize) {
-        if self.button_obstacle(position).is_some() {
-            return;
-        }
         let Some(mut attempt) = self.clickable_attempt().cloned() else { return };
         let Some(acts) = attempt.click(position) else { return };
         let follows_win = self.attempt().is_some_and(|it| it.won_after.is_some());

@@ -162,21 +162,21 @@ fn a_wrong_choice_says_what_is_true_now() {
 }
 
 #[test]
+fn at_a_dead_end_a_disabled_button_asks_to_start_again() {
+    let mut store = embed("", &text("three-and-two"));
+    press(&mut store, 0).unwrap();
+    rest(&mut store);
+    assert!(task(&store).stuck && task(&store).buttons[0].disabled);
+    assert!(press(&mut store, 0).unwrap_err().ends_with("Start again."));
+}
+
+#[test]
 fn a_write_that_a_hidden_no_op_replaces_is_said_to_be_gone() {
     let mut store = embed("", &text("heal"));
     press(&mut store, 1).unwrap();
     rest(&mut store);
     let caption = caption(&mut store);
     assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
-}
-
-#[test]
-fn at_a_dead_end_a_button_that_cannot_do_what_it_says_is_disabled() {
-    let mut store = embed("", &text("figure-8"));
-    press(&mut store, 0).unwrap();
-    rest(&mut store);
-    assert!(task(&store).stuck && task(&store).buttons[0].disabled);
-    assert!(press(&mut store, 0).unwrap_err().ends_with("Start again."));
 }
 
 #[test]
