@@ -1,6 +1,6 @@
 //! The write that a turn of a task removes from logs.
 
-use raft::{Entry, Index, NodeSet, Payload};
+use raft::{Entry, Index, Log, NodeSet, Payload};
 use sim::{Asked, Command, World};
 
 /// A client's write that some logs no longer have.
@@ -14,34 +14,49 @@ pub(crate) struct LostWrite {
 impl LostWrite {
     /// The first write that a running server has lost between two moments.
     pub(crate) fn between(before: &World, after: &World) -> Option<Self> {
-        let mut lost = None;
+        let mut first: Option<Self> = None;
         for (old, new) in before.servers().iter().zip(after.servers()) {
             if new.running().is_none() {
                 continue;
             }
 
-            let new_log = new.node().log();
-            for (index, entry) in old.node().log().iter_from(Index(1)) {
-                // An entry that is missing below the end of the log was compacted, not lost.
-                let is_replaced =
-                    new_log.entry(index).is_some_and(|other| other.payload != entry.payload);
-                let is_truncated = index > new_log.last_index();
-                if !is_replaced && !is_truncated {
-                    continue;
-                }
-                let Some(command) = command_of(entry) else { continue };
-
-                let first = lost.get_or_insert_with(|| Self {
+            for command in lost_commands(old.node().log(), new.node().log()) {
+                let write = first.get_or_insert_with(|| Self {
                     command: command.clone(),
                     servers: NodeSet::EMPTY,
                 });
-                if first.command == command {
-                    first.servers.insert(new.node().id());
+                if write.command == command {
+                    write.servers.insert(new.node().id());
                 }
             }
         }
-        lost
+        first
     }
+}
+
+/// The commands of the old log that the new one has at no index.
+fn lost_commands(old: &Log, new: &Log) -> Vec<Command> {
+    let mut lost = Vec::new();
+    for (index, entry) in old.iter_from(Index(1)) {
+        // An entry that is missing below the end of the log was compacted, not lost.
+        let is_replaced = new.entry(index).is_some_and(|other| other.payload != entry.payload);
+        let is_truncated = index > new.last_index();
+        if !is_replaced && !is_truncated {
+            continue;
+        }
+
+        // The log may still show an equal command at another index, as after a retry.
+        if let Some(command) = command_of(entry)
+            && !has_command(new, &command)
+        {
+            lost.push(command);
+        }
+    }
+    lost
+}
+
+fn has_command(log: &Log, command: &Command) -> bool {
+    log.iter_from(Index(1)).any(|(_, entry)| command_of(entry).as_ref() == Some(command))
 }
 
 fn command_of(entry: &Entry) -> Option<Command> {

@@ -179,6 +179,44 @@ fn a_write_that_a_hidden_no_op_replaces_is_said_to_be_gone() {
     assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
 }
 
+/// The caption after one click on a button with these actions. Before it, S1 leads term 1 and is cut off
+/// with S2, while the other three elect a leader.
+fn caption_after(earlier: &str, actions: &[&str]) -> String {
+    let actions: String = actions.iter().map(|action| format!("do {action}\n")).collect();
+    let run = format!(
+        "raft-scenario 1\nservers 5\nseed 72\nat 400ms put x 1\n\
+         at 700ms partition S1 S2 | S3 S4 S5\n{earlier}\n\
+         at 1.06s\nnote Go on.\ngoal Write y.\nbutton Try\n{actions}\
+         button Write\ndo put y 1 to S4\nwhen y = 1 committed\nend 1.31s\n"
+    );
+    let mut store = embed("", &run);
+    press(&mut store, 0).expect("an enabled button");
+    rest(&mut store);
+    caption(&mut store)
+}
+
+#[test]
+fn a_write_that_is_repeated_at_another_index_is_not_said_to_be_gone() {
+    let lost = "at 800ms put x 7 to S1";
+    let caption = caption_after(lost, &["put x 8 to S4", "heal"]);
+    assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
+
+    let caption = caption_after(lost, &["put x 7 to S4", "heal"]);
+    assert!(caption.starts_with("S4") && !caption.contains("gone"), "{caption}");
+}
+
+#[test]
+fn a_write_beyond_the_end_of_the_new_leaders_log_is_said_to_be_gone() {
+    let caption = caption_after("at 750ms remove S5\nat 800ms put x 7 to S1", &["heal"]);
+    assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
+}
+
+#[test]
+fn a_turn_names_the_write_that_was_rejected() {
+    let full = "at 780ms set raft uncommitted-bytes 1\nat 800ms put x 7 to S1";
+    assert_eq!(caption_after(full, &["put x 8 to S1"]), "S1 rejected the request “put x 8”.");
+}
+
 #[test]
 fn a_turn_says_that_its_request_was_rejected() {
     let mut store = embed("", &text("learner"));
