@@ -30,13 +30,19 @@ impl<K, V> Sorted<K, V> {
     }
 
     /// Every value, by key.
-    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> {
+    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + Clone {
         self.pairs.iter().map(|(_, value)| value)
     }
 
     /// Every value, by key, to be changed.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.pairs.iter_mut().map(|(_, value)| value)
+    }
+
+    /// The number of keys.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.pairs.len()
     }
 
     /// True if the map has no key.
