@@ -2,6 +2,7 @@
 
 pub use crate::node::inspect::Inspect;
 pub use crate::node::variants::Variants;
+pub use crate::quorum::quorum_index;
 
 use crate::io::Out;
 use crate::node::Node;
@@ -58,7 +59,7 @@ pub fn start_as_leader(
     out: &mut impl Out,
 ) {
     let end = node.log().last_index().next();
-    node.start_leading(|id| next_index(id).map_or(end, |it| it.clamp(Index(1), end)), out);
+    node.start_leading(|id| next_index(id).map_or(end, |index| index.clamp(Index(1), end)), out);
 }
 
 /// Makes a leader that has just started probe the followers whose `nextIndex` is 1. Their first acknowledgement
@@ -83,8 +84,8 @@ pub const fn persistent(node: &Node) -> &Persistent {
     &node.persistent
 }
 
-/// Clears the fields that only explanations read, or mechanisms that are switched off, so that a search can treat
-/// more states as equal. The clock must stand still.
+/// Clears the fields that are read only by explanations or by disabled mechanisms, so that a search can treat
+/// more states as equal. It also resets the clock, which must therefore never advance.
 pub fn forget_unread(node: &mut Node) {
     let config = node.config;
     node.now = LocalTime(0);
@@ -92,16 +93,17 @@ pub fn forget_unread(node: &mut Node) {
         node.last_contact = None;
     }
     node.durable.forget_truncation();
+
     match &mut node.role {
         Role::Follower(_) => {}
-        Role::PreCandidate(it) => it.tally.denied = NodeSet::EMPTY,
-        Role::Candidate(it) => it.tally.denied = NodeSet::EMPTY,
-        Role::Leader(it) => {
+        Role::PreCandidate(candidate) => candidate.tally.denied = NodeSet::EMPTY,
+        Role::Candidate(candidate) => candidate.tally.denied = NodeSet::EMPTY,
+        Role::Leader(leader) => {
             if !config.check_quorum {
-                it.recent_active = NodeSet::EMPTY;
+                leader.recent_active = NodeSet::EMPTY;
             }
             if !config.eager_commit {
-                for peer in &mut it.peers {
+                for peer in &mut leader.peers {
                     peer.sent_commit = Index::ZERO;
                 }
             }

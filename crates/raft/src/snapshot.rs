@@ -26,7 +26,7 @@ impl Node {
     #[must_use]
     pub fn can_compact(&self) -> bool {
         let knows_configuration = self.configurations.as_of(self.last_applied).is_some();
-        knows_configuration && self.snapshot_requested < self.last_applied && !self.config.paxos
+        knows_configuration && self.last_applied > self.snapshot_requested && !self.config.paxos
     }
 
     /// True if the last state passed as [`crate::Input::SnapshotTaken`] was dropped, because it exceeds
@@ -57,37 +57,43 @@ impl Node {
     /// for followers that lag.
     pub(crate) fn save_snapshot(&mut self, index: Index, state: Arc<[u8]>, out: &mut impl Out) {
         let newest = self.snapshot().map_or(Index::ZERO, |snapshot| snapshot.last.index);
-        if index <= newest || self.last_applied < index {
+        if index <= newest || index > self.last_applied {
             return;
         }
         let Some(last) = self.log().position(index) else { return };
         let Some((configured_at, configuration)) = self.configurations.as_of(index) else { return };
+
         let bytes = state.len() as u64;
-        let most = Snapshot::LONGEST;
-        self.is_snapshot_too_large = most < bytes;
+        self.is_snapshot_too_large = bytes > Snapshot::LONGEST;
         if self.is_snapshot_too_large {
-            out.fired(Fired::SnapshotTooLong { last, bytes, most });
+            out.fired(Fired::SnapshotTooLong { last, bytes, most: Snapshot::LONGEST });
             return;
         }
+
         let tail = u64::from(self.config.snapshot_tail);
         let compact = Index(index.0.saturating_sub(tail)).max(self.log().compacted().index);
         out.fired(Fired::SavesSnapshot { last, compacted: compact });
         let snapshot = Snapshot { last, configuration, configured_at, state };
-        self.write_snapshot(snapshot, true, compact, out);
+        let keeps_log = true;
+        self.write_snapshot(snapshot, keeps_log, compact, out);
     }
 
+    /// Adopts a snapshot and requests its write. If `keeps_log`, the log is compacted up to `compact`; otherwise it
+    /// is discarded.
     fn write_snapshot(
         &mut self,
         snapshot: Snapshot,
-        keeps: bool,
+        keeps_log: bool,
         compact: Index,
         out: &mut impl Out,
     ) {
         let id = WriteId::Snapshot { last: snapshot.last };
-        let write = Write::Snapshot { snapshot: Arc::new(snapshot), keeps, compact };
-        if keeps {
+        let write = Write::Snapshot { snapshot: Arc::new(snapshot), keeps: keeps_log, compact };
+        if keeps_log {
             self.persist_entries(out);
         }
+
+        // The same write is applied to the state in memory, and requested from the disk.
         self.persistent.write(&write);
         self.durable.record_full_request(&self.persistent.log);
         self.persist(id, write, out);
@@ -107,7 +113,8 @@ impl Node {
             self.send(leader, Body::InstallSnapshotResponse { last, offset }, out);
             return;
         }
-        if !self.recognize_leader(leader, out) {
+        let is_following = self.recognize_leader(leader, out);
+        if !is_following {
             return;
         }
 
@@ -119,6 +126,7 @@ impl Node {
             return;
         }
 
+        // A complete snapshot is acknowledged like entries.
         if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
             following.incoming = None;
             following.record_match(last.index);
@@ -142,8 +150,9 @@ impl Node {
         let mut bytes = partial.map_or(Vec::new(), |incoming| incoming.bytes);
 
         let wanted = bytes.len() as u64;
-        let too_long = wanted + data.len() as u64 > Snapshot::LONGEST || last.index > Index::MAX;
-        if offset == wanted && !too_long {
+        let exceeds_limits =
+            wanted + data.len() as u64 > Snapshot::LONGEST || last.index > Index::MAX;
+        if offset == wanted && !exceeds_limits {
             out.fired(Fired::TakesChunk { last, offset, done });
             bytes.extend_from_slice(data);
             if done {
@@ -153,9 +162,9 @@ impl Node {
             out.fired(Fired::RefusesChunk { last, offset, wanted });
         }
 
-        let offset = bytes.len() as u64;
+        let next_offset = bytes.len() as u64;
         following.incoming = Some(IncomingSnapshot { last, bytes });
-        self.send(leader, Body::InstallSnapshotResponse { last, offset }, out);
+        self.send(leader, Body::InstallSnapshotResponse { last, offset: next_offset }, out);
         None
     }
 
@@ -163,12 +172,16 @@ impl Node {
     fn install(&mut self, about: SnapshotInfo, bytes: Vec<u8>, out: &mut impl Out) {
         let SnapshotInfo { last, configuration, configured_at } = about;
         let last_index = self.log().last_index();
-        let keeps = if self.log().position(last.index) == Some(last) {
+
+        // Figure 13, steps 6 and 7: the log stays only if it has the snapshot's last entry. Both rules can be disabled.
+        let keeps_log = if self.log().position(last.index) == Some(last) {
             !self.config.disregards(Rule::KeepsSuffix, out)
         } else {
+            // This is false in Raft. With the rule disabled, a longer log stays although it conflicts with the
+            // snapshot.
             last.index < last_index && self.config.disregards(Rule::DropsLog, out)
         };
-        if keeps {
+        if keeps_log {
             out.fired(Fired::KeepsSuffix { last });
         } else {
             out.fired(Fired::DropsLog { last, last_index });
@@ -176,8 +189,9 @@ impl Node {
             self.durable.record_truncation(self.commit_index, self.current_term());
             self.configurations = Configurations::new(configured_at, configuration);
         }
+
         let snapshot = Snapshot { last, configuration, configured_at, state: bytes.into() };
-        self.write_snapshot(snapshot, keeps, last.index, out);
+        self.write_snapshot(snapshot, keeps_log, last.index, out);
         self.commit_index = last.index;
         self.last_applied = last.index;
         self.snapshot_requested = last.index;
@@ -200,22 +214,24 @@ impl Node {
         };
 
         // An unchanged offset answers a duplicate chunk; the next chunk is already in flight.
-        if peer.seek_snapshot(last, offset) {
+        let needs_chunk = peer.seek_snapshot(last, offset);
+        if needs_chunk {
             sender.send_snapshot(peer, out);
         }
     }
 
-    /// True if the entry before the new ones is compacted here. It was committed, so the leader has
-    /// the same. With that rule disabled, the server sees a conflict instead, and truncates its log.
+    /// True if the entry before the new ones is compacted here. It was committed, so the leader has the same.
+    /// With [`Rule::CompactedMatches`] disabled, the server instead truncates its log, and this returns false.
     pub(crate) fn check_compacted_match(
         &mut self,
         previous: LogPosition,
         out: &mut impl Out,
     ) -> bool {
         let compacted = self.log().compacted();
-        if compacted.index <= previous.index {
+        if previous.index >= compacted.index {
             return false;
         }
+
         if self.config.disregards(Rule::CompactedMatches, out) {
             let index = compacted.index.next();
             if let Some(ours) = self.log().term_at(index) {
@@ -223,6 +239,7 @@ impl Node {
             }
             return false;
         }
+
         out.fired(Fired::CompactedMatches { previous, compacted });
         true
     }

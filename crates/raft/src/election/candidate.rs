@@ -55,6 +55,7 @@ impl Node {
         if term == self.current_term() {
             return;
         }
+
         out.fired(reason);
         // Entries from the old term are written under that term.
         self.persist_entries(out);
@@ -62,6 +63,7 @@ impl Node {
         self.durable.vote_response_pending = false;
         self.persistent.current_term = term;
         self.persistent.voted_for = Some(self.id);
+
         self.reject_waiting_reads(out);
         let paxos_entries = self.paxos_uncommitted_entries();
         self.role = Role::Candidate(Candidate { disrupt, paxos_entries, ..Candidate::default() });
@@ -79,14 +81,17 @@ impl Node {
         if !is_durable || has_requested {
             return;
         }
+
         candidate.tally.record_vote(id, true);
         let disrupt = candidate.disrupt;
         out.fired(Fired::VotesForItself { term: self.current_term() });
         self.report_if_vote_not_durable(out);
+
         let request = self.vote_request_body(disrupt);
         for voter in self.other_voters() {
             self.send(voter, request.clone(), out);
         }
+
         // A single voter is its own majority.
         self.check_election_won(out);
     }
@@ -99,7 +104,7 @@ impl Node {
         granted: bool,
         out: &mut impl Out,
     ) {
-        let is_current = self.current_term() <= term;
+        let is_current = term >= self.current_term();
         let is_voter = self.configurations.latest.is_voter(from);
         let quorum = self.quorum();
         let tally = match &mut self.role {
@@ -108,6 +113,7 @@ impl Node {
                 return out.fired(Fired::StaleResponse { from, theirs: term });
             }
         };
+
         let count = tally.record_vote(from, granted);
         if granted {
             quorum.report_quorum_counts(Rule::CountsVote, tally.votes, count, out);
@@ -124,6 +130,7 @@ impl Node {
         let term = self.current_term();
         let quorum = self.quorum();
         let Some(votes) = tally.winning_votes(quorum) else { return };
+
         quorum.report_quorum_counts(Rule::WinsElection, tally.votes, votes, out);
         out.fired(Fired::WinsElection { term, votes, needed: quorum.majority() });
         self.report_if_joint_majority_missing(tally, out);
@@ -139,6 +146,7 @@ impl Node {
             self.log().last_index().next()
         };
         self.start_leading(|_| next_index, out);
+
         if self.appends_noop {
             self.append_noop(out);
         } else {
@@ -156,6 +164,7 @@ impl Node {
         let peers = others.map(|id| Progress::new(id, next_index(id))).collect();
         let first_own_index = self.log().last_index().next();
         self.role = Role::Leader(Leader { peers, first_own_index, ..Leader::default() });
+
         // A leader uses the election timer only for check-quorum.
         if self.config.check_quorum {
             out.effect(Effect::Reset(Timer::Election));

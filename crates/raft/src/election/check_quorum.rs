@@ -17,6 +17,7 @@ impl Node {
         if !self.config.check_quorum {
             return;
         }
+
         let term = self.current_term();
         let quorum = self.quorum();
         let Role::Leader(leader) = &mut self.role else { return };
@@ -48,17 +49,21 @@ impl Node {
             let peer = leader.peers.iter().find(|peer| peer.id == id);
             peer.and_then(|peer| peer.responded_at).map_or(now, |at| at.min(now))
         };
+
+        // This finds the latest time at or after which a majority has responded.
         let times_with_quorum = active.iter().map(last_response).filter(|time| {
             let heard_since = active.iter().filter(|id| last_response(*id) >= *time).collect();
             quorum.vote_result(heard_since, NodeSet::EMPTY) == VoteResult::Won
         });
         let seen_at = times_with_quorum.max().unwrap_or(now);
 
-        let later = leader
+        let still_active = leader
             .peers
             .iter()
             .filter(|peer| peer.responded_at.is_some_and(|at| at > seen_at && at <= now));
-        leader.recent_active = later.map(|peer| peer.id).collect();
+        leader.recent_active = still_active.map(|peer| peer.id).collect();
+
+        // The caller shortens the election timer by the age of this time.
         leader.quorum_seen_at = Some(seen_at);
     }
 }

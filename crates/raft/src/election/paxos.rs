@@ -25,8 +25,10 @@ impl Node {
     pub(crate) fn next_paxos_term(&self) -> Term {
         let current = self.current_term();
         let servers = self.config.voters.iter().map(|id| u64::from(id.number())).max().unwrap_or(1);
-        let own = u64::from(self.id.number()) % servers;
-        let ahead = (own + servers - current.0 % servers) % servers;
+
+        // A server owns the terms that equal its number, modulo the highest server number.
+        let own_remainder = u64::from(self.id.number()) % servers;
+        let ahead = (own_remainder + servers - current.0 % servers) % servers;
         let ahead = if ahead == 0 { servers } else { ahead };
         current.0.checked_add(ahead).map_or(current, Term)
     }
@@ -83,6 +85,8 @@ impl Node {
             && term == self.current_term()
             && let Role::Candidate(Candidate { paxos_entries, .. }) = &mut self.role
         {
+            // Both lists start after the candidate's commit index. For each index, the entry with the highest term
+            // wins.
             for (offset, entry) in entries.as_slice().iter().enumerate() {
                 match paxos_entries.get_mut(offset) {
                     Some(known) if known.term < entry.term => *known = entry.clone(),
@@ -102,10 +106,12 @@ impl Node {
         let Role::Candidate(candidate) = &mut self.role else {
             return self.log().last_index().next();
         };
+
         let mut paxos_entries = core::mem::take(&mut candidate.paxos_entries);
         for entry in &mut paxos_entries {
             entry.term = term;
         }
+
         let last = Index(previous.0 + paxos_entries.len() as u64);
         if !paxos_entries.is_empty() {
             out.fired(Fired::TakesOverEntries { first: previous.next(), last, term });
@@ -132,15 +138,16 @@ impl Node {
             return;
         };
 
-        let present = (first.0 - previous.next().0) as usize;
-        out.fired(if first > log.last_index() {
-            Fired::AppendsEntries { first, last }
+        let present_count = (first.0 - previous.next().0) as usize;
+        if first > log.last_index() {
+            out.fired(Fired::AppendsEntries { first, last });
         } else {
-            Fired::ReplacesEntries { first, last }
-        });
-        self.overwrite(first.previous(), &entries.without_first(present));
+            out.fired(Fired::ReplacesEntries { first, last });
+        }
+        self.overwrite(first.previous(), &entries.without_first(present_count));
     }
 
+    /// Replaces the entries after `previous` in memory, each in its place. Later ones stay.
     fn overwrite(&mut self, previous: Index, entries: &Entries) {
         self.durable.replaced_after(previous);
         self.persistent.log.replace_places(previous, entries);

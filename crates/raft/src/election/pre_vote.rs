@@ -17,9 +17,11 @@ impl Node {
         let term = self.next_term();
         out.fired(Fired::AsksForPreVotes { term });
         self.reject_waiting_reads(out);
+
         let mut candidate = PreCandidate::default();
         candidate.tally.record_vote(self.id, true);
         self.role = Role::PreCandidate(candidate);
+
         let last = self.log().last_position();
         for other in self.other_voters() {
             self.send(other, Body::PreVoteRequest { last }, out);
@@ -44,6 +46,7 @@ impl Node {
         } else {
             None
         };
+
         out.fired(denial.unwrap_or(Fired::GrantsPreVote { candidate }));
         self.send(candidate, Body::PreVoteResponse { granted: denial.is_none() }, out);
     }
@@ -88,16 +91,19 @@ impl Node {
         }
     }
 
+    /// Starts the real election once a majority has granted its pre-vote.
     fn check_pre_vote_won(&mut self, out: &mut impl Out) {
         let Role::PreCandidate(candidate) = &self.role else { return };
         let quorum = self.quorum();
-        if let Some(votes) = candidate.tally.winning_votes(quorum) {
-            let term = self.next_term();
-            let needed = quorum.majority();
-            quorum.report_quorum_counts(Rule::WinsPreVote, candidate.tally.votes, votes, out);
-            self.report_if_joint_majority_missing(candidate.tally, out);
-            out.effect(Effect::Reset(Timer::Election));
-            self.become_candidate(Fired::WinsPreVote { term, votes, needed }, false, out);
-        }
+        let Some(votes) = candidate.tally.winning_votes(quorum) else { return };
+
+        quorum.report_quorum_counts(Rule::WinsPreVote, candidate.tally.votes, votes, out);
+        self.report_if_joint_majority_missing(candidate.tally, out);
+        out.effect(Effect::Reset(Timer::Election));
+
+        let reason =
+            Fired::WinsPreVote { term: self.next_term(), votes, needed: quorum.majority() };
+        let disrupt = false;
+        self.become_candidate(reason, disrupt, out);
     }
 }

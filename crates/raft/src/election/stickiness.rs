@@ -13,8 +13,7 @@ use crate::types::{LocalTime, NodeId, Term};
 
 impl Node {
     /// Denies a request for a vote or pre-vote while there is a leader, or with leases for one election timeout after
-    /// a start. True if `body` was such a request, and
-    /// has been denied.
+    /// a start. True if `body` was such a request, and has been denied.
     #[inline]
     pub(crate) fn try_deny_disruptive_vote(
         &self,
@@ -45,24 +44,23 @@ impl Node {
             | Body::TimeoutNow => return false,
         };
 
+        // The usual handler denies a request from an earlier term.
+        if term < self.current_term() {
+            return false;
+        }
+
         // A restarted server may have forgotten a leader whose lease still counts on it.
         let started = self.started_at.unwrap_or(self.now);
-        if self.config.lease_reads
-            && !may_disrupt
+        let waits_after_start = self.config.lease_reads
             && !self.variants.early_vote
-            && self.current_term() <= term
-            && self.now.is_within(self.config.election_timeout, started)
-        {
+            && self.now.is_within(self.config.election_timeout, started);
+        if waits_after_start && !may_disrupt {
             out.fired(Fired::MayHaveHeard { candidate });
             self.send(candidate, denial, out);
             return true;
         }
 
-        let is_current = self.current_term() <= term;
-        let recent_leader = if is_current { self.recent_leader() } else { None };
-        let Some(leader) = recent_leader else {
-            return false;
-        };
+        let Some(leader) = self.recent_leader() else { return false };
         if may_disrupt {
             out.fired(Fired::MayDisrupt { candidate });
             return false;

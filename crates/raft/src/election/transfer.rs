@@ -22,8 +22,10 @@ impl Node {
                 return;
             }
         };
+
         out.fired(Fired::BeginsTransfer { target });
         leader.transfer = Some(Transfer { target, told: false, has_skipped_timeout: false });
+
         // With check-quorum the timer runs already, and resetting it would delay the check.
         if !self.config.check_quorum {
             out.effect(Effect::Reset(Timer::Election));
@@ -38,6 +40,7 @@ impl Node {
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.told) else {
             return;
         };
+
         let target = transfer.target;
         let mut peers = leader.peers.iter();
         if peers.any(|peer| peer.id == target && peer.match_index == last_index) {
@@ -58,6 +61,7 @@ impl Node {
             transfer.has_skipped_timeout = true;
             return;
         }
+
         out.fired(Fired::AbortsTransfer { target: transfer.target });
         leader.transfer = None;
     }
@@ -69,6 +73,7 @@ impl Node {
             out.fired(Fired::StaleRequest { ours, theirs: term });
             return;
         }
+
         match self.role {
             // This server is a candidate or the leader already.
             Role::Candidate(_) | Role::Leader(_) => {}
@@ -77,7 +82,12 @@ impl Node {
             }
             Role::Follower(_) | Role::PreCandidate(_) => {
                 out.effect(Effect::Reset(Timer::Election));
-                self.become_candidate(Fired::TimesOutNow { leader, term: ours.next() }, true, out);
+                let disrupt = true;
+                self.become_candidate(
+                    Fired::TimesOutNow { leader, term: ours.next() },
+                    disrupt,
+                    out,
+                );
             }
         }
     }

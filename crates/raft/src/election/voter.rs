@@ -42,6 +42,7 @@ impl Node {
         self.grant_vote(candidate, out);
     }
 
+    /// Replies false. The election timer keeps running, unless that rule is disabled.
     fn deny_vote(&self, candidate: NodeId, reason: Fired, out: &mut impl Out) {
         out.fired(reason);
         if matches!(self.role, Role::Follower(_))
@@ -57,9 +58,11 @@ impl Node {
         if !matches!(self.role, Role::Follower(_)) {
             self.become_follower(None, out);
         }
+
         self.persistent.voted_for = Some(candidate);
         out.effect(Effect::Reset(Timer::Election));
         self.persist_term_and_vote(out);
+
         self.durable.vote_response_pending = true;
         if self.may_send_vote() {
             // The vote is on disk already if the request is a retry.
@@ -74,7 +77,8 @@ impl Node {
     /// Sends the granted vote if it is on disk and has not been sent yet.
     pub(crate) fn send_granted_vote(&mut self, out: &mut impl Out) {
         let Some(candidate) = self.persistent.voted_for else { return };
-        if self.may_send_vote() && core::mem::take(&mut self.durable.vote_response_pending) {
+        if self.durable.vote_response_pending && self.may_send_vote() {
+            self.durable.vote_response_pending = false;
             self.report_if_vote_not_durable(out);
             self.send(candidate, self.granted_vote_body(), out);
         }

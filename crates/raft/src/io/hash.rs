@@ -63,6 +63,7 @@ impl StableHash for Message {
         self.term.words(sink);
 
         match &self.body {
+            // The kind already encodes `disrupt`.
             Body::RequestVoteRequest { last, .. } | Body::PreVoteRequest { last } => {
                 last.words(sink);
             }

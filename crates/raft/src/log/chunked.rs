@@ -46,9 +46,10 @@ impl<T: Clone> Chunked<T> {
 
     /// Keeps the first `len` elements.
     pub fn truncate(&mut self, len: usize) {
-        if self.len <= len {
+        if len >= self.len {
             return;
         }
+
         let end = self.skipped + len;
         self.chunks.truncate(end.div_ceil(CHUNK));
         let rest = end % CHUNK;
@@ -74,7 +75,7 @@ impl<T> Chunked<T> {
     /// The element at `place`, counted from 0.
     #[must_use]
     pub fn get(&self, place: usize) -> Option<&T> {
-        if self.len <= place {
+        if place >= self.len {
             return None;
         }
         let place = self.skipped + place;
@@ -130,25 +131,37 @@ impl<T: PartialEq> Chunked<T> {
         if self.skipped != 0 || other.skipped != 0 {
             return self.iter_from(0).take(len).eq(other.iter_from(0).take(len));
         }
-        let mut left = len;
-        self.chunks.iter().zip(&other.chunks).take(len.div_ceil(CHUNK)).all(|(a, b)| {
-            let count = left.min(CHUNK);
-            left -= count;
-            Arc::ptr_eq(a, b) || a.get(..count) == b.get(..count)
-        })
+
+        let mut remaining = len;
+        for (own, other) in self.chunks.iter().zip(&other.chunks).take(len.div_ceil(CHUNK)) {
+            let count = remaining.min(CHUNK);
+            if !Arc::ptr_eq(own, other) && own.get(..count) != other.get(..count) {
+                return false;
+            }
+            remaining -= count;
+        }
+        true
     }
 }
 
 impl<T: PartialEq> PartialEq for Chunked<T> {
     fn eq(&self, other: &Self) -> bool {
-        if self.len != other.len || self.skipped != other.skipped {
-            return self.len == other.len && self.iter_from(0).eq(other.iter_from(0));
+        if self.len != other.len {
+            return false;
         }
-        let mut skipped = self.skipped;
-        self.chunks.iter().zip(&other.chunks).all(|(a, b)| {
-            let first = core::mem::take(&mut skipped);
-            Arc::ptr_eq(a, b) || a.get(first..) == b.get(first..)
-        })
+        if self.skipped != other.skipped {
+            return self.iter_from(0).eq(other.iter_from(0));
+        }
+
+        // The chunks line up, so shared ones need no comparison. Only the first has removed elements.
+        let mut first = self.skipped;
+        for (own, other) in self.chunks.iter().zip(&other.chunks) {
+            if !Arc::ptr_eq(own, other) && own.get(first..) != other.get(first..) {
+                return false;
+            }
+            first = 0;
+        }
+        true
     }
 }
 

@@ -116,14 +116,10 @@ impl From<&[Entry]> for Entries {
 
 impl From<Vec<Entry>> for Entries {
     fn from(mut entries: Vec<Entry>) -> Self {
-        match (entries.pop(), entries.is_empty()) {
-            (None, _) => Self::None,
-            (Some(last), true) => Self::One(last),
-            (Some(last), false) => {
-                entries.push(last);
-                Self::Many(entries.into())
-            }
+        if entries.len() > 1 {
+            return Self::Many(entries.into());
         }
+        entries.pop().map_or(Self::None, Self::One)
     }
 }
 
@@ -271,22 +267,23 @@ impl Log {
     pub fn run_from(&self, first: Index, max_entries: usize, bytes: u64) -> Entries {
         let Some(offset) = self.offset(first) else { return Entries::None };
         let count = self.entries.len().saturating_sub(offset).min(max_entries);
-        match count {
-            0 => Entries::None,
-            1 => self.entries.get(offset).cloned().map_or(Entries::None, Entries::One),
-            _ => {
-                let mut run = Vec::with_capacity(count);
-                let mut taken = 0;
-                for entry in self.entries.iter_from(offset).take(count) {
-                    taken += entry.bytes();
-                    if bytes < taken && !run.is_empty() {
-                        break;
-                    }
-                    run.push(entry.clone());
-                }
-                run.into()
-            }
+        if count == 0 {
+            return Entries::None;
         }
+        if count == 1 {
+            return self.entries.get(offset).cloned().map_or(Entries::None, Entries::One);
+        }
+
+        let mut run = Vec::with_capacity(count);
+        let mut total_bytes = 0;
+        for entry in self.entries.iter_from(offset).take(count) {
+            total_bytes += entry.bytes();
+            if total_bytes > bytes && !run.is_empty() {
+                break;
+            }
+            run.push(entry.clone());
+        }
+        run.into()
     }
 
     /// The entries from `first` on, with their indexes.

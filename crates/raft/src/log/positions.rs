@@ -51,7 +51,7 @@ impl Positions {
     /// The index of the first entry whose term is later than `term`. Terms never decrease along a
     /// log.
     pub(crate) fn first_after(&self, term: Term) -> Option<Index> {
-        let place = self.terms.partition_point(|(_, of)| *of <= term);
+        let place = self.terms.partition_point(|(_, run_term)| *run_term <= term);
         self.terms.get(place).map(|(first, _)| *first)
     }
 

@@ -80,6 +80,7 @@ impl Node {
         let rounds = rounds + 1;
         out.fired(Fired::EndsCatchUpRound { server, round: rounds });
 
+        // A round shorter than an election timeout means that the server is no longer far behind.
         let is_last_round = rounds >= self.config.catch_up_rounds;
         if self.now.is_within(self.config.election_timeout, round_start) {
             let change = Change::Simple(vec![MemberChange::Voter(server)]);
@@ -91,6 +92,7 @@ impl Node {
                 }
                 // The server is fast enough, but the change was not allowed in any round.
                 Err(reason) if is_last_round => out.fired(reason),
+                // The change is tried again after the next round.
                 Err(_) => {}
             }
         }
@@ -100,6 +102,7 @@ impl Node {
             return;
         }
 
+        // The next round starts.
         let target = self.log().last_index();
         let round_start = self.now;
         self.set_catch_up(Some(CatchUp { server, request, rounds, target, round_start }));
@@ -109,13 +112,15 @@ impl Node {
     pub(crate) fn check_catch_up_timeout(&mut self, out: &mut impl Out) {
         let Role::Leader(Leader { catch_up: Some(catch_up), .. }) = &self.role else { return };
         let CatchUp { server, request, round_start, .. } = *catch_up;
+
         let rounds = u64::from(self.config.catch_up_rounds);
         let elapsed = self.now.0.saturating_sub(round_start.0);
-        if self.config.election_timeout.0.saturating_mul(rounds) < elapsed {
+        if elapsed > self.config.election_timeout.0.saturating_mul(rounds) {
             self.fail_catch_up(server, request, out);
         }
     }
 
+    /// Refuses the request. The server stays a learner.
     fn fail_catch_up(&mut self, server: NodeId, request: RequestId, out: &mut impl Out) {
         self.set_catch_up(None);
         out.fired(Fired::FailsToCatchUp { server });

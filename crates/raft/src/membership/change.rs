@@ -27,6 +27,7 @@ impl Node {
             out.effect(Effect::Reply(id, Answer::Refused));
             return;
         }
+
         if let Some(server) = self.needs_catch_up(change) {
             self.start_catch_up(server, id, out);
             return;
@@ -48,15 +49,17 @@ impl Node {
     ) -> Result<Configuration, Fired> {
         let index = self.configurations.index;
         let term = self.current_term();
-        if self.commit_index < index && !self.config.disregards(Rule::OneChangeAtATime, out) {
+        if index > self.commit_index && !self.config.disregards(Rule::OneChangeAtATime, out) {
             return Err(Fired::OneChangeAtATime { index });
         }
+
         // Otherwise two leaders could each change the same configuration to ones whose majorities do not overlap.
         // The thesis was corrected in 2015.
         let has_own_commit = self.log().term_at(self.commit_index) == Some(term);
         if !has_own_commit && !self.config.disregards(Rule::ChangesAfterOwnCommit, out) {
             return Err(Fired::ChangesAfterOwnCommit { term });
         }
+
         self.configurations.latest.changed(change).map_err(|error| Fired::RefusesChange { error })
     }
 
@@ -75,6 +78,7 @@ impl Node {
         let before = self.configurations.latest;
         let Role::Leader(leader) = &mut self.role else { return };
         if let Some(id) = request {
+            // With a size of 0, a configuration does not count towards `uncommitted_bytes`.
             leader.proposals.push(index, id, 0);
         }
 
@@ -82,7 +86,8 @@ impl Node {
         let added = configuration.voters.without(before.voters.or(before.outgoing));
         leader.recent_active = leader.recent_active.or(added);
 
-        // A removed member stays a peer until the change is committed: it should learn of its removal.
+        // Each new member becomes a peer. A removed one stays a peer until the change is committed, so that it learns
+        // of its removal.
         for id in configuration.members().iter().filter(|id| *id != self.id) {
             if let Err(position) = leader.peers.binary_search_by_key(&id, |peer| peer.id) {
                 leader.peers.insert(position, Progress::new(id, index));
@@ -108,6 +113,7 @@ impl Node {
         if configured < index || self.config.disregards(Rule::RollsBackConfiguration, out) {
             return;
         }
+
         self.configurations.roll_back(index);
         out.fired(Fired::RollsBackConfiguration {
             from: configured,
@@ -120,25 +126,26 @@ impl Node {
         if self.configurations.has_older() {
             // A requested snapshot still needs the configuration as of its last entry.
             let saved = self.snapshot().map_or(Index::ZERO, |snapshot| snapshot.last.index);
-            let is_snapshot_pending = saved < self.snapshot_requested;
+            let is_snapshot_pending = self.snapshot_requested > saved;
             let needed =
                 if is_snapshot_pending { self.snapshot_requested } else { self.commit_index };
             self.configurations.forget_before(needed.min(self.commit_index));
         }
     }
 
-    /// Actions on a committed configuration: removes peers that are no members, and lets a removed
+    /// Acts on a committed configuration: removes peers that are not members, and lets a removed
     /// leader step down.
     pub(crate) fn on_configuration_committed(&mut self, out: &mut impl Out) {
         let index = self.configurations.index;
         let configuration = self.configurations.latest;
         // The first configuration is in no entry.
-        if index == Index::ZERO || self.commit_index < index {
+        if index == Index::ZERO || index > self.commit_index {
             return;
         }
         if !matches!(self.role, Role::Leader(_)) {
             return;
         }
+
         self.remove_peers(configuration.members(), out);
         let will_leave_joint = configuration.is_joint() && configuration.auto_leave;
         if !will_leave_joint && !configuration.is_voter(self.id) {
@@ -155,6 +162,7 @@ impl Node {
         if self.configurations.latest.is_voter(self.id) || index <= self.commit_index {
             return;
         }
+
         if self.variants.early_step_down {
             out.fired(Fired::RemovedLeaderStepsDown { index });
         } else if !self.config.disregards(Rule::RemovedLeaderStepsDown, out) {
@@ -169,15 +177,16 @@ impl Node {
         let index = self.configurations.index;
         let configuration = self.configurations.latest;
         let is_transferring = !matches!(self.role, Role::Leader(Leader { transfer: None, .. }));
-        if is_transferring || !configuration.auto_leave || self.commit_index < index {
+        if is_transferring || !configuration.auto_leave || index > self.commit_index {
             return;
         }
+
         if let Ok(new) = self.validate_change(&Change::LeaveJoint, out) {
             self.append_configuration(new, None, out);
         }
     }
 
-    /// Removes the peers that are no members, after a last heartbeat that announces the commit.
+    /// Removes the peers that are not members, after a last heartbeat that announces the commit.
     fn remove_peers(&mut self, members: NodeSet, out: &mut impl Out) {
         let Role::Leader(Leader { peers, .. }) = &self.role else { return };
         if peers.iter().all(|peer| members.contains(peer.id)) {
@@ -199,7 +208,9 @@ impl Node {
         if self.configurations.latest.voters.contains(self.id) {
             return true;
         }
-        let needed = self.configurations.since(self.commit_index).any(|one| one.is_voter(self.id));
-        needed && !self.config.disregards(Rule::StandsThoughRemoved, out)
+
+        let mut deciding = self.configurations.since(self.commit_index);
+        let is_needed = deciding.any(|configuration| configuration.is_voter(self.id));
+        is_needed && !self.config.disregards(Rule::StandsThoughRemoved, out)
     }
 }

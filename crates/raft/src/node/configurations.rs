@@ -32,6 +32,7 @@ impl Configurations {
             Some(snapshot) => Self::new(snapshot.configured_at, snapshot.configuration),
             None => Self::new(Index::ZERO, first),
         };
+
         for index in disk.log.configurations_after(configurations.index) {
             let payload = disk.log.entry(index).map(|entry| &entry.payload);
             if let Some(Payload::Configuration(configuration)) = payload {
@@ -59,18 +60,24 @@ impl Configurations {
 
     /// The configurations that may still decide: the one as of `committed`, and all later ones.
     pub(crate) fn since(&self, committed: Index) -> impl Iterator<Item = &Configuration> {
-        let settled = self.older.partition_point(|(at, _)| *at <= committed);
-        let first = if self.index <= committed { self.older.len() } else { settled.max(1) - 1 };
-        let older = self.older.get(first..).unwrap_or_default();
+        let older = self.older.get(self.superseded_count(committed)..).unwrap_or_default();
         older.iter().map(|(_, configuration)| configuration).chain(core::iter::once(&self.latest))
     }
 
     /// Forgets the configurations before the one as of `index`. Committed entries are never
     /// truncated.
     pub(crate) fn forget_before(&mut self, index: Index) {
-        let settled = self.older.partition_point(|(at, _)| *at <= index);
-        let gone = if self.index <= index { self.older.len() } else { settled.max(1) - 1 };
-        self.older.drain(..gone);
+        let superseded = self.superseded_count(index);
+        self.older.drain(..superseded);
+    }
+
+    /// The number of earlier configurations that come before the one as of `index`.
+    fn superseded_count(&self, index: Index) -> usize {
+        if self.index <= index {
+            return self.older.len();
+        }
+        let appended = self.older.partition_point(|(at, _)| *at <= index);
+        appended.saturating_sub(1)
     }
 
     /// True if earlier configurations are kept.
@@ -81,7 +88,7 @@ impl Configurations {
     /// Returns to the latest configuration before `index`, after the entries from there on were
     /// deleted.
     pub(crate) fn roll_back(&mut self, index: Index) {
-        while index <= self.index {
+        while self.index >= index {
             let Some(older) = self.older.pop() else { return };
             (self.index, self.latest) = older;
         }

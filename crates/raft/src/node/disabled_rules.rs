@@ -53,17 +53,21 @@ impl Node {
         let rule = Rule::VotesForStrangers;
         let latest = self.configurations.latest;
         let are_voters = latest.is_voter(candidate) && latest.is_voter(self.id);
-        (!are_voters && self.config.disregards(rule, out)).then_some(Fired::Disregards { rule })
+        if !are_voters && self.config.disregards(rule, out) {
+            return Some(Fired::Disregards { rule });
+        }
+        None
     }
 
     /// True if this server takes no part, which this also reports: with its disk replaced, it may have forgotten promises.
     #[inline]
     pub(crate) fn abstains_after_wipe(&self, out: &mut impl Out) -> bool {
-        let lost = self.persistent.replaced && !self.config.disregards(Rule::LostItsIdentity, out);
-        if lost {
+        let abstains =
+            self.persistent.replaced && !self.config.disregards(Rule::LostItsIdentity, out);
+        if abstains {
             out.fired(Fired::LostItsIdentity { server: self.id });
         }
-        lost
+        abstains
     }
 }
 
@@ -100,9 +104,12 @@ impl Node {
         let majority = quorum.voters.majority();
         if off.contains(Rule::Commits) {
             // The bug: it takes the median without sorting.
-            return Some(matches.nth(majority.checked_sub(1)?)?.1);
+            let (_, index) = matches.nth(majority.checked_sub(1)?)?;
+            return Some(index);
         }
+
         if !quorum.is_voter(self.id) && off.contains(Rule::LeavesItselfOut) {
+            // The bug: a removed leader counts its own copy.
             let counted = quorum.voters.or([self.id].into_iter().collect());
             let matches = matches.filter(|(id, _)| counted.contains(*id)).map(|(_, index)| index);
             return Some(quorum_index(majority, matches));
@@ -129,7 +136,7 @@ impl Node {
         self.quorum_with_disabled(self.config.off)
     }
 
-    /// The same, if the rules in `off` are disabled.
+    /// The configuration whose majorities decide, if the rules in `off` are disabled.
     pub(crate) fn quorum_with_disabled(&self, off: RuleSet) -> Configuration {
         let latest = self.configurations.latest;
         if latest.is_joint() && off.contains(Rule::BothMajorities) {
@@ -186,7 +193,7 @@ impl Node {
     /// Reports if this index is acknowledged before the disk has it.
     #[inline]
     pub(crate) fn report_if_entries_not_durable(&self, index: Index, out: &mut impl Out) {
-        if self.config.is_off(Rule::EntriesOnDisk) && self.durable.last_index() < index {
+        if self.config.is_off(Rule::EntriesOnDisk) && index > self.durable.last_index() {
             out.passed_over(Rule::EntriesOnDisk);
         }
     }
@@ -198,7 +205,7 @@ impl Node {
             [Rule::CountsItself, Rule::Commits, Rule::BothMajorities, Rule::LeavesItselfOut];
         for rule in rules.into_iter().filter(|rule| off.contains(*rule)) {
             let with_rule = self.majority_match_index(off.without(rule));
-            if with_rule.is_none_or(|it| it < index) {
+            if with_rule.is_none_or(|committable| committable < index) {
                 out.passed_over(rule);
             }
         }

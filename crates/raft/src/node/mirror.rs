@@ -44,7 +44,7 @@ pub struct Mirror {
 }
 
 impl Node {
-    /// Shows this state.
+    /// Makes this node show the given state.
     pub fn mirror(&mut self, shown: Mirror) {
         self.persistent.current_term = shown.term;
         self.persistent.voted_for = shown.voted_for;
@@ -70,27 +70,32 @@ impl Node {
 
         self.commit_index = shown.commit_index;
         self.last_applied = shown.last_applied;
+
+        // `Durable::of` counts the whole log as on disk, and the truncation lowers that to the given index.
         self.durable = Durable::of(&self.persistent);
         self.durable.record_truncation(shown.durable, shown.term);
     }
 
+    /// Replaces the entries after `previous`, and reads the configurations again if they may have changed.
     fn mirror_log(&mut self, previous: Index, entries: &Entries) {
         let mut new = entries.as_slice().iter();
-        let has_members = new.any(|entry| matches!(entry.payload, Payload::Configuration(_)));
-        let cuts_members = previous < self.configurations.index;
+        let adds_configuration =
+            new.any(|entry| matches!(entry.payload, Payload::Configuration(_)));
+        let deletes_configuration = previous < self.configurations.index;
+
         self.persistent.log.replace_after(previous, entries);
-        if has_members || cuts_members {
+        if adds_configuration || deletes_configuration {
             let first = Configuration::of(self.config.voters);
             self.configurations = Configurations::of(&self.persistent, first);
         }
     }
 
-    /// A node of this program in the same state, with all of it on disk: what would it do?
+    /// A node of the built-in Raft in the same state, with all of it on disk. Stepping it shows what Raft would do.
     #[must_use]
     pub fn in_its_place(&self) -> Self {
-        let mut ours = self.clone();
-        ours.config = Config::new(self.config.voters);
-        ours.durable = Durable::of(&ours.persistent);
-        ours
+        let mut built_in = self.clone();
+        built_in.config = Config::new(self.config.voters);
+        built_in.durable = Durable::of(&built_in.persistent);
+        built_in
     }
 }

@@ -68,17 +68,21 @@ impl Node {
     #[must_use]
     pub fn new(id: NodeId, config: Config, disk: Persistent) -> Self {
         let configurations = Configurations::of(&disk, Configuration::of(config.voters));
-        let replaced = disk.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last.index);
-        let replaced = replaced.min(disk.log.last_index());
+
+        // The entries in a snapshot are known to be committed and applied.
+        let snapshot_index =
+            disk.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last.index);
+        let snapshot_index = snapshot_index.min(disk.log.last_index());
+
         Self {
             id,
             config,
             durable: Durable::of(&disk),
             persistent: disk,
             configurations,
-            commit_index: replaced,
-            last_applied: replaced,
-            snapshot_requested: replaced,
+            commit_index: snapshot_index,
+            last_applied: snapshot_index,
+            snapshot_requested: snapshot_index,
             is_snapshot_too_large: false,
             role: Role::Follower(Follower::default()),
             pending: Pending::default(),
@@ -129,6 +133,7 @@ impl Node {
         self.durable.tracks_every_vote = is_on;
     }
 
+    /// Sends a message in the current term.
     pub(crate) fn send(&self, to: NodeId, body: Body, out: &mut impl Out) {
         let message = Message { from: self.id, to, term: self.persistent.current_term, body };
         out.effect(Effect::Send(message));
@@ -164,14 +169,17 @@ impl Node {
     #[must_use]
     pub fn configuration_before(&self, index: Index) -> Option<Configuration> {
         let before = self.log().configurations_after(Index::ZERO).take_while(|at| *at < index);
-        match before.last().and_then(|at| self.payload(at)) {
-            Some(Payload::Configuration(configuration)) => Some(**configuration),
-            Some(Payload::Noop | Payload::Command(_)) | None => {
-                let first = Configuration::of(self.config.voters);
-                let is_known = self.log().compacted().index == Index::ZERO;
-                Some(first).filter(|first| is_known && !first.voters.is_empty())
-            }
+        if let Some(Payload::Configuration(configuration)) =
+            before.last().and_then(|at| self.payload(at))
+        {
+            return Some(**configuration);
         }
+
+        let is_compacted = self.log().compacted().index > Index::ZERO;
+        if is_compacted || self.config.voters.is_empty() {
+            return None;
+        }
+        Some(Configuration::of(self.config.voters))
     }
 
     /// "Latest term server has seen".

@@ -1,5 +1,6 @@
 //! The work that remains at the end of a step, after all its inputs were handled.
 
+use crate::log::Entries;
 use crate::types::Index;
 use crate::types::node_set::NodeSet;
 
@@ -19,4 +20,12 @@ pub(crate) struct Pending {
     pub(crate) matched: Option<Index>,
     /// True if a follower's disk completed a write.
     pub(crate) write_completed: bool,
+}
+
+/// The entries that a leader has appended in this step. Most followers lack exactly those.
+#[derive(Clone, Copy)]
+pub(crate) struct Appended<'a> {
+    /// The last index before them.
+    pub(crate) previous: Index,
+    pub(crate) entries: &'a Entries,
 }

@@ -21,7 +21,8 @@ impl Node {
     #[inline]
     pub(crate) fn persist_term_and_vote(&mut self, out: &mut impl Out) {
         let vote @ Vote { term, voted_for } = self.vote();
-        if self.durable.request_vote_write(vote) {
+        let is_new = self.durable.request_vote_write(vote);
+        if is_new {
             self.persist(WriteId::Vote { term, voted_for }, Write::Vote { term, voted_for }, out);
         }
     }
@@ -36,10 +37,12 @@ impl Node {
         self.persist_batch(out)
     }
 
+    /// Requests one write of all unwritten entries, and returns them.
     fn persist_batch(&mut self, out: &mut impl Out) -> Entries {
         let previous = self.durable.requested_index();
         let entries = self.durable.next_batch(&self.persistent.log);
         let id = WriteId::Log { term: self.current_term(), index: self.durable.requested_index() };
+
         let written = entries.clone();
         let write = if self.config.paxos {
             Write::Places { previous, entries: written }
@@ -60,6 +63,7 @@ impl Node {
     pub(crate) fn on_persisted(&mut self, write: WriteId, out: &mut impl Out) {
         let before = self.durable.last_index();
         self.durable.completed(write, &self.persistent.log);
+
         match self.role {
             Role::Follower(_) => {
                 self.send_granted_vote(out);
@@ -68,7 +72,7 @@ impl Node {
             Role::PreCandidate(_) => self.send_granted_vote(out),
             Role::Candidate(_) => self.request_votes(out),
             Role::Leader(_) => {
-                if before < self.durable.last_index() {
+                if self.durable.last_index() > before {
                     out.fired(Fired::CountsItself { index: self.durable.last_index() });
                     self.pending.check_commit = true;
                     if !self.config.parallel_disk {

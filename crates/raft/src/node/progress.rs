@@ -79,26 +79,36 @@ impl Progress {
     /// counts.
     pub(crate) fn is_stale_rejection(&self, previous: Index) -> bool {
         let is_not_the_probe = self.probing && previous.next() != self.next_index;
-        previous <= self.match_index || self.next_index <= previous || is_not_the_probe
+        previous <= self.match_index || previous >= self.next_index || is_not_the_probe
     }
 
-    /// Records that the log agrees up to `match_index`. True if anything changed.
+    /// Records that the log agrees up to `match_index`. True if anything changed. `compacted` is the last compacted
+    /// index of the leader's log.
     pub(crate) fn record_match(&mut self, match_index: Index, compacted: Index) -> bool {
         let before = (self.match_index, self.next_index, self.in_flight_from, self.probing);
-        if self.match_index < match_index {
+        if match_index > self.match_index {
             self.match_index = match_index;
             self.max_in_flight = self.max_in_flight.saturating_mul(2);
         }
+
+        // Probing ends once the match reaches the probe.
         let first_unknown = self.match_index.next();
-        self.probing &= first_unknown < self.next_index;
+        if first_unknown >= self.next_index {
+            self.probing = false;
+        }
         self.next_index = self.next_index.max(first_unknown);
         self.in_flight_from = self.in_flight_from.max(first_unknown);
-        let is_done = |outgoing: &mut OutgoingSnapshot| {
-            compacted < self.next_index || outgoing.snapshot.last.index <= self.match_index
-        };
-        let has_snapshot = self.outgoing.take_if(is_done).is_some();
-        let now = (self.match_index, self.next_index, self.in_flight_from, self.probing);
-        has_snapshot || before != now
+
+        // A snapshot is no longer needed once the log has the next entry to send, or the follower has the snapshot.
+        let is_snapshot_done = self.outgoing.as_ref().is_some_and(|outgoing| {
+            self.next_index > compacted || self.match_index >= outgoing.snapshot.last.index
+        });
+        if is_snapshot_done {
+            self.outgoing = None;
+        }
+
+        let after = (self.match_index, self.next_index, self.in_flight_from, self.probing);
+        is_snapshot_done || after != before
     }
 
     /// Restarts from `next_index`, because the log differs or has a gap.

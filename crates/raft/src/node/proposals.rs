@@ -8,6 +8,7 @@ use alloc::collections::VecDeque;
 /// The waiting clients, ascending by the index of their entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Proposals {
+    /// For each: the index of its entry, its request, and the entry's size.
     clients: VecDeque<(Index, RequestId, u64)>,
     /// The size of their entries in bytes.
     bytes: u64,
@@ -18,7 +19,7 @@ impl Proposals {
     /// single entry is always accepted.
     pub(crate) fn would_exceed(&self, more: u64, limit: u32) -> Option<u64> {
         let bytes = self.bytes.saturating_add(more);
-        (0 < self.bytes && u64::from(limit) < bytes).then_some(bytes)
+        if self.bytes > 0 && bytes > u64::from(limit) { Some(bytes) } else { None }
     }
 
     /// Adds a client that waits for the entry at `index`, of `bytes` bytes.

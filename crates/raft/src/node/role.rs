@@ -116,14 +116,14 @@ impl Following {
     /// The acknowledgement that is due, up to the index that is `written`.
     #[inline]
     pub(crate) fn due_acknowledgement(&self, written: Index) -> Option<Acknowledgement> {
+        if !self.acknowledgement_due {
+            return None;
+        }
+
         let match_index = self.matched.min(written);
         let is_fully_durable = match_index == self.matched;
-        let is_new = self.acknowledged < match_index;
-        self.acknowledgement_due.then_some(Acknowledgement {
-            match_index,
-            is_fully_durable,
-            is_new,
-        })
+        let is_new = match_index > self.acknowledged;
+        Some(Acknowledgement { match_index, is_fully_durable, is_new })
     }
 
     /// Records that this acknowledgement was sent.
@@ -161,7 +161,7 @@ impl Tally {
     /// The number of votes that count, if the election is won.
     pub(crate) fn winning_votes(self, quorum: Configuration) -> Option<u32> {
         let is_won = quorum.vote_result(self.votes, self.denied) == VoteResult::Won;
-        is_won.then(|| self.votes.and(quorum.voters).len() as u32)
+        if is_won { Some(self.votes.and(quorum.voters).len() as u32) } else { None }
     }
 }
 

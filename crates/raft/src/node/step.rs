@@ -7,6 +7,7 @@ use crate::config::Config;
 use crate::io::message::{AppendEntries, Body, Chunk, Message, RequestVote};
 use crate::io::{Answer, Effect, Input, Out, Timer};
 use crate::node::Node;
+use crate::node::pending::Appended;
 use crate::node::role::{Follower, Role};
 use crate::rule::{Fired, Rule};
 use crate::types::node_set::NodeSet;
@@ -42,6 +43,7 @@ impl Node {
         self.assert_invariants(before);
     }
 
+    /// Notes the server's clock at the start of a step.
     fn set_clock(&mut self, now: LocalTime) {
         if now < self.now {
             self.on_clock_set_back(now);
@@ -52,6 +54,7 @@ impl Node {
         }
     }
 
+    /// Calls the handler of one input.
     fn handle(&mut self, input: Input, out: &mut impl Out) {
         match input {
             Input::Timeout(Timer::Election) => self.on_election_timeout(out),
@@ -59,7 +62,11 @@ impl Node {
             Input::Receive(message) => self.receive(message, out),
             Input::Persisted(write) => self.on_persisted(write, out),
             Input::Client(request) => self.propose(request, out),
-            Input::Clients(requests) => requests.into_iter().for_each(|it| self.propose(it, out)),
+            Input::Clients(requests) => {
+                for request in requests {
+                    self.propose(request, out);
+                }
+            }
             Input::Read(id, mode) => self.on_read(id, mode, out),
             Input::Transfer(target) => self.start_transfer(target, out),
             Input::Change(id, change) => self.on_change(id, &change, out),
@@ -79,7 +86,8 @@ impl Node {
         if self.abstains_after_wipe(out) {
             return;
         }
-        if self.try_deny_disruptive_vote(from, term, &body, out) {
+        let is_denied = self.try_deny_disruptive_vote(from, term, &body, out);
+        if is_denied {
             return;
         }
 
@@ -89,7 +97,7 @@ impl Node {
 
         // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower".
         // A pre-vote carries its sender's current term, not the proposed one, so it is no exception.
-        if self.current_term() < term {
+        if term > self.current_term() {
             out.fired(Fired::NewerTerm { ours: self.current_term(), theirs: term });
             self.adopt_term(term, out);
         }
@@ -143,10 +151,12 @@ impl Node {
 
     /// Adopts a higher term (§5.1), in which this server has not voted yet.
     fn adopt_term(&mut self, term: Term, out: &mut impl Out) {
+        // Entries from the old term are written under that term.
         self.persist_entries(out);
         self.persistent.current_term = term;
         self.persistent.voted_for = None;
         self.durable.vote_response_pending = false;
+
         if !matches!(self.role, Role::Follower(_)) {
             out.fired(Fired::RevertsToFollower { term });
         }
@@ -184,17 +194,22 @@ impl Node {
     #[inline]
     pub(crate) fn flush(&mut self, out: &mut impl Out) {
         loop {
-            let previous_index = self.durable.requested_index();
-            let new_entries = self.persist_entries(out);
+            let previous = self.durable.requested_index();
+            let entries = self.persist_entries(out);
+            let appended = Appended { previous, entries: &entries };
+
             let pending = core::mem::take(&mut self.pending);
             match self.role {
                 Role::Follower(_) => self.send_acknowledgement(pending, out),
                 Role::PreCandidate(_) | Role::Candidate(_) => {}
-                Role::Leader(_) => self.flush_leader(pending, (previous_index, &new_entries), out),
+                Role::Leader(_) => self.flush_leader(pending, appended, out),
             }
 
             self.apply_committed(out);
             self.check_waiting_work(out);
+
+            // These two calls may have appended a configuration or started a deferred read. Either needs another
+            // pass.
             if self.pending.send_to.is_empty() && !self.pending.start_round {
                 return;
             }

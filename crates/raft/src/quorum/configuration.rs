@@ -91,7 +91,7 @@ impl Configuration {
     /// The configuration after `change`.
     ///
     /// # Errors
-    /// Why it cannot be.
+    /// The reason why the change is not allowed.
     pub fn changed(&self, change: &Change) -> Result<Self, ChangeError> {
         match change {
             Change::Simple(_) | Change::EnterJoint { .. } if self.is_joint() => {
@@ -99,8 +99,13 @@ impl Configuration {
             }
             Change::Simple(changes) => {
                 let new = self.with(changes)?;
-                let changed = new.voters.without(self.voters).or(self.voters.without(new.voters));
-                if changed.len() > 1 { Err(ChangeError::SeveralVoters) } else { Ok(new) }
+                let added = new.voters.without(self.voters);
+                let removed = self.voters.without(new.voters);
+                if added.len() + removed.len() > 1 {
+                    Err(ChangeError::SeveralVoters)
+                } else {
+                    Ok(new)
+                }
             }
             Change::EnterJoint { .. } if self.voters.is_empty() => Err(ChangeError::NoVoters),
             Change::EnterJoint { changes, auto_leave } => {
@@ -118,6 +123,7 @@ impl Configuration {
         }
     }
 
+    /// The configuration after these changes of single members. It must keep a voter.
     fn with(mut self, changes: &[MemberChange]) -> Result<Self, ChangeError> {
         for change in changes {
             let (MemberChange::Voter(id) | MemberChange::Learner(id) | MemberChange::Remove(id)) =
@@ -125,19 +131,26 @@ impl Configuration {
             if matches!(change, MemberChange::Learner(_)) && self.learners.contains(id) {
                 continue;
             }
+
+            // The server leaves its present set, and joins its new one.
             self.voters.remove(id);
             self.learners.remove(id);
             self.learners_next.remove(id);
             match change {
-                MemberChange::Voter(_) => drop(self.voters.insert(id)),
-                // A voter of the old configuration alone only listens in the new one.
+                MemberChange::Voter(_) => {
+                    self.voters.insert(id);
+                }
+                // A voter of the old configuration becomes a learner only when the joint one is left.
                 MemberChange::Learner(_) if self.outgoing.contains(id) => {
                     self.learners_next.insert(id);
                 }
-                MemberChange::Learner(_) => drop(self.learners.insert(id)),
+                MemberChange::Learner(_) => {
+                    self.learners.insert(id);
+                }
                 MemberChange::Remove(_) => {}
             }
         }
+
         if self.voters.is_empty() { Err(ChangeError::NoVoters) } else { Ok(self) }
     }
 
@@ -162,7 +175,7 @@ impl Configuration {
     /// The sums by which it decides, if these servers agree.
     #[must_use]
     pub fn sums(&self, agree: NodeSet) -> Sums {
-        let old = self.is_joint().then(|| Sum::of(self.outgoing, agree));
+        let old = if self.is_joint() { Some(Sum::of(self.outgoing, agree)) } else { None };
         Sums { old, new: Sum::of(self.voters, agree) }
     }
 

@@ -18,7 +18,7 @@ pub enum VoteResult {
     Won,
 }
 
-/// A sum that decides, and what it must reach.
+/// The number of voters that agree, and the majority that they must reach.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sum {
     /// The voters that agree.
@@ -35,10 +35,10 @@ impl Sum {
         Self { agree: voters.and(agree).len() as u32, needed: needed as u32 }
     }
 
-    /// True if it decides.
+    /// True if a majority agrees.
     #[must_use]
     pub const fn is_enough(self) -> bool {
-        self.needed <= self.agree
+        self.agree >= self.needed
     }
 }
 
@@ -50,8 +50,6 @@ pub struct Sums {
     /// The sum of the latest configuration.
     pub new: Sum,
 }
-
-impl Sums {}
 
 impl VoteResult {
     /// The state of an election among `voters`. Without voters it is won.
@@ -89,7 +87,7 @@ pub fn committed_index(
 }
 
 /// The greatest index that at least `needed` of these copies reach.
-pub(crate) fn quorum_index(needed: usize, copies: impl Iterator<Item = Index> + Clone) -> Index {
+pub fn quorum_index(needed: usize, copies: impl Iterator<Item = Index> + Clone) -> Index {
     let mut greatest = Index::ZERO;
     for index in copies.clone() {
         if index > greatest && copies.clone().filter(|copy| *copy >= index).count() >= needed {

@@ -49,6 +49,7 @@ impl Node {
         let leader = self.leader();
         let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
         let timeout = self.config.election_timeout;
+
         reads.retain(|read| {
             let answer = match read.index {
                 Some(index) if index <= applied => {

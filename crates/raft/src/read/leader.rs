@@ -21,7 +21,7 @@ const MAX_ROUNDS: usize = 64;
 
 /// True if no more reads may wait; this also fires the rule.
 fn is_full(waiting: usize, out: &mut impl Out) -> bool {
-    let is_full = MAX_WAITING_READS as usize <= waiting;
+    let is_full = waiting >= MAX_WAITING_READS as usize;
     if is_full {
         out.fired(Fired::TooManyReads { most: MAX_WAITING_READS });
     }
@@ -73,6 +73,8 @@ impl Node {
         }
     }
 
+    /// Queues a read at the current commit index, until the next round of heartbeats confirms it.
+    ///
     /// "If the leader has not yet marked an entry from its current term committed, it waits until
     /// it has done so" (thesis §6.4): before that it may not know what is committed.
     fn start_read(&mut self, reader: Reader, out: &mut impl Out) {
@@ -81,6 +83,7 @@ impl Node {
             self.has_committed_in_term() || self.config.disregards(Rule::ReadsAfterOwnCommit, out);
         let index = self.commit_index;
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
+
         if is_full(reads.deferred.len() + reads.unconfirmed.len(), out) {
             match reader {
                 Reader::Client(id) => out.effect(Effect::Reply(id, Answer::Refused)),
@@ -128,29 +131,40 @@ impl Node {
             return;
         }
         let Some(peer) = peers.iter_mut().find(|peer| peer.id == from) else { return };
+
+        // With its rule disabled, any response counts for the current round.
         let counted = if accepts_stale_rounds { reads.round } else { round.min(reads.round) };
-        if peer.round < counted {
-            peer.round = counted;
-            if round < counted {
-                out.passed_over(Rule::CountsRound);
-            }
-            out.fired(Fired::CountsRound { from, round: counted });
-            self.confirm_reads(out);
+        if counted <= peer.round {
+            return;
         }
+
+        peer.round = counted;
+
+        // Only with the rule disabled has an earlier round counted for the current one.
+        if counted > round {
+            out.passed_over(Rule::CountsRound);
+        }
+        out.fired(Fired::CountsRound { from, round: counted });
+        self.confirm_reads(out);
     }
 
     /// Serves the reads that a majority's answers confirm.
     pub(crate) fn confirm_reads(&mut self, out: &mut impl Out) {
-        let Some(round) = self.confirmed_round() else { return };
+        let Some(confirmed) = self.confirmed_round() else { return };
         let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
-        while let Some((_, at)) = reads.round_starts.front().copied().filter(|(of, _)| *of <= round)
+
+        // The lease counts from the start of the last confirmed round.
+        while let Some(&(round, started_at)) = reads.round_starts.front()
+            && round <= confirmed
         {
             reads.round_starts.pop_front();
-            reads.confirmed_at = reads.confirmed_at.max(Some(at));
+            reads.confirmed_at = reads.confirmed_at.max(Some(started_at));
         }
+
+        // `serve_read` borrows the whole node, so each iteration borrows the reads again.
         while let Role::Leader(Leader { reads, .. }) = &mut self.role
             && let Some((_, index, reader)) =
-                reads.unconfirmed.pop_front_if(|(of, ..)| *of <= round)
+                reads.unconfirmed.pop_front_if(|(awaited, ..)| *awaited <= confirmed)
         {
             self.serve_read(reader, index, out);
         }
@@ -184,6 +198,7 @@ impl Node {
         }
     }
 
+    /// Tells a reader that this server cannot serve its read.
     fn reject_read(&self, reader: Reader, out: &mut impl Out) {
         match reader {
             Reader::Client(id) => {
@@ -217,8 +232,8 @@ impl Node {
             Role::Leader(Leader { reads, .. }) => {
                 let Reads { deferred, unconfirmed, .. } = core::mem::take(reads);
                 let unconfirmed = unconfirmed.into_iter().map(|(_, _, reader)| reader);
-                for to in deferred.into_iter().chain(unconfirmed) {
-                    self.reject_read(to, out);
+                for reader in deferred.into_iter().chain(unconfirmed) {
+                    self.reject_read(reader, out);
                 }
             }
             Role::PreCandidate(_) | Role::Candidate(_) => {}

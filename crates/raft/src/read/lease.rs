@@ -14,18 +14,19 @@ impl Node {
     /// server that answered grants a vote. Requires leader stickiness.
     pub(super) fn has_lease(&self, out: &mut impl Out) -> bool {
         let Role::Leader(Leader { reads, .. }) = &self.role else { return false };
-        let confirmed_at = if self.config.stickiness { reads.confirmed_at } else { None };
-        let Some(round_start) = confirmed_at else {
+        let Some(round_start) = reads.confirmed_at else { return false };
+        if !self.config.stickiness || !self.has_committed_in_term() {
             return false;
-        };
-        let LocalSpan(timeout) = self.config.election_timeout;
-        let LocalSpan(safe) = self.lease_length();
-        let within = |span| self.now.is_within(LocalSpan(span), round_start);
+        }
+
         // `disregards` reports its rule, so it is called only where the rule decides.
-        self.has_committed_in_term()
-            && (within(safe)
-                || within(timeout) && self.config.disregards(Rule::LeaseAllowsForDrift, out))
-            && (!reads.sent_timeout_now || self.config.disregards(Rule::LeaseEndsWithTransfer, out))
+        if !self.now.is_within(self.lease_length(), round_start) {
+            let is_within_timeout = self.now.is_within(self.config.election_timeout, round_start);
+            if !is_within_timeout || !self.config.disregards(Rule::LeaseAllowsForDrift, out) {
+                return false;
+            }
+        }
+        !reads.sent_timeout_now || self.config.disregards(Rule::LeaseEndsWithTransfer, out)
     }
 
     /// The time for which the lease lasts from now, with all rules; none without a lease.
@@ -40,6 +41,7 @@ impl Node {
         self.lease_length().0.checked_sub(passed).map(LocalSpan)
     }
 
+    /// The election timeout, shortened by the bound on clock drift.
     fn lease_length(&self) -> LocalSpan {
         let LocalSpan(timeout) = self.config.election_timeout;
         let drift = u64::from(self.config.clock_drift_ppm);

@@ -70,7 +70,7 @@ impl Node {
         let quorum = self.quorum();
         let matches = self.match_indexes(leader, self.config.off);
         let replicas: NodeSet =
-            matches.filter(|(_, matched)| index <= *matched).map(|(id, _)| id).collect();
+            matches.filter(|(_, matched)| *matched >= index).map(|(id, _)| id).collect();
 
         let copies = replicas.and(quorum.voters).len() as u32;
         if quorum.is_joint() {
@@ -89,6 +89,7 @@ impl Node {
         }
     }
 
+    /// Applies the entries up to `last`, answers their clients, and continues the work that waited for them.
     fn apply_up_to(&mut self, last: Index, out: &mut impl Out) {
         if last <= self.last_applied {
             return;

@@ -21,13 +21,15 @@ impl Node {
             out.fired(Fired::StaleRequest { ours: self.current_term(), theirs: term });
             return self.reject_entries(leader, previous, out);
         }
-        if !self.recognize_leader(leader, out) {
+        let is_following = self.recognize_leader(leader, out);
+        if !is_following {
             return;
         }
         // Responses repeat the round, by which the leader confirms its leadership for reads (thesis §6.4).
         self.record_round(round);
 
         // 2. "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (§5.3).
+        //    A compacted entry counts as a match, because it was committed.
         let ours = self.log().term_at(previous.index);
         if ours != Some(previous.term) && !self.check_compacted_match(previous, out) {
             out.fired(Fired::RefusesEntries {
@@ -45,7 +47,8 @@ impl Node {
         } else if let Some(first) = self.first_missing_entry(previous.index, &entries) {
             // 3. "If an existing entry conflicts with a new one (same index but different terms), delete the
             //    existing entry and all that follow it" (§5.3).
-            if !self.resolve_conflict(first, out) {
+            let is_resolved = self.resolve_conflict(first, out);
+            if !is_resolved {
                 return;
             }
             // 4. "Append any new entries not already in the log".
@@ -59,7 +62,7 @@ impl Node {
         // 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)".
         //    `commit_limit` is `last_new`, unless this rule is disabled.
         let index = leader_commit.min(self.commit_limit(last_new, leader_commit, out));
-        if self.commit_index < index {
+        if index > self.commit_index {
             self.commit_index = index;
             out.fired(Fired::LearnsCommit { index });
         }
@@ -69,7 +72,8 @@ impl Node {
         let match_index = self.claimed_match_index(last_new, out);
         if let Role::Follower(Follower { following: Some(following), .. }) = &mut self.role {
             following.record_match(match_index);
-            // The report of a wait for the disk names the request's last entry, whatever is claimed.
+            // `Fired::WaitsForDisk` reports this index, so it is `last_new` even if a disabled rule has raised the
+            // match.
             self.pending.matched = Some(last_new);
         }
     }
@@ -85,7 +89,8 @@ impl Node {
                 self.become_follower(Some(leader), out);
             }
             Role::Follower(follower) => {
-                if follower.follow(leader) {
+                let is_new_leader = follower.follow(leader);
+                if is_new_leader {
                     out.fired(Fired::FollowsLeader { leader, term });
                 }
             }
@@ -154,7 +159,7 @@ impl Node {
     fn reject_entries(&self, leader: NodeId, previous: LogPosition, out: &mut impl Out) {
         let log = self.log();
         let conflict = match log.term_at(previous.index) {
-            Some(term) if Index::ZERO < previous.index => {
+            Some(term) if previous.index > Index::ZERO => {
                 Conflict { term: Some(term), first: log.first_of_term_at(previous.index) }
             }
             Some(_) | None => Conflict { term: None, first: log.last_index().next() },
@@ -184,12 +189,15 @@ impl Node {
         let Some(due) = following.due_acknowledgement(durable_index) else { return };
         let Acknowledgement { match_index, is_fully_durable, is_new } = due;
 
-        let is_ready = is_term_durable && (is_fully_durable || (pending.write_completed && is_new));
+        let has_partial_progress = pending.write_completed && is_new;
+        let is_ready = is_term_durable && (is_fully_durable || has_partial_progress);
         if !is_ready {
-            // Only a request in this step asks for an early reply.
+            // The reply waits for the disk. Only a request that matched in this step may get an early one.
             let Some(index) = pending.matched else { return };
             out.fired(Fired::WaitsForDisk { term, index });
-            if !(is_term_durable && leader_counts_responses) {
+
+            let replies_early = is_term_durable && leader_counts_responses;
+            if !replies_early {
                 return;
             }
         }

@@ -4,9 +4,9 @@
 
 use crate::io::message::{Conflict, Verdict};
 use crate::io::{Answer, Effect, Out, Request, Timer};
-use crate::log::{Entries, Entry, Payload};
+use crate::log::{Entry, Payload};
 use crate::node::Node;
-use crate::node::pending::Pending;
+use crate::node::pending::{Appended, Pending};
 use crate::node::progress::Progress;
 use crate::node::role::{Leader, Role};
 use crate::replication::sender::Sender;
@@ -153,7 +153,7 @@ impl Node {
         conflict: Conflict,
         out: &mut impl Out,
     ) {
-        // Each rule can be disabled, to show why Raft needs it. Without this one, the leader retries the same index.
+        // With `Rule::StepsBack` disabled, the leader retries the same index.
         let is_backtracking_off = self.config.disregards(Rule::StepsBack, out);
         let earlier = self.backtrack_index(previous, conflict);
         let Some((sender, leader)) = self.split_leader() else { return };
@@ -168,7 +168,8 @@ impl Node {
         out.fired(Fired::StepsBack { follower, next_index });
         sender.send_probe(peer, out);
 
-        // A rejection proves no match. With that rule disabled, the leader takes the follower's hint for one.
+        // A rejection proves no match. With that rule disabled, the leader wrongly counts the entries before the
+        // follower's hint as matched.
         if sender.config.disregards(Rule::RefusalMatchesNothing, out) {
             let claimed = conflict.first.previous().min(sender.log.last_index());
             peer.match_index = peer.match_index.max(claimed);
@@ -176,18 +177,17 @@ impl Node {
         }
     }
 
-    /// Does the work that a leader has deferred to the end of its step. `new` holds the last index before this
-    /// step's entries, and those entries.
+    /// Does the work that a leader has deferred to the end of its step.
     #[inline]
     pub(crate) fn flush_leader(
         &mut self,
         pending: Pending,
-        new: (Index, &Entries),
+        appended: Appended<'_>,
         out: &mut impl Out,
     ) {
         // Most responses to a heartbeat leave nothing to do.
         if pending.check_commit || pending.start_round || !pending.send_to.is_empty() {
-            self.commit_and_broadcast(pending, new, out);
+            self.commit_and_broadcast(pending, appended, out);
         }
 
         // A joining server may have caught up.
@@ -206,7 +206,7 @@ impl Node {
     fn commit_and_broadcast(
         &mut self,
         pending: Pending,
-        new: (Index, &Entries),
+        appended: Appended<'_>,
         out: &mut impl Out,
     ) {
         if pending.check_commit {
@@ -219,7 +219,7 @@ impl Node {
         let Some((sender, leader)) = self.split_leader() else { return };
         for peer in &mut leader.peers {
             if pending.send_to.contains(peer.id) {
-                sender.send_entries(peer, new, out);
+                sender.send_entries(peer, appended, out);
             }
             if pending.start_round {
                 sender.send_empty_append(peer, out);
@@ -234,9 +234,10 @@ impl Node {
         if !self.config.fast_backtracking {
             return previous;
         }
+
         let guess = match conflict.term {
             None => conflict.first,
-            // If we have entries of that term, the logs may agree up to our last of them.
+            // If this log has entries of that term, the logs may agree up to the last of them.
             Some(theirs) => {
                 let ours = self.log().last_not_after(previous, theirs);
                 if self.log().term_at(ours) == Some(theirs) { ours.next() } else { conflict.first }

@@ -7,6 +7,7 @@ use crate::io::message::{Body, Message, SnapshotInfo};
 use crate::io::{Effect, Out};
 use crate::log::{Entries, Log};
 use crate::node::Node;
+use crate::node::pending::Appended;
 use crate::node::progress::{OutgoingSnapshot, Progress};
 use crate::node::role::{Leader, Role};
 use crate::rule::{Fired, Rule};
@@ -52,35 +53,38 @@ impl Node {
 
 impl Sender<'_> {
     /// Sends the entries that `peer` lacks, within the window. `next_index` runs ahead of the
-    /// acknowledgements (thesis §10.2.2); a rejection moves it back. `new` holds the entries
-    /// appended in this step, after the given index: most peers lack exactly those.
+    /// acknowledgements (thesis §10.2.2); a rejection moves it back.
     pub(crate) fn send_entries(
         &self,
         peer: &mut Progress,
-        new: (Index, &Entries),
+        appended: Appended<'_>,
         out: &mut impl Out,
     ) {
         if peer.next_index <= self.log.compacted().index {
+            // This only starts a snapshot. Responses and heartbeats continue it.
             if peer.outgoing.is_none() {
                 self.send_snapshot(peer, out);
             }
             return;
         }
 
-        let (before_appended, appended) = new;
         let window = u64::from(self.config.window.min(peer.max_in_flight));
         while !peer.probing && peer.next_index <= self.log.last_index() {
             let in_flight = peer.next_index.0.saturating_sub(peer.in_flight_from.0);
             let max_entries = window.saturating_sub(in_flight).min(u64::from(self.config.batch));
             let max_entries = max_entries.min(self.sendable_from(peer.next_index));
-            let bytes = u64::from(self.config.batch_bytes);
+            let max_bytes = u64::from(self.config.batch_bytes);
 
-            let is_appended = peer.next_index.previous() == before_appended
-                && appended.len() as u64 <= max_entries;
-            let entries = if is_appended && (appended.len() == 1 || appended.bytes() <= bytes) {
-                appended.clone()
+            // Sharing this step's entries saves a copy for each follower. A single entry may exceed the limit on
+            // bytes.
+            let Appended { previous, entries: new } = appended;
+            let can_share = peer.next_index.previous() == previous
+                && new.len() as u64 <= max_entries
+                && (new.len() == 1 || new.bytes() <= max_bytes);
+            let entries = if can_share {
+                new.clone()
             } else {
-                self.log.run_from(peer.next_index, max_entries as usize, bytes)
+                self.log.run_from(peer.next_index, max_entries as usize, max_bytes)
             };
             if entries.is_empty() {
                 return;
@@ -99,6 +103,7 @@ impl Sender<'_> {
             self.send_snapshot(peer, out);
             return;
         }
+
         let max_entries = u64::from(self.config.batch.min(self.config.window));
         let max_entries = max_entries.min(self.sendable_from(peer.next_index)) as usize;
         let bytes = u64::from(self.config.batch_bytes);
@@ -139,8 +144,8 @@ impl Sender<'_> {
     /// With `eager_commit`, sends a heartbeat to a follower that has entries which it does not know to be committed.
     #[inline]
     pub(crate) fn send_commit_index(&self, peer: &mut Progress, out: &mut impl Out) {
-        let is_outdated = || peer.sent_commit < peer.match_index.min(self.commit_index);
-        if self.config.eager_commit && is_outdated() {
+        let is_outdated = peer.sent_commit < peer.match_index.min(self.commit_index);
+        if self.config.eager_commit && is_outdated {
             self.send_heartbeat(peer, out);
         }
     }
@@ -152,11 +157,13 @@ impl Sender<'_> {
             || OutgoingSnapshot { snapshot: Arc::clone(newest), offset: 0, may_rewind: false };
         let outgoing = peer.outgoing.get_or_insert_with(start);
         let Snapshot { last, configuration, configured_at, state } = &*outgoing.snapshot;
+
         let offset = outgoing.offset.min(state.len() as u64);
         let rest = state.get(offset as usize..).unwrap_or(&[]);
         let count = (self.config.snapshot_chunk.max(1) as usize).min(rest.len());
         let data = rest.get(..count).unwrap_or(rest).into();
         let done = count == rest.len();
+
         out.fired(Fired::SendsSnapshot { to: peer.id, last: *last, offset });
         let last = *last;
         let configuration = *configuration;
@@ -164,6 +171,7 @@ impl Sender<'_> {
         self.send(peer.id, Body::InstallSnapshotRequest { about, offset, data, done }, out);
     }
 
+    /// Sends an AppendEntries with these entries, which start at the peer's `nextIndex`.
     fn send_append(&self, peer: &mut Progress, entries: Entries, out: &mut impl Out) {
         // If that entry is compacted, prevLogIndex is 0, which always matches.
         let previous = self.log.position(peer.next_index.previous()).unwrap_or_default();

@@ -41,6 +41,7 @@ pub(crate) struct Durable {
 }
 
 impl Durable {
+    /// The record of a disk with these contents, and no write in progress.
     pub(crate) fn of(disk: &Persistent) -> Self {
         let vote = Vote { term: disk.current_term, voted_for: disk.voted_for };
         let last_index = disk.log.last_index();
@@ -98,7 +99,7 @@ impl Durable {
         self.unwritten = entries;
     }
 
-    /// The entries of `log` that were not requested to be written, which are now.
+    /// Returns the entries of `log` whose write was not requested yet, and records that it is now.
     pub(crate) fn next_batch(&mut self, log: &Log) -> Entries {
         let previous = self.requested_index;
         let last = log.last_index();
@@ -142,11 +143,12 @@ impl Durable {
     /// Records that the disk completed `write`, and with it all earlier ones. A write that is not
     /// expected completes only itself.
     pub(crate) fn completed(&mut self, write: WriteId, log: &Log) {
-        if let Some((_, valid_up_to)) =
-            self.requested.pop_front_if(|(requested, _)| *requested == write)
-        {
+        // The usual case is the oldest request.
+        let oldest = self.requested.pop_front_if(|(requested, _)| *requested == write);
+        if let Some((_, valid_up_to)) = oldest {
             return self.complete(write, valid_up_to, log);
         }
+
         let is_expected = self.requested.iter().any(|(requested, _)| *requested == write);
         while is_expected && let Some((earlier, valid_up_to)) = self.requested.pop_front() {
             self.complete(earlier, valid_up_to, log);
@@ -157,22 +159,29 @@ impl Durable {
         self.complete(write, Index::MAX, log);
     }
 
+    /// Records one completed write. Its entries count only up to `valid_up_to`.
     fn complete(&mut self, write: WriteId, valid_up_to: Index, log: &Log) {
         match write {
             WriteId::Vote { term, voted_for } => {
                 let vote = Vote { term, voted_for };
+
+                // Only a disabled rule causes a second vote in one term. With `tracks_every_vote`, it replaces the
+                // first.
                 if self.tracks_every_vote
                     && (self.vote.term..=self.requested_vote.term).contains(&term)
                 {
                     self.vote = vote;
                 } else if vote <= self.requested_vote {
+                    // Votes are ordered by term first, so a late completion cannot restore an older one.
                     self.vote = self.vote.max(vote);
                 }
             }
+            // The log was truncated after this write was requested, so the write may hold deleted entries.
             WriteId::Log { term, .. } if term < self.truncated_in => {}
             WriteId::Log { index, .. } => {
                 self.last_index = self.last_index.max(index.min(valid_up_to).min(log.last_index()));
             }
+            // A snapshot counts only for the compacted entries. The others count through their own writes.
             WriteId::Snapshot { last } => {
                 self.last_index = self.last_index.max(last.index.min(log.compacted().index));
             }

@@ -17,7 +17,7 @@ impl NodeId {
     /// The server with this number, if it is from 1 to [`NodeId::MAX`].
     #[must_use]
     pub const fn new(number: u8) -> Option<Self> {
-        if number == 0 || Self::MAX < number { None } else { Some(Self(number)) }
+        if number == 0 || number > Self::MAX { None } else { Some(Self(number)) }
     }
 
     /// The number: 1 for S1.

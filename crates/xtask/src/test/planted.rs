@@ -22,7 +22,7 @@ const FAULTS: [Fault; 10] = [
     Fault {
         what: "counts votes of an earlier term",
         file: "election/candidate.rs",
-        right: "self.current_term() <= term",
+        right: "term >= self.current_term()",
         wrong: "true",
     },
     Fault {
