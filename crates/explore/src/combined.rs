@@ -18,8 +18,8 @@ use sim::internal::script_so_far;
 use sim::{Run, Timeline};
 
 /// The work in one turn of each search: about 50 ms in a browser.
-const STATES: usize = 10_000;
-const RECORDS: u64 = 40_000;
+const STATES_PER_TURN: usize = 10_000;
+const RECORDS_PER_TURN: u64 = 40_000;
 /// The turns that the exhaustive search has alone, because its runs are the shortest.
 const HEAD_START: u32 = 20;
 /// The work spent on shortening a random run.
@@ -46,7 +46,7 @@ pub fn refusal(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
     }
 
     let is_too_long = timeline.record() >= MAX_RECORDS && obstacle(timeline, goal).is_some();
-    is_too_long.then_some(Obstacle::TooLong)
+    if is_too_long { Some(Obstacle::TooLong) } else { None }
 }
 
 /// The faults of the random runs. Clocks and members change only where a disabled rule is about them, so that both
@@ -66,6 +66,19 @@ fn mix(timeline: &Timeline) -> Mix {
         .with(Fault::Members, share(Theme::Members))
 }
 
+/// The generator of random runs from the current moment, and its counters; none if the run is too long.
+fn random_search(timeline: &Timeline, goal: Goal) -> Option<(Generator, Played)> {
+    let target = Target::new(goal, timeline.world());
+    let begin = Attempt::towards(script_so_far(timeline), timeline.now(), target)?;
+    let played = Played { max_records: begin.max_records, target: Some(target), ..Played::NONE };
+
+    let settings = *timeline.world().settings();
+    let wanted = Wanted { settings, property: None, varies_settings: false, mix: mix(timeline) };
+    let mut generator = Generator::new(wanted, 1);
+    generator.begin = Some(begin);
+    Some((generator, played))
+}
+
 impl Combined {
     /// A search from the current moment of a run.
     ///
@@ -76,19 +89,7 @@ impl Combined {
             return Err(obstacle);
         }
 
-        let target = Target::new(goal, timeline.world());
-        let settings = *timeline.world().settings();
-        let random =
-            Attempt::towards(script_so_far(timeline), timeline.now(), target).map(|begin| {
-                let played =
-                    Played { max_records: begin.max_records, target: Some(target), ..Played::NONE };
-                let wanted =
-                    Wanted { settings, property: None, varies_settings: false, mix: mix(timeline) };
-                let mut generator = Generator::new(wanted, 1);
-                generator.begin = Some(begin);
-                (generator, played)
-            });
-
+        let random = random_search(timeline, goal);
         let exhaustive = Exhaustive::new(timeline, goal, Plan::Rising, max_bytes).ok();
         let search = Self { exhaustive, random, turns: 0, report: Report::default() };
         if search.is_final() { Err(Obstacle::TooLong) } else { Ok(search) }
@@ -115,24 +116,22 @@ impl Combined {
     #[must_use]
     pub const fn is_final(&self) -> bool {
         matches!(self.report.answer, Answer::Found(_))
-            || self.exhaustive.is_none() && self.random.is_none()
+            || (self.exhaustive.is_none() && self.random.is_none())
     }
 
     /// Gives each search a turn.
     pub fn advance(&mut self) -> &Report {
-        if !self.is_final()
-            && let Some(search) = &mut self.exhaustive
-        {
-            self.report =
-                Report { random_runs: self.report.random_runs, ..search.advance(STATES).clone() };
-            self.exhaustive.take_if(|search| search.report().is_final());
+        if !self.is_final() {
+            self.advance_exhaustive();
         }
 
         self.turns += 1;
-        if !self.is_final()
-            && (self.exhaustive.is_none() || self.turns > HEAD_START)
-            && let Some(example) = self.play()
-        {
+        let has_head_start = self.exhaustive.is_some() && self.turns <= HEAD_START;
+        if self.is_final() || has_head_start {
+            return &self.report;
+        }
+
+        if let Some(example) = self.advance_random() {
             self.report.answer = Answer::Found(example);
             self.report.is_random = true;
             self.report.is_shortest = false;
@@ -141,14 +140,27 @@ impl Combined {
         &self.report
     }
 
+    /// Expands states for one turn, and drops the exhaustive search once it has ended.
+    fn advance_exhaustive(&mut self) {
+        let Some(search) = &mut self.exhaustive else { return };
+        let report = search.advance(STATES_PER_TURN).clone();
+        self.report = Report { random_runs: self.report.random_runs, ..report };
+
+        if self.report.is_final() {
+            self.exhaustive = None;
+        }
+    }
+
     /// Plays random runs for one turn. Returns the first that reaches the goal, shortened and replayed.
-    fn play(&mut self) -> Option<Example> {
+    fn advance_random(&mut self) -> Option<Example> {
         let (generator, played) = self.random.as_mut()?;
-        let end = played.records + RECORDS;
+        let turn_limit = played.records + RECORDS_PER_TURN;
         let found = loop {
-            if end <= played.records {
+            if played.records >= turn_limit {
                 return None;
             }
+
+            // Each run costs at least one record, so that the turn ends even if the runs are empty.
             played.records += 1;
             self.report.random_runs += 1;
             if let Some(found) = generator.play(played) {
@@ -157,9 +169,10 @@ impl Combined {
         };
 
         let mut shrinker = Shrinker::new(found, generator.past());
-        let end = played.records + SHRINK_RECORDS;
-        while played.records < end && shrinker.advance(played) {}
+        let shrink_limit = played.records + SHRINK_RECORDS;
+        while played.records < shrink_limit && shrinker.advance(played) {}
 
+        // The example ends with the first record that reaches the goal.
         let script = shrinker.best.script;
         let target = played.target?;
         let mut run = Run::new(&script);

@@ -63,10 +63,10 @@ pub const MAX_RECORDS: u64 = 20_000;
 pub(crate) const MAX_WAITING: u64 = 100_000;
 
 /// Runs with other seeds in which the same actions must be harmless while all rules are on.
-const SEEDS: u64 = 20;
+const CONTROL_SEEDS: u64 = 20;
 
 /// The number of election timeouts after the last action within which all servers must agree.
-const TIMEOUTS: u64 = 25;
+const AGREEMENT_TIMEOUTS: u64 = 25;
 
 /// The work done so far. A search is cut into slices by its records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +87,10 @@ impl Played {
     fn reaches(&mut self, script: &Script, target: Target, end: Time) -> Option<Time> {
         let mut run = Run::new(script);
         while !target.is_reached(run.world()) {
-            run.step(script, end).filter(|record| record.number <= self.max_records)?;
+            let record = run.step(script, end)?;
+            if record.number > self.max_records {
+                return None;
+            }
             self.records += 1;
         }
         Some(run.world().now())
@@ -130,7 +133,7 @@ impl Played {
 
         match failure {
             Failure::Broken(broken) => self.first_violation(script, Some(broken.property), end),
-            Failure::Stuck if script.settings.own.is_some() => self.stops_or_stalls(script, end),
+            Failure::Stuck if script.settings.own.is_some() => self.throws_or_stalls(script, end),
             Failure::Stuck if must_agree(script) => self.gets_stuck(script),
             Failure::Stuck => None,
         }
@@ -141,17 +144,18 @@ impl Played {
         let mut run = Run::new(script);
         let end = quiet_end(script);
         let mut records = 0;
-        while records < self.max_records + MAX_WAITING && run.step(script, end).is_some() {
+        while records < self.max_records + MAX_WAITING {
+            let Some(_) = run.step(script, end) else { break };
             records += 1;
         }
 
         self.worlds += 1;
         self.records += records;
-        is_stuck(run.world()).then_some((Failure::Stuck, end))
+        if is_stuck(run.world()) { Some((Failure::Stuck, end)) } else { None }
     }
 
     /// An exception in a user server up to `end`, or the lack of progress after the last action.
-    fn stops_or_stalls(&mut self, script: &Script, end: Time) -> Option<(Failure, Time)> {
+    fn throws_or_stalls(&mut self, script: &Script, end: Time) -> Option<(Failure, Time)> {
         let mut run = Run::new(script);
         let mut watch = None;
         let mut liveness = None;
@@ -161,18 +165,22 @@ impl Played {
         for _ in 0..self.max_records + MAX_WAITING {
             if liveness.is_none() && run.acts_done() == script.acts.len() {
                 let world = run.world();
-                liveness =
-                    watch.get_or_insert_with(|| LivenessWatch::new(script, world)).observe(world);
+                let watch = watch.get_or_insert_with(|| LivenessWatch::new(script, world));
+                liveness = watch.observe(world);
             }
             if let Some(Liveness::Stalled(_)) = liveness {
                 return Some((Failure::Stuck, stall_shown_at(script)));
             }
 
-            let record = run.step(script, if liveness.is_some() { end } else { Time::NEVER })?;
+            // The run goes on past `end` until the progress check has a result.
+            let until = if liveness.is_some() { end } else { Time::NEVER };
+            let record = run.step(script, until)?;
             self.records += 1;
             if let Some(fault) = &record.followed.fault {
-                return (!is_limit(fault)).then_some((Failure::Stuck, record.time));
+                return if is_limit(fault) { None } else { Some((Failure::Stuck, record.time)) };
             }
+
+            // A violation is a different failure, so this run does not count as stuck.
             if !record.followed.violations.is_empty() {
                 break;
             }
@@ -218,7 +226,7 @@ impl Played {
     fn count_failures(&mut self, script: &Script, found: &Found) -> usize {
         let end = found.at + Span::ms(100);
         let mut count = 0;
-        for offset in 1..=SEEDS {
+        for offset in 1..=CONTROL_SEEDS {
             let script = Script { seed: script.seed.wrapping_add(offset), ..script.clone() };
             let failure = match found.failure {
                 Failure::Broken(_) => self.fails_like(&script, &found.failure, end),
@@ -244,7 +252,7 @@ pub(crate) fn stall_shown_at(script: &Script) -> Time {
 /// The time at which all servers must agree.
 pub(crate) fn quiet_end(script: &Script) -> Time {
     let last = script.acts.last().map_or(Time::ms(300), |timed| timed.at.max(Time::ms(300)));
-    last + Span(TIMEOUTS * script.settings.longest_timeout().0)
+    last + Span(AGREEMENT_TIMEOUTS * script.settings.longest_timeout().0)
 }
 
 /// True if a cluster with this script must agree in the end. A server that was removed, or whose
@@ -255,6 +263,7 @@ pub(crate) fn must_agree(script: &Script) -> bool {
     script.settings.is_timely() && is_promised
 }
 
+/// True if a server may keep disrupting the cluster after this action.
 fn may_disturb_for_ever(timed: &TimedAction) -> bool {
     match ActKind::of(&timed.act) {
         ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Edit(_) | ActKind::Clock(_) => true,
@@ -272,22 +281,27 @@ fn may_disturb_for_ever(timed: &TimedAction) -> bool {
 /// True if every server is up and connected, and still there is no leader, or a member lacks what the
 /// leader has committed. False while a fault or manual mode holds the cluster back.
 pub(crate) fn is_stuck(world: &World) -> bool {
-    let is_whole = world.allows(&LinkAct::Heal().into()).is_err();
+    // Healing is impossible exactly if no link has a fault.
+    let is_connected = world.allows(&LinkAct::Heal().into()).is_err();
     let mut faults = world.servers().iter().flat_map(ServerFault::of);
-    let is_held = faults.any(|fault| fault.stops_server() || fault.blocks_disk());
-    let is_left_alone = !world.settings().manual && world.trouble().0.is_none();
-    if !is_whole || !is_left_alone || !world.settings().is_timely() || is_held {
+    let has_server_fault = faults.any(|fault| fault.stops_server() || fault.blocks_disk());
+    let (random_faults, _) = world.trouble();
+    let runs_by_itself = !world.settings().manual && random_faults.is_none();
+    if !is_connected || !runs_by_itself || !world.settings().is_timely() || has_server_fault {
         return false;
     }
 
     let Some(leader) = world.leader().and_then(|id| world.server(id)) else { return true };
-    let members = leader.node().configuration().0.members();
-    let mut members = world.servers().iter().filter(|server| members.contains(server.node().id()));
+    let (configuration, _) = leader.node().configuration();
+    let member_ids = configuration.members();
+    let mut members =
+        world.servers().iter().filter(|server| member_ids.contains(server.node().id()));
 
     // A leader without an entry of its own term cannot commit, so its followers may know more (§5.4.2). The leader of
     // another program may learn later than they do.
-    let has_no_entry = leader.node().log().last_position().term < leader.node().current_term();
-    let may_lag = has_no_entry || world.settings().own.is_some();
+    let lacks_own_term_entry =
+        leader.node().log().last_position().term < leader.node().current_term();
+    let may_lag = lacks_own_term_entry || world.settings().own.is_some();
     members.any(|server| {
         let commit = server.node().commit_index();
         let leader_commit = leader.node().commit_index();
@@ -295,23 +309,24 @@ pub(crate) fn is_stuck(world: &World) -> bool {
     })
 }
 
-/// The same script with our program and all rules on.
+/// The same script with the built-in Raft and all rules on.
 fn with_rules(script: &Script) -> Script {
     let mut script = script.clone();
     script.settings.own = None;
     script.settings.raft.off = RuleSet::NONE;
-    script.acts.retain(|timed| switched(&timed.act).is_none());
+    script.acts.retain(|timed| disabled_rules(&timed.act).is_none());
     script
 }
 
+/// True if the script runs the built-in Raft, and never disables a rule.
 fn keeps_all_rules(script: &Script) -> bool {
-    let mut switched = script.acts.iter().filter_map(|timed| switched(&timed.act));
-    let is_ours = script.settings.own.is_none();
-    is_ours && script.settings.raft.off.is_empty() && switched.all(RuleSet::is_empty)
+    let mut switches = script.acts.iter().filter_map(|timed| disabled_rules(&timed.act));
+    let is_built_in = script.settings.own.is_none();
+    is_built_in && script.settings.raft.off.is_empty() && switches.all(RuleSet::is_empty)
 }
 
 /// The rules that are off after this action, if it switches any.
-const fn switched(act: &Act) -> Option<RuleSet> {
+const fn disabled_rules(act: &Act) -> Option<RuleSet> {
     let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) = ActKind::of(act) else {
         return None;
     };

@@ -90,7 +90,7 @@ impl Operation {
             Some(Answer::Value(seen)) => seen == value,
             Some(Answer::Was(seen)) => *seen == succeeded,
         };
-        fits.then_some(next)
+        if fits { Some(next) } else { None }
     }
 }
 
@@ -117,15 +117,15 @@ fn log_explains(operations: &[Operation]) -> bool {
 
     placed.sort_by_key(|operation| (operation.place, operation.begin));
     let mut value = None;
-    let mut latest = Time::ZERO;
+    let mut latest_begin = Time::ZERO;
     for operation in placed {
         // An operation cannot come after one that began when it had already ended.
-        if operation.end.is_some_and(|end| end < latest) {
+        if operation.end.is_some_and(|end| end < latest_begin) {
             return false;
         }
         let Some(next) = operation.apply(&value) else { return false };
 
-        latest = latest.max(operation.begin);
+        latest_begin = latest_begin.max(operation.begin);
         value = next;
     }
     true
@@ -157,7 +157,8 @@ fn search(operations: &[Operation], max_steps: usize) -> Option<bool> {
             let mut others = remaining.clone();
             others.remove(at);
             let state = (others, next_value);
-            if visited.insert(state.clone()) {
+            let is_new = visited.insert(state.clone());
+            if is_new {
                 stack.push(state);
             }
         }
@@ -185,7 +186,7 @@ fn first_impossible(operations: &[Operation], steps: usize) -> Verdict {
 fn known_at(operations: &[Operation], now: Time) -> Vec<Operation> {
     let begun = operations.iter().filter(|operation| operation.begin <= now).cloned();
     let known = begun.map(|operation| match operation.end {
-        Some(later) if now < later => Operation { end: None, answer: None, ..operation },
+        Some(end) if end > now => Operation { end: None, answer: None, ..operation },
         Some(_) | None => operation,
     });
     known.collect()
@@ -224,14 +225,14 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
     let mut kept = end.map_or_else(Vec::new, |end| known_at(operations, end));
     let mut reported = Vec::new();
 
-    // Remove each answer in turn: a read then says nothing, and a write may take effect at any time, or
-    // never. If the history is still impossible, that answer is not part of the contradiction.
-    for place in (0..kept.len()).rev() {
+    // Relax each operation in turn: a read then says nothing, and a write may take effect at any time, or
+    // never. If the history is still impossible, that operation is not part of the contradiction.
+    for position in (0..kept.len()).rev() {
         let mut relaxed = kept.clone();
-        let operation = relaxed.remove(place);
+        let operation = relaxed.remove(position);
         if operation.effect != Effect::Read {
             relaxed.insert(
-                place,
+                position,
                 Operation { begin: Time::ZERO, end: None, answer: None, ..operation },
             );
         }
@@ -239,7 +240,7 @@ pub fn contradiction(world: &World, steps: usize) -> Vec<u64> {
         if search(&relaxed, steps) == Some(false) {
             kept = relaxed;
         } else {
-            reported.push(kept[place].request);
+            reported.push(kept[position].request);
         }
     }
 
@@ -335,6 +336,7 @@ fn operation(
         return Err(SeveralKeys);
     }
 
+    // Record numbers serve as times, because only their order counts. An unanswered request gets its place below.
     let (asked, ended) = status.records;
     let (end, response, place) = match &status.life {
         RequestStatus::Settled { outcome, .. } => match outcome {
@@ -363,10 +365,13 @@ fn operation(
         Some(Response::Done | Response::Found { .. } | Response::Line(_)) | None => None,
     };
 
+    // An unanswered write may have been committed all the same.
     let place = match end {
         Some(_) => Some(place),
-        None => world.committed(status).map(|index| 2 * index.0),
+        None => world.committed(status).map(place_of_write),
     };
+
+    // A retry in a session takes the number of its first attempt, so that `merged` joins them.
     let first_attempt = if status.serial.is_some() { status.again } else { None };
     let request = first_attempt.unwrap_or(status.id).0;
     let operation = Operation { request, begin: Time(asked), end, effect, answer, place };
@@ -377,21 +382,22 @@ fn operation(
 /// to the first answer.
 fn merged(operations: &[Operation]) -> Vec<Operation> {
     let mut merged: Vec<Operation> = Vec::new();
-    let mut places: BTreeMap<u64, usize> = BTreeMap::new();
+    let mut positions_by_request: BTreeMap<u64, usize> = BTreeMap::new();
     for operation in operations {
-        let place = *places.entry(operation.request).or_insert(merged.len());
-        let Some(same) = merged.get_mut(place) else {
+        let position = *positions_by_request.entry(operation.request).or_insert(merged.len());
+        let Some(existing) = merged.get_mut(position) else {
             merged.push(operation.clone());
             continue;
         };
 
-        same.begin = same.begin.min(operation.begin);
-        let is_earlier = operation.end.is_some_and(|end| same.end.is_none_or(|known| end < known));
+        existing.begin = existing.begin.min(operation.begin);
+        let is_earlier =
+            operation.end.is_some_and(|end| existing.end.is_none_or(|known| end < known));
         if is_earlier {
-            same.end = operation.end;
-            same.answer = operation.answer.clone();
+            existing.end = operation.end;
+            existing.answer = operation.answer.clone();
         }
-        same.place = [same.place, operation.place].into_iter().flatten().min();
+        existing.place = [existing.place, operation.place].into_iter().flatten().min();
     }
     merged
 }

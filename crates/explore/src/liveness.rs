@@ -10,12 +10,12 @@ use sim::internal::{ActKind, broadcast_time, elects_reliably};
 use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
-const TIMEOUTS: u64 = 60;
+const ELECTION_TIMEOUTS: u64 = 60;
 /// The number of heartbeats within which a stable leader must commit, and more for each entry.
 const HEARTBEATS: u64 = 100;
 const HEARTBEATS_PER_ENTRY: u64 = 4;
 /// The same bound in records per server, for a leader that retries without waiting for a heartbeat.
-const RECORDS: u64 = 2_000;
+const RECORDS_PER_SERVER: u64 = 2_000;
 /// The number of records after which the check gives up.
 const MAX_RECORDS: u64 = 40_000;
 
@@ -49,12 +49,19 @@ pub struct LivenessWatch {
     first_record: u64,
     /// The number of each disk's last sync at the start. That sync may be slower than the settings say.
     syncs: Vec<u64>,
-    /// The term of the current leader, with the time and the record since which it leads unopposed.
-    stable: Option<(Term, Time, u64)>,
+    stable: Option<StableLeader>,
     /// The last time at which a server led the newest term.
     led_at: Time,
     /// The position at which an idle leader failed to append the last command.
     dropped: Option<(Term, Index)>,
+}
+
+/// The term of the current leader, with the time and the record since which it leads unopposed.
+#[derive(Clone, Copy, Debug)]
+struct StableLeader {
+    term: Term,
+    since: Time,
+    since_record: u64,
 }
 
 impl LivenessWatch {
@@ -66,6 +73,9 @@ impl LivenessWatch {
             matches!(record.act().map(ActKind::of), Some(ActKind::Client(sim::ClientAct::Put(..))));
         let is_refused =
             record.followed.settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
+
+        // A write that an idle leader refuses leaves no entry to wait for, so the cluster would look live. Its
+        // position must still be committed.
         let idle_leader = if is_write && is_refused {
             leader(world).filter(|node| has_committed(node, world))
         } else {
@@ -103,11 +113,14 @@ impl LivenessWatch {
         }
     }
 
+    /// The result while no server leads the newest term; none while an election may still succeed in time.
     fn without_leader(&mut self, world: &World, calm_from: Time) -> Option<Liveness> {
         self.stable = None;
         let timeout = world.settings().longest_timeout();
+
+        // Without a pending event, nothing can change any more.
         if world.next().is_some() {
-            if world.now() <= calm_from + Span(TIMEOUTS * timeout.0) {
+            if world.now() <= calm_from + Span(ELECTION_TIMEOUTS * timeout.0) {
                 return None;
             }
             if !elects_reliably(world) {
@@ -115,10 +128,11 @@ impl LivenessWatch {
             }
         }
 
-        let had_leaders = self.led_at > calm_from + Span(TIMEOUTS / 2 * timeout.0);
+        let had_leaders = self.led_at > calm_from + Span(ELECTION_TIMEOUTS / 2 * timeout.0);
         Some(Liveness::Stalled(if had_leaders { Stall::Unstable } else { Stall::NoLeader }))
     }
 
+    /// The result while this server leads; none while it may still commit in time, or has not led for long enough.
     fn with_leader(&mut self, world: &World, leader: &Node, calm_from: Time) -> Option<Liveness> {
         let now = world.now();
         let record = world.record().number;
@@ -126,27 +140,35 @@ impl LivenessWatch {
         let term = leader.current_term();
 
         self.led_at = now;
-        self.stable.take_if(|(of, ..)| *of != term);
-        let (_, since, from_record) = self.stable.get_or_insert((term, now, record));
+        let mut stable = match self.stable {
+            Some(stable) if stable.term == term => stable,
+            Some(_) | None => StableLeader { term, since: now, since_record: record },
+        };
         if now < calm_from {
-            *from_record = record;
+            stable.since_record = record;
         }
+        self.stable = Some(stable);
 
-        let has_dropped_write =
-            self.dropped.is_some_and(|(of, index)| of == term && leader.commit_index() < index);
+        let has_dropped_write = self.dropped.is_some_and(|(dropped_term, index)| {
+            dropped_term == term && leader.commit_index() < index
+        });
         if has_committed(leader, world) && !has_dropped_write {
-            let is_settled = now > *since + settings.longest_timeout() + settings.heartbeat;
+            let is_settled = now > stable.since + settings.longest_timeout() + settings.heartbeat;
             return if is_settled { Some(Liveness::Live) } else { None };
         }
 
-        // A longer log takes longer to repair. A flood of messages would spend the budget before the deadline.
+        // A longer log takes longer to repair.
         let entries = leader.log().last_index().0;
         let pace = settings.heartbeat.max(broadcast_time(world));
-        let deadline = Span((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
-        let max_records = u64::from(settings.servers) * (RECORDS + 10 * entries * entries);
-        let waited = now.since(calm_from.max(*since));
-        let is_flooded = record - *from_record > max_records && 4 * waited.0 > deadline.0;
-        if waited > deadline || is_flooded {
+        let max_wait = Span((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
+        let max_records =
+            u64::from(settings.servers) * (RECORDS_PER_SERVER + 10 * entries * entries);
+        let waited = now.since(calm_from.max(stable.since));
+
+        // A flood of messages would reach `MAX_RECORDS` first, and give no verdict. So it counts as a stall after a
+        // quarter of the wait.
+        let is_flooded = record - stable.since_record > max_records && 4 * waited.0 > max_wait.0;
+        if waited > max_wait || is_flooded {
             Some(Liveness::Stalled(Stall::NotCommitted))
         } else {
             None
@@ -161,17 +183,18 @@ fn running(world: &World) -> impl Iterator<Item = &Server> {
 /// The leader, unless a running server is in a newer term.
 fn leader(world: &World) -> Option<&Node> {
     let leader = world.server(world.leader()?)?.node();
-    running(world)
-        .all(|server| server.node().current_term() <= leader.current_term())
-        .then_some(leader)
+    let is_outdated =
+        running(world).any(|server| server.node().current_term() > leader.current_term());
+    if is_outdated { None } else { Some(leader) }
 }
 
 /// True if the entries of the leader's term are committed, and every running server knows. Entries of
 /// older terms may wait for the next command (§5.4.2).
 fn has_committed(leader: &Node, world: &World) -> bool {
     let last = leader.log().last_position();
-    (last.index <= leader.commit_index() || last.term < leader.current_term())
-        && running(world).all(|server| leader.commit_index() <= server.node().commit_index())
+    let commit_index = leader.commit_index();
+    let has_pending_entry = last.index > commit_index && last.term >= leader.current_term();
+    !has_pending_entry && running(world).all(|server| server.node().commit_index() >= commit_index)
 }
 
 /// True if a leader is waiting for the next command.
@@ -200,7 +223,7 @@ fn is_calm(script: &Script, world: &World) -> bool {
     world.settings().is_timely()
         && !world.settings().manual
         && world.allows(&LinkAct::Heal().into()).is_err()
-        && world.all().majority() <= running(world).count()
+        && running(world).count() >= world.all().majority()
         && running(world).all(sim::internal::is_healthy)
         && !script.acts.iter().any(|timed| is_lasting(&timed.act))
 }
@@ -208,11 +231,14 @@ fn is_calm(script: &Script, world: &World) -> bool {
 /// The time by which the messages and timers that began under earlier conditions are over.
 fn calm_from(world: &World) -> Time {
     let arrivals = world.messages().map(|flight| flight.arrives_at);
-    let timers = running(world).filter_map(|server| server.running()?.runs(Timer::Heartbeat));
-    let ends = arrivals.chain(timers.map(|(_, end)| end));
+    let heartbeats = running(world).filter_map(|server| server.running()?.runs(Timer::Heartbeat));
+    let heartbeat_ends = heartbeats.map(|(_, end)| end);
 
+    // An election timer counts only until no more than a normal timeout is left of it.
     let elections = running(world).filter_map(|server| server.running()?.runs(Timer::Election));
     let timeout = world.settings().longest_timeout();
-    let overlong = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
-    ends.chain(overlong).fold(world.now().max(sim::internal::links_clear_at(world)), Time::max)
+    let election_ends = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
+
+    let earliest = world.now().max(sim::internal::links_clear_at(world));
+    arrivals.chain(heartbeat_ends).chain(election_ends).fold(earliest, Time::max)
 }

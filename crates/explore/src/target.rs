@@ -27,6 +27,7 @@ fn operation(entry: &Entry) -> u64 {
 }
 
 impl Target {
+    /// The target for a goal that is asked about this world.
     pub(crate) fn new(goal: Goal, world: &World) -> Self {
         let mut target = Self {
             goal,
@@ -39,17 +40,18 @@ impl Target {
         match goal {
             Goal::Violation(_) => {}
             Goal::Loss(LogPosition { index, term }) => {
-                let mut entries =
-                    world.servers().iter().filter_map(|server| server.node().log().entry(index));
-                target.operation = entries
-                    .find(|entry| entry.term == term && world.settings().raft.paxos)
-                    .map(operation);
+                if world.settings().raft.paxos {
+                    let mut entries = world
+                        .servers()
+                        .iter()
+                        .filter_map(|server| server.node().log().entry(index));
+                    target.operation = entries.find(|entry| entry.term == term).map(operation);
+                }
             }
             Goal::Election(id) => {
-                target.last = world
-                    .server(id)
-                    .map(|server| server.node().log().last_position())
-                    .unwrap_or_default()
+                if let Some(server) = world.server(id) {
+                    target.last = server.node().log().last_position();
+                }
             }
         }
         target
@@ -121,6 +123,7 @@ impl Target {
             return true;
         }
 
+        // The entries of the new term, such as its no-op, do not count.
         let log = server.node().log();
         let end = log.last_not_after(log.last_index(), Term(change.term.0.saturating_sub(1)));
         end == self.last.index && log.holds(end, self.last.term)

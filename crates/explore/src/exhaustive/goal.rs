@@ -14,7 +14,8 @@ pub enum Goal {
     Election(NodeId),
 }
 
-/// True if the receiver may accept this message, and it may hold the entry at this position.
+/// True if delivering this message could bring back the entry at `position`, which `is_entry` recognizes. Any
+/// snapshot that covers its index counts.
 pub(crate) fn restores(
     world: &World,
     message: &Message,

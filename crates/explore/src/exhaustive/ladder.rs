@@ -87,7 +87,10 @@ const GROWTH: usize = 6;
 
 /// Ever larger bounds, from `first` until no bound can be raised.
 fn growing(first: Bounds, settings: &Settings) -> impl Iterator<Item = Bounds> {
-    successors(Some(first), |bounds| Some(raised(*bounds, settings)).filter(|next| next != bounds))
+    successors(Some(first), |bounds| {
+        let next = raised(*bounds, settings);
+        if next == *bounds { None } else { Some(next) }
+    })
 }
 
 /// The bounds that a search has tried.
@@ -104,6 +107,7 @@ impl Ladder {
         Self { abandoned: Vec::new(), max_states: FIRST_MAX_STATES }
     }
 
+    /// Records that these bounds have too many states for this round.
     pub(super) fn abandon(&mut self, bounds: Bounds) {
         self.abandoned.push(bounds);
     }
@@ -117,9 +121,10 @@ impl Ladder {
             .filter(|bounds| self.may_fit(*bounds));
 
         // A short counterexample is found early even within bounds that are too large to finish.
+        let rung_count: usize = disabled(settings).map(|rungs| rungs.len()).sum();
         let for_disabled_rules = growing(smallest, settings)
             .skip(1)
-            .take(disabled(settings).map(<[_]>::len).sum())
+            .take(rung_count)
             .filter(|bounds| !self.abandoned.contains(bounds));
         let larger = growing(smallest, settings).take_while(|bounds| self.may_fit(*bounds));
 
@@ -172,18 +177,24 @@ pub fn small_cluster(off: RuleSet) -> Settings {
 
 /// The bounds after these; the first ones after [`Bounds::default`].
 fn raised(bounds: Bounds, settings: &Settings) -> Bounds {
-    let first_beyond = |rungs: Rungs| {
-        let mut sum = Bounds::default().with(Terms, 1);
-        rungs.iter().copied().find(|bound| {
-            sum[*bound] += 1;
-            bounds[*bound] < sum[*bound]
-        })
-    };
+    let bound = if bounds[Terms] == 0 { Terms } else { bound_to_raise(bounds, settings) };
+    let count = bounds[bound].saturating_add(1);
+    with_timeouts(bounds.with(bound, count), settings)
+}
 
-    let lowest = USUAL.iter().copied().min_by_key(|bound| bounds[*bound]);
-    let next = disabled(settings).chain([USUAL]).find_map(first_beyond).or(lowest);
-    let next = if bounds[Terms] > 0 { next.unwrap_or(Terms) } else { Terms };
-    with_timeouts(bounds.with(next, bounds[next].saturating_add(1)), settings)
+/// The next rung for a disabled rule, or else the next usual one. After all of them, the lowest bound is next.
+fn bound_to_raise(bounds: Bounds, settings: &Settings) -> Bound {
+    for rungs in disabled(settings).chain([USUAL]) {
+        let mut needed = Bounds::default().with(Terms, 1);
+        for &bound in rungs {
+            needed[bound] += 1;
+            if bounds[bound] < needed[bound] {
+                return bound;
+            }
+        }
+    }
+
+    USUAL.iter().copied().min_by_key(|bound| bounds[*bound]).unwrap_or(Terms)
 }
 
 /// Allows a pre-vote or a quorum check for each term, and one for a second candidate. Without those settings, the

@@ -77,10 +77,14 @@ impl Pass {
                     return Status::Reached(self.path(*step));
                 }
 
-                let key = self.model.anonymous(&old, &new);
-                if key.is_none_or(|key| self.anonymous.insert(key, ()).is_none()) {
-                    self.store.add(&new, self.done);
+                // A state that differs from a known one only in the servers' names shows nothing new.
+                if let Some(key) = self.model.anonymous(&old, &new) {
+                    let is_known = self.anonymous.insert(key, ()).is_some();
+                    if is_known {
+                        continue;
+                    }
                 }
+                self.store.add(&new, self.done);
             }
             self.done = next;
         }
@@ -97,11 +101,17 @@ impl Pass {
             self.store.read(pair[0], &mut old);
             self.store.read(pair[1], &mut wanted);
             self.model.steps(&old, &mut steps);
-            let leads_there =
-                |step: &&Step| self.model.next(&old, **step, &mut new).is_some() && new == wanted;
-            let step = steps.iter().find(leads_there);
-            debug_assert!(step.is_some(), "a stored state is no successor of its parent");
-            path.extend(step);
+
+            let mut found = None;
+            for &step in &steps {
+                let is_allowed = self.model.next(&old, step, &mut new).is_some();
+                if is_allowed && new == wanted {
+                    found = Some(step);
+                    break;
+                }
+            }
+            debug_assert!(found.is_some(), "a stored state is no successor of its parent");
+            path.extend(found);
         }
 
         path.push(last);

@@ -24,12 +24,9 @@ pub struct Example {
     pub violation: Option<Violation>,
 }
 
-/// The run of a path, with only those stalls and actions of the recovery that it needs; none if the simulator disagrees.
-pub(super) fn replay(
-    start: &Start,
-    (model, goal): (&Model, Goal),
-    path: &[Step],
-) -> Option<Example> {
+/// The run of a path, with only the stalls and the recovery that it needs; none if the simulator disagrees. The
+/// recovery is the actions before the path that heal the network and restart the servers.
+pub(super) fn replay(start: &Start, model: &Model, goal: Goal, path: &[Step]) -> Option<Example> {
     let replay = Replay { start, model, goal, path };
     let mut stalled = start.stalled;
     let mut recovery = start.recovery.clone();
@@ -52,7 +49,7 @@ pub(super) fn replay(
         }
     }
 
-    // A link has only the script, so that alone must show it too.
+    // A share link contains only the script, so the script alone must reach the goal.
     let mut run = Run::new(&witness.script);
     let end = witness.script.acts.last()?.at;
     while run.step(&witness.script, end).is_some() {}
@@ -103,9 +100,14 @@ fn drop_copies(driver: &mut Driver, lost: LogPosition) -> Option<()> {
     let copies =
         world.messages().filter(|flight| restores(world, &flight.message, lost, &is_entry));
     let ids: Vec<MessageId> = copies.map(|flight| flight.id).collect();
-    ids.into_iter().try_for_each(|id| driver.step(MessageAct::Drop(id)))
+
+    for id in ids {
+        driver.step(MessageAct::Drop(id))?;
+    }
+    Some(())
 }
 
+/// Performs the actions of a step of the model; none if the simulator refuses one.
 fn perform_step(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
     let id = NodeId::new(step.server as u8 + 1)?;
     match step.event {
@@ -123,15 +125,15 @@ fn perform_step(driver: &mut Driver, model: &Model, step: Step) -> Option<()> {
         Event::Receive(number) => {
             let message = &model.tables.messages[number];
             if step.duplicates {
-                driver.step(MessageAct::Duplicate(find(&driver.world, message)?))?;
+                driver.step(MessageAct::Duplicate(message_id(&driver.world, message)?))?;
             }
-            driver.step(MessageAct::Deliver(find(&driver.world, message)?))
+            driver.step(MessageAct::Deliver(message_id(&driver.world, message)?))
         }
     }
 }
 
-/// The id of a message in flight; that of its link if it is the oldest there.
-fn find(world: &World, message: &Message) -> Option<MessageId> {
+/// The id of a message in flight. The oldest one on its link gets number 0, which a scenario writes as the link alone.
+fn message_id(world: &World, message: &Message) -> Option<MessageId> {
     let mut on_link: Vec<&InFlight> = world.messages().collect();
     on_link.retain(|flight| flight.id.from == message.from && flight.id.to == message.to);
     let oldest_on_link = oldest(&on_link)?;
@@ -147,6 +149,7 @@ fn oldest(flights: &[&InFlight]) -> Option<MessageId> {
     Some(first.id)
 }
 
+/// True if a world of the simulator has reached the goal since the start.
 fn is_reached(start: &Start, goal: Goal, world: &World) -> bool {
     match goal {
         Goal::Violation(_) => wanted_violation(start, goal, world).is_some(),

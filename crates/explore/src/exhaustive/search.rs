@@ -163,7 +163,8 @@ impl Exhaustive {
             }
             Plan::Within(bounds) => (None, with_timeouts(bounds, &start.settings)),
         };
-        // Otherwise the first bounds would give a "No" that the loss of those writes refutes.
+        // The first bounds allow no crash, so they would answer "No" even if losing unfinished writes reaches the
+        // goal. Such a crash therefore counts against no bound.
         if ladder.is_some() {
             start.allow_lost_writes();
         }
@@ -178,19 +179,21 @@ impl Exhaustive {
         };
 
         // The recovery may reach the goal before the first step.
-        search.show(&[]);
+        search.confirm(&[]);
         Ok(search)
     }
 
-    /// Makes a path the answer. True if the simulator reaches the goal with it.
-    fn show(&mut self, path: &[Step]) -> bool {
-        let Some(example) = replay(&self.start, (&self.pass.model, self.goal), path) else {
+    /// Replays a path in the simulator. If it reaches the goal there, makes it the answer and returns true.
+    fn confirm(&mut self, path: &[Step]) -> bool {
+        let Some(example) = replay(&self.start, &self.pass.model, self.goal, path) else {
             return false;
         };
 
         let actions = example.script.acts.len().saturating_sub(self.start.known_acts);
-        self.report.depth = Some(path.len()).filter(|steps| *steps < actions);
+        self.report.depth = if path.len() < actions { Some(path.len()) } else { None };
         self.report.is_shortest = self.start.stalled.is_empty();
+
+        // A crash that loses the start's unfinished writes counts against no bound, but the reported bounds must include it.
         let crashes = path.iter().filter(|step| step.event == Event::Crash).count() as u8;
         self.report.bounds[Bound::Crashes] = self.report.bounds[Bound::Crashes].max(crashes);
         self.report.answer = Answer::Found(example);
@@ -214,16 +217,19 @@ impl Exhaustive {
         report.states = self.pass.states();
 
         match (status, &mut self.ladder) {
-            (Status::Open, _) if self.max_bytes < self.pass.bytes() => {
+            (Status::Open, _) if self.pass.bytes() > self.max_bytes => {
                 report.halt = Some(Halt::Memory)
             }
-            (Status::Open, Some(ladder)) if ladder.max_states < report.states => {
+            (Status::Open, Some(ladder)) if report.states > ladder.max_states => {
                 ladder.abandon(report.bounds);
                 self.next_pass();
             }
             (Status::Open, _) => {}
             (Status::Reached(path), _) => {
-                self.report.halt = (!self.show(&path)).then_some(Halt::Replay)
+                let is_confirmed = self.confirm(&path);
+                if !is_confirmed {
+                    self.report.halt = Some(Halt::Replay);
+                }
             }
             (Status::Exhausted, _) => {
                 let bounds = report.bounds;
@@ -244,20 +250,20 @@ impl Exhaustive {
         }
     }
 
+    /// Starts over with the next bounds of the ladder, or halts if there are none.
     fn next_pass(&mut self) {
-        let report = &mut self.report;
-        match self
-            .ladder
-            .as_mut()
-            .and_then(|ladder| ladder.next(&report.finished, &self.start.settings))
-        {
-            Some(next) => {
-                report.bounds = next;
-                report.states = 1;
-                self.pass = pass(&self.start, self.goal, next);
-            }
-            None => report.halt = Some(Halt::Complete),
-        }
+        let next = match &mut self.ladder {
+            Some(ladder) => ladder.next(&self.report.finished, &self.start.settings),
+            None => None,
+        };
+        let Some(bounds) = next else {
+            self.report.halt = Some(Halt::Complete);
+            return;
+        };
+
+        self.report.bounds = bounds;
+        self.report.states = 1;
+        self.pass = pass(&self.start, self.goal, bounds);
     }
 }
 

@@ -93,33 +93,29 @@ impl Start {
 
         let world = &driver.world;
         let recovery = &driver.witness.script.acts[known_acts..];
+        let servers = world.servers();
         let down = stay_down(world);
-        if world
-            .servers()
-            .iter()
-            .any(|server| server.running().is_none() && !down.contains(server.node().id()))
-        {
+
+        // A restart is missing only if the script had no room for it.
+        let mut stopped = servers.iter().filter(|server| server.running().is_none());
+        if stopped.any(|server| !down.contains(server.node().id())) {
             return Err(Obstacle::TooLong);
         }
 
         let messages: Vec<Message> =
             world.messages().map(|flight| flight.message.clone()).collect();
-        let terms = world.servers().iter().map(|server| server.node().current_term());
+        let server_terms = servers.iter().map(|server| server.node().current_term());
+        let message_terms = messages.iter().map(|message| message.term);
+        let term = server_terms.chain(message_terms).max().unwrap_or_default();
+
         Ok(Self {
             recovery: recovery.iter().map(|timed| timed.act.clone()).collect(),
             settings: *world.settings(),
-            replicas: world.servers().iter().map(|server| Replica::of(world, server)).collect(),
+            replicas: servers.iter().map(|server| Replica::of(world, server)).collect(),
             down,
-            clocks: world
-                .servers()
-                .iter()
-                .map(|server| server.clock().shows(world.now()))
-                .collect(),
+            clocks: servers.iter().map(|server| server.clock().shows(world.now())).collect(),
             monitor: monitor(world),
-            term: terms
-                .chain(messages.iter().map(|message| message.term))
-                .max()
-                .unwrap_or_default(),
+            term,
             messages,
             origin,
             stalled,
@@ -137,9 +133,11 @@ impl Start {
 
 /// The servers whose disks are slow or blocked, or have unfinished writes once they have handled what they have received.
 fn busy_disks(origin: &Origin) -> Option<NodeSet> {
+    // With all disks stalled, every write of the recovery stays unfinished.
     let all = origin.world.all();
     let mut driver = origin.clone().drive(all)?;
     driver.recover_except(all);
+
     let faulty =
         origin.world.servers().iter().filter(|server| server.disk().state() != DiskState::Fine);
     let writing = driver.world.servers().iter().filter(|server| server.disk().waiting() > 0);
@@ -150,12 +148,15 @@ fn busy_disks(origin: &Origin) -> Option<NodeSet> {
 /// The reason why the exhaustive search for this goal cannot start at the current moment.
 #[must_use]
 pub fn obstacle(timeline: &Timeline, goal: Goal) -> Option<Obstacle> {
-    let Goal::Violation(wanted) = goal else {
-        return missing_feature(timeline).or_else(|| meaningless_question(timeline, goal));
-    };
-    let unchecked =
-        wanted.filter(|property| !Monitor::PROPERTIES.contains(property)).map(Obstacle::Property);
-    missing_feature(timeline).or(unchecked).or_else(|| meaningless_question(timeline, goal))
+    if let Some(feature) = missing_feature(timeline) {
+        return Some(feature);
+    }
+    if let Goal::Violation(Some(property)) = goal
+        && !Monitor::PROPERTIES.contains(&property)
+    {
+        return Some(Obstacle::Property(property));
+    }
+    meaningless_question(timeline, goal)
 }
 
 /// The reason why a search would show nothing.
@@ -181,11 +182,11 @@ pub(crate) fn meaningless_question(timeline: &Timeline, goal: Goal) -> Option<Ob
 /// The first feature of the run that the search's model lacks.
 fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
     let world = timeline.world();
-    let logs = Question::of(timeline).err();
+    let unsupported = Question::of(timeline).err();
     let Settings {
         raft,
         clients,
-        // The search has no time, passes the variants on to the servers, and learns the rest from `logs`.
+        // The search has no time, passes the variants on to the servers, and learns the rest from `unsupported`.
         servers: _,
         election_timeout: _,
         heartbeat: _,
@@ -211,11 +212,14 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
     } = world.settings();
 
     let features = [
-        (logs == Some(Unsupported::Program), Obstacle::Program),
-        (logs == Some(Unsupported::Paxos), Obstacle::Paxos),
-        (logs == Some(Unsupported::Edited), Obstacle::Edited),
-        (logs == Some(Unsupported::Membership), Obstacle::Membership),
-        (logs == Some(Unsupported::Snapshot) || raft.snapshot_every > 0, Obstacle::Snapshots),
+        (unsupported == Some(Unsupported::Program), Obstacle::Program),
+        (unsupported == Some(Unsupported::Paxos), Obstacle::Paxos),
+        (unsupported == Some(Unsupported::Edited), Obstacle::Edited),
+        (unsupported == Some(Unsupported::Membership), Obstacle::Membership),
+        (
+            unsupported == Some(Unsupported::Snapshot) || raft.snapshot_every > 0,
+            Obstacle::Snapshots,
+        ),
         (
             world.servers().iter().any(|server| server.node().snapshot().is_some()),
             Obstacle::Snapshots,

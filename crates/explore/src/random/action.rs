@@ -56,18 +56,18 @@ impl ActionKind {
         let down = restartable(world);
         let all: Vec<NodeId> = world.all().iter().collect();
         let key = || String::from("x");
-        let target = if rng.once_in(4) { Target::Server(rng.of(&up)?) } else { Target::Leader };
+        let target = if rng.once_in(4) { Target::Server(rng.choose(&up)?) } else { Target::Leader };
 
         Some(match self {
-            Self::Timeout => ServerAct::ElectionTimeout(rng.of(&up)?).into(),
-            Self::Crash => ServerAct::Crash(rng.of(&up)?).into(),
-            Self::Restart => ServerAct::Restart(rng.of(&down)?).into(),
-            Self::Disk => match rng.of(&DiskState::ALL) {
+            Self::Timeout => ServerAct::ElectionTimeout(rng.choose(&up)?).into(),
+            Self::Crash => ServerAct::Crash(rng.choose(&up)?).into(),
+            Self::Restart => ServerAct::Restart(rng.choose(&down)?).into(),
+            Self::Disk => match rng.choose(&DiskState::ALL) {
                 // The last write may be there in part.
-                None | Some(DiskState::Fine) => ServerAct::CrashTorn(rng.of(&up)?).into(),
-                Some(state) => DiskAct::Becomes(rng.of(&up)?, state).into(),
+                None | Some(DiskState::Fine) => ServerAct::CrashTorn(rng.choose(&up)?).into(),
+                Some(state) => DiskAct::Becomes(rng.choose(&up)?, state).into(),
             },
-            Self::Wipe => ServerAct::Wipe(rng.of(&down)?).into(),
+            Self::Wipe => ServerAct::Wipe(rng.choose(&down)?).into(),
             Self::Partition => {
                 let group = random_half(&all, rng);
                 LinkAct::Partition([group].into()).into()
@@ -75,7 +75,7 @@ impl ActionKind {
             Self::Isolate => {
                 let server = match world.leader() {
                     Some(leader) if !rng.once_in(4) => leader,
-                    _ => rng.of(&up)?,
+                    _ => rng.choose(&up)?,
                 };
                 LinkAct::Cut(LinkSelector::around(server)).into()
             }
@@ -83,11 +83,12 @@ impl ActionKind {
             Self::Put => ClientAct::Put(key(), count.to_string(), target).into(),
             Self::Append => {
                 let append = ClientAct::Append(key(), count.to_string(), target);
-                match ClientId::new(1 + rng.below(2) as u8)
-                    .filter(|client| *client != ClientId::FIRST)
-                {
-                    Some(client) => CallerAct::As(client, append).into(),
-                    None => append.into(),
+                // Two clients share the appends. The first one needs no name in the action.
+                match ClientId::new(1 + rng.below(2) as u8) {
+                    Some(client) if client != ClientId::FIRST => {
+                        CallerAct::As(client, append).into()
+                    }
+                    Some(_) | None => append.into(),
                 }
             }
             Self::Retry => {
@@ -99,16 +100,16 @@ impl ActionKind {
                 ClientAct::Read(key(), by, target).into()
             }
             Self::Members => members(world, &all, rng)?,
-            Self::Transfer => ServerAct::Transfer(rng.of(&up)?).into(),
+            Self::Transfer => ServerAct::Transfer(rng.choose(&up)?).into(),
             Self::Message => message(world, rng)?,
             Self::Clock => {
-                let rate = rng.of(&[550_000, 700_000, 1_500_000, 2_000_000])?;
-                ClockAct::Rate(rng.of(&up)?, rate).into()
+                let rate = rng.choose(&[550_000, 700_000, 1_500_000, 2_000_000])?;
+                ClockAct::Rate(rng.choose(&up)?, rate).into()
             }
             Self::SlowLink => {
                 let latency = Setting::ALL.iter().find(|row| row.name == "network latency")?;
                 let slow = Amount::Range(SpanRange::ms(500, 500));
-                LinkAct::Turn(LinkSelector::around(rng.of(&up)?), (latency, slow)).into()
+                LinkAct::Turn(LinkSelector::around(rng.choose(&up)?), (latency, slow)).into()
             }
         })
     }
@@ -139,7 +140,7 @@ fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
     Some(match rng.below(4) {
         0 | 1 if all.len() >= MAX_SERVERS => return None,
         0 | 1 => MemberAct::Add(world.next_server()?).into(),
-        2 => MemberAct::Remove(rng.of(all)?).into(),
+        2 => MemberAct::Remove(rng.choose(all)?).into(),
         _ => {
             let voters = random_half(all, rng);
             let voters =
@@ -151,28 +152,28 @@ fn members(world: &World, all: &[NodeId], rng: &mut Rng) -> Option<Act> {
 
 /// An action on a message in flight, or on all of a kind.
 fn message(world: &World, rng: &mut Rng) -> Option<Act> {
-    let delay = Span::ms(rng.of(&[50, 100, 200, 500])?);
-    let kind = Several::Kind(rng.of(&MessageKind::ALL)?);
+    let delay = Span::ms(rng.choose(&[50, 100, 200, 500])?);
+    let all_of_kind = Several::Kind(rng.choose(&MessageKind::ALL)?);
     let flights = world.messages().count();
     let flight = world.messages().nth(rng.below(flights));
 
-    // The number of a message changes with everything before it, the kind does not.
+    // A link and a kind survive shrinking better than a message's number, which changes with every earlier action.
     if let Some(flight) = flight
         && rng.once_in(2)
     {
         let kind = MessageKind::from(&flight.message.body);
-        let alike = Several::Way(flight.id.from, flight.id.to, kind);
+        let all_on_link = Several::Way(flight.id.from, flight.id.to, kind);
         return Some(match rng.below(4) {
-            0 => MessageAct::DropAll(alike).into(),
-            1 => MessageAct::DuplicateAll(alike).into(),
-            _ => MessageAct::DelayAll(alike, delay).into(),
+            0 => MessageAct::DropAll(all_on_link).into(),
+            1 => MessageAct::DuplicateAll(all_on_link).into(),
+            _ => MessageAct::DelayAll(all_on_link, delay).into(),
         });
     }
 
     let flight = flight.map(|flight| flight.id);
     Some(match (rng.below(6), flight) {
-        (0, _) => MessageAct::DropAll(kind).into(),
-        (1, _) | (_, None) => MessageAct::DelayAll(kind, delay).into(),
+        (0, _) => MessageAct::DropAll(all_of_kind).into(),
+        (1, _) | (_, None) => MessageAct::DelayAll(all_of_kind, delay).into(),
         (2, Some(id)) => MessageAct::Drop(id).into(),
         (3, Some(id)) => MessageAct::Duplicate(id).into(),
         (_, Some(id)) => MessageAct::Delay(id, delay).into(),

@@ -25,7 +25,7 @@ pub(crate) struct Attempt {
     /// The wanted violation, once it happened.
     violation: Option<(Violation, Time)>,
     /// The time at which a user server stopped, its cluster stalled, or the target was reached.
-    fault: Option<Time>,
+    failed_at: Option<Time>,
     /// The number of records of this run.
     pub(crate) records: u64,
     /// The number of times at which a rule that is off would have decided.
@@ -37,6 +37,7 @@ pub(crate) struct Attempt {
 }
 
 impl Attempt {
+    /// A run at its beginning, which fails by violating this property, or any.
     pub(crate) fn new(script: Script, property: Option<Property>) -> Self {
         let run = Run::new(&script);
         let end = Time(0) + LENGTH;
@@ -46,7 +47,7 @@ impl Attempt {
             property,
             target: None,
             violation: None,
-            fault: None,
+            failed_at: None,
             records: 0,
             missed: 0,
             max_records: MAX_RECORDS,
@@ -66,25 +67,34 @@ impl Attempt {
         let mut attempt = Self::new(script, None);
         attempt.begin_at(at);
 
-        let switch = Setting::ALL.iter().find(|row| matches!(row.unsaid, Amount::Rules(_)))?;
-        let before = attempt.run.world().settings().raft.off;
-        let off = before.iter().chain(off.iter()).collect();
-        if before != off {
-            attempt.perform(SettingAct::Set((switch, Amount::Rules(off))));
+        let rules_setting =
+            Setting::ALL.iter().find(|row| matches!(row.unsaid, Amount::Rules(_)))?;
+        let off_before = attempt.run.world().settings().raft.off;
+        let all_off = off_before.iter().chain(off.iter()).collect();
+        if all_off != off_before {
+            attempt.perform(SettingAct::Set((rules_setting, Amount::Rules(all_off))));
+        }
+
+        if attempt.is_over() {
+            return None;
         }
 
         let max_records = attempt.records + MAX_RECORDS;
         let end = at + LENGTH;
-        (!attempt.is_over()).then_some(Self { property, max_records, end, ..attempt })
+        Some(Self { property, max_records, end, ..attempt })
     }
 
     /// A run that goes on from the end of a script until it reaches a target. None if it is too long.
     pub(crate) fn towards(script: Script, at: Time, target: Target) -> Option<Self> {
         let mut attempt = Self { target: Some(target), ..Self::new(script, None) };
         attempt.begin_at(at);
+        if attempt.records >= MAX_RECORDS {
+            return None;
+        }
+
         let max_records = attempt.records + MAX_RECORDS;
         let end = at + LENGTH;
-        (attempt.records < MAX_RECORDS).then_some(Self { max_records, end, ..attempt })
+        Some(Self { max_records, end, ..attempt })
     }
 
     /// Plays up to a moment, and leaves manual mode: the search needs messages and timers that happen by themselves.
@@ -99,7 +109,7 @@ impl Attempt {
 
     /// True if the run has failed, or has reached its limit.
     pub(crate) const fn is_over(&self) -> bool {
-        self.violation.is_some() || self.fault.is_some() || self.max_records <= self.records
+        self.violation.is_some() || self.failed_at.is_some() || self.records >= self.max_records
     }
 
     /// Plays one record, unless it is later than `until`. True if a disabled rule would have
@@ -117,15 +127,17 @@ impl Attempt {
         };
         let violation = record.followed.violations.iter().find(is_wanted).copied();
         self.violation = violation.map(|violation| (violation, record.time));
-        self.fault = record.followed.fault.as_ref().map(|_| record.time);
+        self.failed_at = record.followed.fault.as_ref().map(|_| record.time);
+
+        // With a target, only reaching it counts as a failure.
         if let Some(target) = &self.target {
             let world = self.run.world();
             self.violation = None;
-            self.fault = if target.is_reached(world) { Some(world.now()) } else { None };
+            self.failed_at = if target.is_reached(world) { Some(world.now()) } else { None };
         }
 
         let missed_before = self.missed;
-        self.missed = missed(&self.run);
+        self.missed = count_missed(&self.run);
         Some(self.missed > missed_before)
     }
 
@@ -146,17 +158,14 @@ impl Attempt {
         self.step(at).is_some()
     }
 
-    /// Waits until all servers must agree, and notes if they do not.
+    /// Plays until all servers must agree. Returns the run if they do not, or if it fails before.
     pub(crate) fn wait_for_agreement(mut self) -> Option<Found> {
         let end = quiet_end(&self.script);
         self.max_records += MAX_WAITING;
         self.play(end);
 
-        if self.violation.is_none()
-            && self.fault.is_none()
-            && must_agree(&self.script)
-            && is_stuck(self.run.world())
-        {
+        let has_failed = self.violation.is_some() || self.failed_at.is_some();
+        if !has_failed && must_agree(&self.script) && is_stuck(self.run.world()) {
             return Some(Found { script: self.script, failure: Failure::Stuck, at: end });
         }
         self.found()
@@ -164,18 +173,19 @@ impl Attempt {
 
     /// Ends the run because the cluster makes no progress.
     pub(crate) fn stall(&mut self) {
-        self.fault = Some(stall_shown_at(&self.script));
+        self.failed_at = Some(stall_shown_at(&self.script));
     }
 
     /// True if a user server reached a limit of records, steps, time or memory.
     pub(crate) fn is_at_limit(&self) -> bool {
         let fault = self.run.world().record().followed.fault.as_ref();
         self.violation.is_none()
-            && (self.max_records <= self.records || fault.is_some_and(is_limit))
+            && (self.records >= self.max_records || fault.is_some_and(is_limit))
     }
 
+    /// The run with its failure, if it has failed.
     pub(crate) fn found(self) -> Option<Found> {
-        if let Some(at) = self.fault {
+        if let Some(at) = self.failed_at {
             return Some(Found { script: self.script, failure: Failure::Stuck, at });
         }
         let (violation, at) = self.violation?;
@@ -183,7 +193,8 @@ impl Attempt {
     }
 }
 
-fn missed(run: &Run) -> u32 {
+/// The number of times that a disabled rule would have fired in a run.
+fn count_missed(run: &Run) -> u32 {
     let off = run.world().settings().raft.off;
     let rules = Rule::ALL.iter().filter(|rule| off.contains(**rule));
     rules.map(|rule| run.world().firing(*rule).missed).sum()

@@ -12,7 +12,7 @@ use crate::random::schedule::{self, Schedule};
 use crate::random::theme::{self, Theme};
 use crate::shrink::Past;
 use alloc::vec::Vec;
-use raft::Term;
+use raft::{NodeSet, Term};
 use sim::{Act, LinkAct, Property, Script, ServerAct, Span, Time};
 
 /// The maximum number of moments to resume from.
@@ -34,6 +34,14 @@ pub(crate) struct Generator {
     pub(crate) last: Option<(Script, Term)>,
     /// True if a user server reached a limit in the last run.
     pub(crate) is_at_limit: bool,
+}
+
+/// A run before its random actions.
+struct Opening {
+    attempt: Attempt,
+    theme: Theme,
+    /// True if the run ends with a time without faults, after which all servers must agree.
+    awaits_agreement: bool,
 }
 
 impl Generator {
@@ -60,7 +68,7 @@ impl Generator {
     /// The part that every run has in common; none if each starts from scratch.
     pub(crate) fn past(&self) -> Option<Past> {
         let begin = self.begin.as_ref()?;
-        Some((begin.script.acts.len(), begin.run.world().now()))
+        Some(Past { actions: begin.script.acts.len(), end: begin.run.world().now() })
     }
 
     /// Plays a random run until it violates a wanted property, or ends.
@@ -70,15 +78,12 @@ impl Generator {
         }
 
         let resumes = !self.moments.is_empty() && !self.rng.once_in(4);
-        let place = if resumes { self.rng.below(self.moments.len()) } else { usize::MAX };
-        let (mut attempt, theme, awaits_agreement) = match self.moments.get(place) {
-            Some((attempt, theme)) => (attempt.clone(), *theme, false),
-            None => self.fresh(),
-        };
-        let records = attempt.records;
+        let Opening { mut attempt, theme, awaits_agreement } =
+            if resumes { self.resumed() } else { self.fresh() };
+        let records_before = attempt.records;
         played.worlds += 1;
 
-        // The exhaustive search starts with a recovery too.
+        // Half of the runs towards a target first heal the cluster, as the exhaustive search does.
         if !resumes && attempt.target.is_some() && self.rng.once_in(2) {
             heal(&mut attempt);
         }
@@ -92,13 +97,13 @@ impl Generator {
 
         if awaits_agreement {
             heal(&mut attempt);
-            // The length of a run is known before it is played, closely enough for a slice of work.
-            played.records += attempt.records - records + 1_000;
+            // The wait consumes the attempt, so its records are estimated.
+            played.records += attempt.records - records_before + 1_000;
             return attempt.wait_for_agreement();
         }
 
         attempt.play(attempt.end);
-        played.records += attempt.records - records;
+        played.records += attempt.records - records_before;
         attempt.found()
     }
 
@@ -106,10 +111,11 @@ impl Generator {
     fn play_user_server(&mut self, played: &mut Played) -> Option<Found> {
         self.wanted.mix = self.wanted.mix.with(Fault::Members, Share::Never);
         let Wanted { mut settings, property, varies_settings, mix } = self.wanted;
-        let (mut attempt, theme, awaits_agreement) = self.fresh();
-        let records = attempt.records;
+        let Opening { mut attempt, theme, awaits_agreement } = self.fresh();
+        let records_before = attempt.records;
 
-        if !self.rng.once_in(3) {
+        let follows_schedule = !self.rng.once_in(3);
+        if follows_schedule {
             if varies_settings && self.begin.is_none() {
                 schedule::configure(&mut settings, &mut self.rng);
                 attempt = Attempt::new(Script { settings, ..attempt.script }, property);
@@ -123,21 +129,24 @@ impl Generator {
         }
 
         let terms = attempt.run.world().servers().iter().map(|server| server.node().current_term());
-        let term = terms.max().unwrap_or_default();
-        if attempt.run.world().settings().is_timely() && (property.is_none() || awaits_agreement) {
-            let mut running = attempt.run.world().all();
-            let leaves_bare_majority = mix.has(Fault::Crashes) && self.rng.once_in(2);
-            for _ in 0..if leaves_bare_majority { running.len() - running.majority() } else { 0 } {
-                running.remove(running.iter().nth(self.rng.below(running.len()))?);
-            }
-            probe(&mut attempt, running, self.rng.once_in(4));
+        let highest_term = terms.max().unwrap_or_default();
+
+        // Raft promises progress only under its timing requirement.
+        let is_timely = attempt.run.world().settings().is_timely();
+        let checks_progress = is_timely && (property.is_none() || awaits_agreement);
+        if checks_progress {
+            let running = self.survivors(attempt.run.world().all())?;
+            let is_thorough = self.rng.once_in(4);
+            probe(&mut attempt, running, is_thorough);
         } else {
             attempt.play(attempt.end);
         }
 
-        self.last = Some((attempt.script.clone(), term));
+        self.last = Some((attempt.script.clone(), highest_term));
         played.worlds += 1;
-        played.records = played.records + attempt.records - records + 1;
+
+        // Each run costs at least one record, so that a slice of work always ends.
+        played.records = played.records + attempt.records - records_before + 1;
 
         self.is_at_limit = attempt.is_at_limit();
         if self.is_at_limit {
@@ -148,11 +157,32 @@ impl Generator {
         attempt.found()
     }
 
-    /// A cluster from its beginning, its theme, and whether its run ends with a quiet time.
-    fn fresh(&mut self) -> (Attempt, Theme, bool) {
+    /// The servers that run during the progress check: all of them, or a bare majority.
+    fn survivors(&mut self, all: NodeSet) -> Option<NodeSet> {
+        let leaves_bare_majority = self.wanted.mix.has(Fault::Crashes) && self.rng.once_in(2);
+        if !leaves_bare_majority {
+            return Some(all);
+        }
+
+        let mut running = all;
+        while running.len() > all.majority() {
+            let crashed = running.iter().nth(self.rng.below(running.len()))?;
+            running.remove(crashed);
+        }
+        Some(running)
+    }
+
+    /// A copy of one of the kept moments. There must be one.
+    fn resumed(&mut self) -> Opening {
+        let (attempt, theme) = &self.moments[self.rng.below(self.moments.len())];
+        Opening { attempt: attempt.clone(), theme: *theme, awaits_agreement: false }
+    }
+
+    /// A new cluster with a random theme, or a copy of the run that all others continue.
+    fn fresh(&mut self) -> Opening {
         let Wanted { mut settings, property, varies_settings, .. } = self.wanted;
-        let is_own = settings.own.is_some();
-        let theme = if is_own {
+        let is_user_server = settings.own.is_some();
+        let theme = if is_user_server {
             Theme::basic(&mut self.rng)
         } else if settings.early_vote && self.rng.once_in(2) {
             Theme::Leases
@@ -160,7 +190,8 @@ impl Generator {
             Theme::of(settings.raft.off, &mut self.rng)
         };
         if let Some(begin) = &self.begin {
-            return (begin.clone(), theme, property.is_some_and(Property::is_of_time));
+            let awaits_agreement = property.is_some_and(Property::is_of_time);
+            return Opening { attempt: begin.clone(), theme, awaits_agreement };
         }
 
         let awaits_agreement = match property {
@@ -169,9 +200,10 @@ impl Generator {
         };
 
         if varies_settings {
-            theme.set(&mut settings, &mut self.rng);
-            if !is_own && self.rng.once_in(if settings.raft.off.is_empty() { 2 } else { 8 }) {
-                theme::extend(&mut settings, &mut self.rng);
+            theme.configure(&mut settings, &mut self.rng);
+            let extensions_once_in = if settings.raft.off.is_empty() { 2 } else { 8 };
+            if !is_user_server && self.rng.once_in(extensions_once_in) {
+                theme::enable_extensions(&mut settings, &mut self.rng);
             }
             if awaits_agreement {
                 theme::shorten_timeouts(&mut settings);
@@ -185,13 +217,13 @@ impl Generator {
 
         let seed = 1 + self.rng.word() % 1_000_000;
         let script = Script { settings, seed, acts: Vec::new() };
-        (Attempt::new(script, property), theme, awaits_agreement)
+        Opening { attempt: Attempt::new(script, property), theme, awaits_agreement }
     }
 
     /// Performs random actions of the theme, and keeps the moments at which a disabled rule would
     /// have fired.
     fn inject_faults(&mut self, attempt: &mut Attempt, theme: Theme) {
-        let max_actions = self.rng.of(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
+        let max_actions = self.rng.choose(&[2, 4, 6, 12, 25, 60]).unwrap_or(6);
         let mean_gap = LENGTH.0 / (max_actions as u64 + 1);
 
         for count in 0..max_actions {
@@ -209,7 +241,7 @@ impl Generator {
                 }
             }
 
-            let act = self.act(attempt, theme, count);
+            let act = self.draw_action(attempt, theme, count);
             if attempt.is_over() {
                 return;
             }
@@ -222,22 +254,22 @@ impl Generator {
         }
     }
 
-    /// An action that is possible now.
-    fn act(&mut self, attempt: &Attempt, theme: Theme, count: usize) -> Option<Act> {
+    /// Draws an action that is possible now. `count` is the number of earlier ones.
+    fn draw_action(&mut self, attempt: &Attempt, theme: Theme, count: usize) -> Option<Act> {
         const TRIES: usize = 4;
         let world = attempt.run.world();
         // A target may need faults of several themes, such as a crash and a partition.
         let is_mixed = attempt.target.is_some() && self.rng.once_in(2);
         let theme = if is_mixed { Theme::basic(&mut self.rng) } else { theme };
 
-        (0..TRIES).find_map(|_| {
-            let act = theme.action_kind(self.wanted.mix, &mut self.rng)?.act(
-                world,
-                count + 1,
-                &mut self.rng,
-            );
-            act.filter(|act| world.allows(act).is_ok())
-        })
+        for _ in 0..TRIES {
+            let Some(kind) = theme.action_kind(self.wanted.mix, &mut self.rng) else { continue };
+            let Some(act) = kind.act(world, count + 1, &mut self.rng) else { continue };
+            if world.allows(&act).is_ok() {
+                return Some(act);
+            }
+        }
+        None
     }
 
     /// Keeps a moment to go on from.

@@ -17,15 +17,14 @@ pub(crate) fn probe(attempt: &mut Attempt, running: NodeSet, is_thorough: bool) 
     attempt.perform(LinkAct::Heal());
     for id in attempt.run.world().all().iter() {
         attempt.perform(DiskAct::Becomes(id, DiskState::Fine));
-        attempt.perform(if running.contains(id) {
-            ServerAct::Restart(id)
-        } else {
-            ServerAct::Crash(id)
-        });
+        let act = if running.contains(id) { ServerAct::Restart(id) } else { ServerAct::Crash(id) };
+        attempt.perform(act);
     }
 
+    // The cluster must first have an idle leader, and then commit one more write.
     watch(attempt, is_idle);
-    if attempt.perform(ClientAct::Put("x".into(), "last".into(), Target::Leader)) {
+    let is_sent = attempt.perform(ClientAct::Put("x".into(), "last".into(), Target::Leader));
+    if is_sent {
         watch(attempt, if is_thorough { |_| false } else { is_idle });
     }
 }
@@ -36,8 +35,13 @@ fn watch(attempt: &mut Attempt, is_enough: fn(&World) -> bool) {
     while !attempt.is_over() && !is_enough(attempt.run.world()) {
         match watch.observe(attempt.run.world()) {
             Some(Liveness::Stalled(_)) => return attempt.stall(),
-            None if attempt.step(Time::NEVER).is_some() => {}
-            Some(Liveness::Live | Liveness::Unknown) | None => return,
+            Some(Liveness::Live | Liveness::Unknown) => return,
+            None => {}
+        }
+
+        let has_stepped = attempt.step(Time::NEVER).is_some();
+        if !has_stepped {
+            return;
         }
     }
 }

@@ -46,9 +46,9 @@ impl Recipe<'_> {
             if self.mix.has(Fault::Clocks) && self.rng.once_in(2) {
                 self.attempt.perform(ClockAct::Rate(leader, 550_000));
             } else if self.mix.has(Fault::Messages) {
-                // TimeoutNow bypasses the lease. The action comes when the old leader has given up,
-                // and answers clients again.
-                self.attempt.perform(ServerAct::Transfer(self.rng.of(&others)?));
+                // TimeoutNow bypasses the lease. It is delayed until the old leader has given up the transfer, and
+                // answers clients again.
+                self.attempt.perform(ServerAct::Transfer(self.rng.choose(&others)?));
                 let late = Several::Kind(MessageKind::TimeoutNow);
                 self.attempt.perform(MessageAct::DelayAll(late, Span::ms(500)));
                 let now = self.attempt.run.world().now();
@@ -56,9 +56,9 @@ impl Recipe<'_> {
             }
         }
 
-        // The server receives no messages, and perhaps its own are lost too.
-        let deaf = LinkSelector { from: None, to: Some(leader), both: false };
-        let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { deaf };
+        // The old leader receives no messages, and perhaps its own are lost too.
+        let incoming = LinkSelector { from: None, to: Some(leader), both: false };
+        let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { incoming };
         self.attempt.perform(LinkAct::Cut(cut_off));
         if self.attempt.run.world().settings().early_vote && self.mix.has(Fault::Crashes) {
             // The restarted servers have forgotten the leader, whose lease still holds.
@@ -66,10 +66,10 @@ impl Recipe<'_> {
                 self.attempt.perform(ServerAct::Crash(*id));
                 self.attempt.perform(ServerAct::Restart(*id));
             }
-            self.attempt.perform(ServerAct::ElectionTimeout(self.rng.of(&others)?));
+            self.attempt.perform(ServerAct::ElectionTimeout(self.rng.choose(&others)?));
         }
 
-        self.until(Span::ms(10), |world| world.leader() != Some(leader));
+        self.play_until(Span::ms(10), |world| world.leader() != Some(leader));
         self.write(Target::Leader);
         self.wait(60);
         let by = if by_lease { ReadBy::Lease } else { ReadBy::ReadIndex };
@@ -87,7 +87,7 @@ impl Recipe<'_> {
         let (leader, _) = self.leader_and_others()?;
 
         if self.mix.has(Fault::Messages) && self.rng.once_in(2) {
-            // An acknowledgement is sent when it may not be true any more.
+            // These acknowledgements may arrive after the followers have replaced their entries.
             self.write(Target::Leader);
             self.wait(60);
             let late = Several::Kind(MessageKind::Acknowledgement);
@@ -99,7 +99,7 @@ impl Recipe<'_> {
             self.write(Target::Server(leader));
         }
 
-        self.until(Span::ms(10), |world| world.leader() != Some(leader));
+        self.play_until(Span::ms(10), |world| world.leader() != Some(leader));
         for _ in 0..self.rng.below(4) {
             self.write(Target::Leader);
         }
@@ -120,7 +120,7 @@ impl Recipe<'_> {
         self.attempt.perform(ServerAct::ElectionTimeout(NodeId::new(1)?));
         self.wait(300);
         let (early, others) = self.leader_and_others()?;
-        let late = self.rng.of(&others)?;
+        let late = self.rng.choose(&others)?;
 
         // The leader gets an entry that nobody else has, and restarts as a follower.
         let outgoing = LinkSelector { from: Some(early), to: None, both: false };
@@ -135,7 +135,7 @@ impl Recipe<'_> {
         let to_candidate = LinkSelector { from: Some(early), to: Some(late), both: false };
         self.attempt.perform(LinkAct::Cut(to_candidate));
         self.attempt.perform(ServerAct::ElectionTimeout(late));
-        self.until(Span::ms(5), |world| has_role(world, late, RoleKind::Candidate));
+        self.play_until(Span::ms(5), |world| has_role(world, late, RoleKind::Candidate));
 
         let requests = self.attempt.run.world().messages();
         let requests = requests.filter(|flight| flight.id.from == late);
@@ -144,14 +144,17 @@ impl Recipe<'_> {
             self.attempt.perform(MessageAct::Delay(*request, Span::ms(1_000)));
         }
 
-        // The former leader wins that term, and its voters become followers before the requests arrive.
+        // The former leader wins that term before the requests arrive.
         self.attempt.perform(ServerAct::ElectionTimeout(early));
-        self.until(Span::ms(5), |world| world.leader() == Some(early));
+        self.play_until(Span::ms(5), |world| world.leader() == Some(early));
         let voters: Vec<NodeId> = others.into_iter().filter(|id| *id != late).collect();
+
+        // With pre-vote, a timeout keeps the term. The leader's next request then makes each voter a follower again,
+        // which is when a faulty server forgets its vote.
         for voter in &voters {
             self.attempt.perform(ServerAct::ElectionTimeout(*voter));
         }
-        self.until(Span::ms(1), |world| {
+        self.play_until(Span::ms(1), |world| {
             voters.iter().all(|voter| has_role(world, *voter, RoleKind::Follower))
         });
 
@@ -170,7 +173,7 @@ impl Recipe<'_> {
 
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
-        let fast = self.rng.of(&others)?;
+        let fast = self.rng.choose(&others)?;
         if stay_down(self.attempt.run.world()).contains(fast) {
             return None;
         }
@@ -184,12 +187,14 @@ impl Recipe<'_> {
         Some(())
     }
 
+    /// The leader and all other servers; none without a leader.
     fn leader_and_others(&self) -> Option<(NodeId, Vec<NodeId>)> {
         let world = self.attempt.run.world();
         let leader = world.leader()?;
         Some((leader, world.all().iter().filter(|id| *id != leader).collect()))
     }
 
+    /// Sends a write of a random value.
     fn write(&mut self, to: Target) {
         let value = self.rng.below(90).to_string();
         self.attempt.perform(ClientAct::Put(String::from("x"), value, to));
@@ -197,12 +202,15 @@ impl Recipe<'_> {
 
     /// Plays on for a random time of at most so many milliseconds.
     fn wait(&mut self, ms: u64) {
-        let now = self.attempt.run.world().now().0 / 10_000 * 10_000;
-        self.attempt.play(Time(now + 10_000 * (1 + self.rng.word() % (ms / 10))));
+        // Multiples of 10 ms keep the scenario readable.
+        const UNIT: u64 = 10_000;
+        let units_so_far = self.attempt.run.world().now().0 / UNIT;
+        let more_units = 1 + self.rng.word() % (ms / 10);
+        self.attempt.play(Time((units_so_far + more_units) * UNIT));
     }
 
     /// Plays in steps of this length until the condition holds, at most forty times.
-    fn until(&mut self, step: Span, holds: impl Fn(&World) -> bool) {
+    fn play_until(&mut self, step: Span, holds: impl Fn(&World) -> bool) {
         for _ in 0..40 {
             if holds(self.attempt.run.world()) {
                 return;

@@ -9,6 +9,7 @@ impl Rng {
         Self(seed)
     }
 
+    /// The next 64 random bits.
     pub(crate) const fn word(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut word = self.0;
@@ -28,7 +29,7 @@ impl Rng {
     }
 
     /// One of these; none if there are none.
-    pub(crate) fn of<T: Copy>(&mut self, all: &[T]) -> Option<T> {
+    pub(crate) fn choose<T: Copy>(&mut self, all: &[T]) -> Option<T> {
         all.get(self.below(all.len())).copied()
     }
 }

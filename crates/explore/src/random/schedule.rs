@@ -16,7 +16,7 @@ use sim::{
 };
 
 /// The delay of a held message, in round trips: longer than a schedule.
-const HELD: u64 = 100;
+const HOLD_ROUND_TRIPS: u64 = 100;
 
 /// A run under construction.
 pub(crate) struct Schedule<'a> {
@@ -31,12 +31,13 @@ pub(crate) struct Schedule<'a> {
 
 /// Chooses a network so fast that the schedule's terms are over before most timers fire.
 pub(crate) fn configure(settings: &mut Settings, rng: &mut Rng) {
-    settings.servers = rng.of(&[3, 3, 4, 5, 5, 5]).unwrap_or(5);
+    settings.servers = rng.choose(&[3, 3, 4, 5, 5, 5]).unwrap_or(5);
     settings.link.latency = SpanRange::ms(1, 1);
     settings.disk_sync = SpanRange::ms(1, 1);
 }
 
 impl<'a> Schedule<'a> {
+    /// Plays four to six terms, then heals the network and delivers the held messages.
     pub(crate) fn play(attempt: &'a mut Attempt, mix: Mix, rng: &'a mut Rng) {
         let mut schedule = Self { attempt, mix, rng, leaders: Vec::new(), held: Vec::new() };
         for _ in 0..4 + schedule.rng.below(3) {
@@ -56,35 +57,42 @@ impl<'a> Schedule<'a> {
     fn elect(&mut self) -> Option<NodeId> {
         let candidate = self.candidate()?;
         self.attempt.perform(LinkAct::Heal());
+
         // A deposed leader that does not know it yet learns of the newer term.
-        if self.attempt.perform(ServerAct::HeartbeatTimeout(candidate)) {
-            self.wait(|_| false);
+        let was_leader = self.attempt.perform(ServerAct::HeartbeatTimeout(candidate));
+        if was_leader {
+            self.wait();
         }
 
         // A candidate that is one vote short must lose to a rival, whatever replies it gets.
         let all = self.attempt.run.world().all();
-        let is_short = self.rng.once_in(10);
-        if is_short || self.rng.once_in(8) {
-            self.cut(candidate, if is_short { all.len() - all.majority() + 1 } else { 1 });
+        let lacks_one_vote = self.rng.once_in(10);
+        if lacks_one_vote || self.rng.once_in(8) {
+            let unreachable = if lacks_one_vote { all.len() - all.majority() + 1 } else { 1 };
+            self.cut(candidate, unreachable);
         }
 
         for round in 0..3 {
             if self.rng.once_in(if round == 0 { 10 } else { 2 }) {
-                let rival = self.any()?;
+                let rival = self.random_server()?;
                 self.attempt.perform(ServerAct::ElectionTimeout(rival));
             }
             self.attempt.perform(ServerAct::ElectionTimeout(candidate));
-            if is_short {
+            if lacks_one_vote {
                 let world = self.attempt.run.world();
                 let rival = all.iter().find(|id| !world.connects(candidate, *id))?;
                 self.attempt.perform(ServerAct::ElectionTimeout(rival));
             }
 
             self.release(candidate);
-            if round == 0 && (is_short || self.rng.once_in(6)) {
+
+            // Votes are listed twice, so that they are chosen twice as often as requests.
+            if round == 0 && (lacks_one_vote || self.rng.once_in(6)) {
                 self.interfere(&[MessageKind::Vote, MessageKind::Vote, MessageKind::VoteRequest]);
             }
-            if self.wait(|world| world.leader() == Some(candidate)) {
+
+            let has_won = self.wait_until(|world| world.leader() == Some(candidate));
+            if has_won {
                 return Some(candidate);
             }
         }
@@ -105,7 +113,7 @@ impl<'a> Schedule<'a> {
         if electable.iter().any(|id| self.leaders.contains(id)) && !self.rng.once_in(4) {
             electable.retain(|id| self.leaders.contains(id));
         }
-        if self.rng.once_in(8) { self.any() } else { self.rng.of(&electable) }
+        if self.rng.once_in(8) { self.random_server() } else { self.rng.choose(&electable) }
     }
 
     /// Lets a new leader replicate to some of the servers, for a few heartbeats.
@@ -113,22 +121,32 @@ impl<'a> Schedule<'a> {
         let all = self.attempt.run.world().all();
         // Mistakes show at the edge of a majority. A new leader mostly leaves uncommitted entries, and
         // a returning one mostly spreads those that it has.
-        let spare = all.len() - all.majority();
+        let minority = all.len() - all.majority();
         let is_returning = self.leaders.contains(&leader);
+
+        // One value is drawn from each list, which repeats the likelier ones.
         let (unreachable, commands, rounds) = if is_returning {
-            ([0, spare, spare, spare, spare + 1, spare + 1], [0, 0, 0, 0, 1, 2], 2..5)
+            (
+                [0, minority, minority, minority, minority + 1, minority + 1],
+                [0, 0, 0, 0, 1, 2],
+                2..5,
+            )
         } else {
-            ([0, spare, spare + 1, spare + 1, spare + 1, all.len()], [0, 0, 1, 1, 2, 3], 0..3)
+            (
+                [0, minority, minority + 1, minority + 1, minority + 1, all.len()],
+                [0, 0, 1, 1, 2, 3],
+                0..3,
+            )
         };
 
-        let unreachable = self.rng.of(&unreachable).unwrap_or(0);
+        let unreachable = self.rng.choose(&unreachable).unwrap_or(0);
         self.cut(leader, unreachable);
-        for _ in 0..self.rng.of(&commands).unwrap_or(0) {
+        for _ in 0..self.rng.choose(&commands).unwrap_or(0) {
             self.write(leader);
         }
 
         for _ in 0..rounds.start + self.rng.below(rounds.len()) {
-            self.wait(|_| false);
+            self.wait();
             self.release(leader);
             self.attempt.perform(ServerAct::HeartbeatTimeout(leader));
             match self.rng.below(if is_returning { 24 } else { 9 }) {
@@ -143,7 +161,7 @@ impl<'a> Schedule<'a> {
                 _ => {}
             }
         }
-        self.wait(|_| false);
+        self.wait();
     }
 
     /// Cuts the links from a server to some others. Replies to it stay in flight.
@@ -152,30 +170,34 @@ impl<'a> Schedule<'a> {
             self.attempt.run.world().all().iter().filter(|id| *id != from).collect();
 
         // A former leader either keeps its conflicting entries, or has them overwritten.
-        let cuts_rivals = self.rng.once_in(2);
-        for _ in 0..if self.mix.has(Fault::Links) { count.min(others.len()) } else { 0 } {
-            let turn = self.rng.below(others.len());
-            others.rotate_left(turn);
-            let preferred = others.iter().position(|id| self.leaders.contains(id) == cuts_rivals);
+        let prefers_former_leaders = self.rng.once_in(2);
+        if !self.mix.has(Fault::Links) {
+            return;
+        }
+
+        for _ in 0..count.min(others.len()) {
+            // After a random rotation, the first match is a random server of the preferred kind.
+            let offset = self.rng.below(others.len());
+            others.rotate_left(offset);
+            let preferred =
+                others.iter().position(|id| self.leaders.contains(id) == prefers_former_leaders);
             let to = others.swap_remove(preferred.unwrap_or(0));
-            self.attempt.perform(LinkAct::Cut(LinkSelector {
-                from: Some(from),
-                to: Some(to),
-                both: false,
-            }));
+
+            let link = LinkSelector { from: Some(from), to: Some(to), both: false };
+            self.attempt.perform(LinkAct::Cut(link));
         }
     }
 
     /// Waits for messages of one of these kinds, and holds them back, duplicates them, or both.
     fn interfere(&mut self, kinds: &[MessageKind]) {
         // The draw comes first, so that the mix does not shift later ones.
-        let Some(kind) = self.rng.of(kinds) else { return };
+        let Some(kind) = self.rng.choose(kinds) else { return };
         if !self.mix.has(Fault::Messages) {
             return;
         }
 
         let since = self.attempt.run.world().now();
-        self.wait(|world| arriving(world, kind, since).next().is_some());
+        self.wait_until(|world| arriving(world, kind, since).next().is_some());
         // Other servers answer in the same microsecond.
         self.attempt.play(self.attempt.run.world().now());
 
@@ -183,7 +205,7 @@ impl<'a> Schedule<'a> {
         let count = if self.rng.once_in(2) { 1 } else { world.all().len() };
         let chosen: Vec<MessageId> = arriving(world, kind, since).take(count).collect();
 
-        let delay = Span(HELD * broadcast_time(world).0);
+        let delay = Span(HOLD_ROUND_TRIPS * broadcast_time(world).0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
@@ -201,15 +223,25 @@ impl<'a> Schedule<'a> {
     fn release(&mut self, server: NodeId) {
         let role = self.attempt.run.world().server(server).map(Server::standing);
         let leads_again = role == Some(RoleKind::Leader) && self.leaders.contains(&server);
-        self.held.retain(|&(from, to, kind)| {
-            let is_tempting = to == server && (leads_again || kind == MessageKind::Vote);
-            let is_due = self.rng.once_in(if is_tempting { 2 } else { 12 });
-            !(is_due && self.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind))))
-        });
+
+        for (from, to, kind) in core::mem::take(&mut self.held) {
+            let may_mislead = to == server && (leads_again || kind == MessageKind::Vote);
+            let is_due = self.rng.once_in(if may_mislead { 2 } else { 12 });
+
+            let mut is_delivered = false;
+            if is_due {
+                is_delivered =
+                    self.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind)));
+            }
+            if !is_delivered {
+                self.held.push((from, to, kind));
+            }
+        }
     }
 
+    /// Crashes and restarts a random server.
     fn reboot(&mut self) {
-        if let Some(id) = self.any()
+        if let Some(id) = self.random_server()
             && self.mix.has(Fault::Crashes)
         {
             self.attempt.perform(ServerAct::Crash(id));
@@ -217,18 +249,24 @@ impl<'a> Schedule<'a> {
         }
     }
 
+    /// Sends this server a write with a new value.
     fn write(&mut self, leader: NodeId) {
         let value = self.attempt.script.acts.len().to_string();
         self.attempt.perform(ClientAct::Put("x".into(), value, Target::Server(leader)));
     }
 
-    fn any(&mut self) -> Option<NodeId> {
+    fn random_server(&mut self) -> Option<NodeId> {
         let all = self.attempt.run.world().all();
         all.iter().nth(self.rng.below(all.len()))
     }
 
-    /// Plays for a round trip and a half. True if it ended early because `is_done`.
-    fn wait(&mut self, is_done: impl Fn(&World) -> bool) -> bool {
+    /// Plays for a round trip and a half.
+    fn wait(&mut self) {
+        self.wait_until(|_| false);
+    }
+
+    /// Plays until `is_done`, but at most for a round trip and a half. True if it is done.
+    fn wait_until(&mut self, is_done: impl Fn(&World) -> bool) -> bool {
         let world = self.attempt.run.world();
         let until = world.now() + Span(broadcast_time(world).0 * 3 / 2);
         while !is_done(self.attempt.run.world()) {
@@ -257,6 +295,7 @@ fn can_win(candidate: &Server, world: &World) -> bool {
     voters.count() >= world.all().majority()
 }
 
+/// The last term and index of a log, which order logs by how up to date they are.
 fn log_end(server: &Server) -> (Term, Index) {
     let last = server.node().log().last_position();
     (last.term, last.index)

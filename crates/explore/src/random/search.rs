@@ -79,7 +79,8 @@ impl Search {
                     }
                 }
                 Some(shrinker) => {
-                    if !shrinker.advance(&mut self.played) {
+                    let has_more = shrinker.advance(&mut self.played);
+                    if !has_more {
                         is_shorter |= self.accept();
                     }
                 }
@@ -112,10 +113,10 @@ impl Search {
 
     /// Plays a random cluster. True if it is the first that fails, which is reported before it is shortened.
     fn play_random_run(&mut self) -> bool {
-        let found = self.generator.play(&mut self.played);
-        let Some(found) = found.filter(|found| self.played.is_safe_with_rules(found)) else {
+        let Some(found) = self.generator.play(&mut self.played) else { return false };
+        if !self.played.is_safe_with_rules(&found) {
             return false;
-        };
+        }
 
         let is_first = self.shortest.is_none() && self.played.is_attributable(&found);
         if is_first {
@@ -123,7 +124,9 @@ impl Search {
         }
 
         // Each replay of a run that reaches a limit can take seconds.
-        self.shrinker = (!is_at_limit(self)).then(|| Shrinker::new(found, self.generator.past()));
+        if !is_at_limit(self) {
+            self.shrinker = Some(Shrinker::new(found, self.generator.past()));
+        }
         is_first
     }
 
@@ -135,6 +138,7 @@ impl Search {
         if !is_shorter || !self.played.is_attributable(&best) {
             return false;
         }
+
         self.shortest = Some(best);
         true
     }
@@ -150,7 +154,7 @@ pub const fn is_at_limit(search: &Search) -> bool {
 #[must_use]
 pub fn half_shortened(search: &Search) -> Option<&Found> {
     let best = &search.shrinker.as_ref()?.best;
-    best.script.settings.own.is_some().then_some(best)
+    if best.script.settings.own.is_some() { Some(best) } else { None }
 }
 
 /// The order of failing runs: a shorter one has fewer actions, then fewer servers, then an earlier end.

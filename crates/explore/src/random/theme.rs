@@ -41,14 +41,15 @@ impl Theme {
         {
             return theme;
         }
-        rng.of(&Self::ALL).unwrap_or(Self::Elections)
+        rng.choose(&Self::ALL).unwrap_or(Self::Elections)
     }
 
     /// Draws a theme of elections and the log, which is all that a user server has.
     pub(crate) fn basic(rng: &mut Rng) -> Self {
-        rng.of(&[Self::Elections, Self::Disks, Self::Log]).unwrap_or(Self::Log)
+        rng.choose(&[Self::Elections, Self::Disks, Self::Log]).unwrap_or(Self::Log)
     }
 
+    /// The theme in which a rule matters; none if the search has no theme for it.
     pub(crate) fn of_rule(rule: Rule) -> Option<Self> {
         Some(match rule.id() {
             "pre-vote-is-no-vote" | "keeps-vote" | "up-to-date-log" => Self::Elections,
@@ -186,8 +187,8 @@ impl Theme {
     }
 
     /// Changes settings so that the rules of the theme have something to decide.
-    pub(crate) fn set(self, settings: &mut Settings, rng: &mut Rng) {
-        settings.servers = rng.of(&[2, 3, 3, 3, 4, 5, 5]).unwrap_or(3);
+    pub(crate) fn configure(self, settings: &mut Settings, rng: &mut Rng) {
+        settings.servers = rng.choose(&[2, 3, 3, 3, 4, 5, 5]).unwrap_or(3);
         match rng.below(4) {
             0 => settings.link.latency = SpanRange::ms(1, 5),
             1 => settings.link.latency = SpanRange::ms(5, 60),
@@ -227,7 +228,7 @@ impl Theme {
                 }
             }
             Self::Sessions => {
-                settings.clients.sessions = rng.of(&[1, 1, 4]).unwrap_or(1);
+                settings.clients.sessions = rng.choose(&[1, 1, 4]).unwrap_or(1);
                 settings.link.in_order = !rng.once_in(3);
                 if rng.once_in(2) {
                     settings.raft.snapshot_every = 1 + rng.below(3) as u32;
@@ -253,7 +254,7 @@ impl Theme {
 }
 
 /// Turns on mechanisms that a cluster may have whatever the theme is.
-pub(crate) fn extend(settings: &mut Settings, rng: &mut Rng) {
+pub(crate) fn enable_extensions(settings: &mut Settings, rng: &mut Rng) {
     let raft = &mut settings.raft;
     raft.pre_vote |= rng.once_in(4);
     raft.check_quorum |= rng.once_in(4);

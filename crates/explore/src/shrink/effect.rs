@@ -37,9 +37,9 @@ pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Eff
     let failure = FailedRun {
         script,
         property,
-        whole: Played::of(script, at),
+        whole: Decisions::of(script, at),
         influence: Influence::of(script, at),
-        causal_chain: property.and_then(|property| path_to(script, property, at)),
+        causal_chain: property.and_then(|property| causal_chain(script, property, at)),
     };
 
     let mut effects = alloc::vec![Effect::Nothing; script.acts.len()];
@@ -49,7 +49,7 @@ pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Eff
             break;
         }
 
-        let without_action = Played::of(&without(script, action, action + 1), at);
+        let without_action = Decisions::of(&without(script, action, action + 1), at);
         played += without_action.records;
         *effect = failure.effect_of(action, &without_action);
     }
@@ -60,31 +60,36 @@ pub fn effects(script: &Script, property: Option<Property>, at: Time) -> Vec<Eff
 struct FailedRun<'a> {
     script: &'a Script,
     property: Option<Property>,
-    whole: Played,
+    whole: Decisions,
     influence: Influence,
     /// The decisions that led to the violation, if a property was violated.
     causal_chain: Option<Vec<Decision>>,
 }
 
 impl FailedRun<'_> {
-    /// The contribution of the action at this position. `other` is the run without it.
-    fn effect_of(&self, action: usize, other: &Played) -> Effect {
+    /// The contribution of the action at this position, by comparison with the run without it.
+    fn effect_of(&self, action: usize, without_action: &Decisions) -> Effect {
         let begin = self.script.acts[action].at;
-        let needs_action = |decision: &&Decision| decision.at >= begin && !other.makes(decision);
-        let may_follow = |decision: &&Decision| self.influence.may_cause(action, decision.record);
+        let needs_action =
+            |decision: &&Decision| decision.at >= begin && !without_action.makes(decision);
+        let may_be_caused =
+            |decision: &&Decision| self.influence.may_cause(action, decision.record);
 
+        // A stuck run has no causal chain, so all decisions of the two runs are compared.
         let first_missing = match &self.causal_chain {
-            Some(causal_chain) => causal_chain.iter().filter(needs_action).find(may_follow),
-            None => self.whole.first_not_in(other, may_follow),
+            Some(causal_chain) => causal_chain.iter().filter(needs_action).find(may_be_caused),
+            None => self.whole.first_not_in(without_action, may_be_caused),
         };
         let Some(first) = first_missing else {
-            let still_fails = self.property.is_none_or(|wanted| other.broken.contains(&wanted));
+            let still_fails =
+                self.property.is_none_or(|wanted| without_action.broken.contains(&wanted));
             return if still_fails { Effect::Nothing } else { Effect::Decides };
         };
 
-        let in_same_record = self.whole.made.iter().filter(|made| made.record == first.record);
+        let in_same_record =
+            self.whole.all.iter().filter(|decision| decision.record == first.record);
         let mut rules: Vec<Fired> =
-            in_same_record.filter(needs_action).map(|made| made.fired).collect();
+            in_same_record.filter(needs_action).map(|decision| decision.fired).collect();
         if rules.is_empty() {
             rules.push(first.fired);
         }
@@ -114,8 +119,8 @@ impl Decision {
     }
 }
 
-/// The decisions that explain why this property broke.
-fn path_to(script: &Script, property: Property, at: Time) -> Option<Vec<Decision>> {
+/// The decisions that led to the first violation of this property.
+fn causal_chain(script: &Script, property: Property, at: Time) -> Option<Vec<Decision>> {
     let mut timeline = Timeline::new(script.clone());
     timeline.seek(at);
 
@@ -127,33 +132,34 @@ fn path_to(script: &Script, property: Property, at: Time) -> Option<Vec<Decision
     Some(decisions.collect())
 }
 
-/// All that the servers decided in a run.
-struct Played {
+/// The servers' decisions in a run, with its number of records and the properties that it violates.
+struct Decisions {
     records: u64,
-    made: Vec<Decision>,
+    all: Vec<Decision>,
     broken: Vec<Property>,
 }
 
-impl Played {
+impl Decisions {
+    /// Plays a script until a time, and collects the decisions.
     fn of(script: &Script, until: Time) -> Self {
         let mut run = Run::new(script);
-        let mut made = Vec::new();
+        let mut all = Vec::new();
         for _ in 0..MAX_RECORDS + MAX_WAITING {
             let Some(record) = run.step(script, until) else { break };
             if record.is_notable() {
                 let rules = record.followed.rules.iter();
                 let server = record.followed.server;
-                made.extend(rules.filter_map(|fired| Decision::of(record, server, Some(*fired))));
+                all.extend(rules.filter_map(|fired| Decision::of(record, server, Some(*fired))));
             }
         }
 
         let broken = run.world().broken().iter().map(|(_, violation)| violation.property);
-        Self { records: run.world().record().number, broken: broken.collect(), made }
+        Self { records: run.world().record().number, broken: broken.collect(), all }
     }
 
     /// True if the same server decides the same, at any time.
     fn makes(&self, decision: &Decision) -> bool {
-        self.made.iter().any(|own| own.server == decision.server && own.fired == decision.fired)
+        self.all.iter().any(|own| own.server == decision.server && own.fired == decision.fired)
     }
 
     /// The first decision at which a server leaves the course that it takes in the other run.
@@ -169,8 +175,14 @@ impl Played {
 
     /// The first decision of a server that differs from its corresponding one in the other run.
     fn first_departure(&self, other: &Self, server: NodeId) -> Option<&Decision> {
-        let mut ours = self.made.iter().filter(|decision| decision.server == server);
-        let mut theirs = other.made.iter().filter(|decision| decision.server == server);
-        ours.find(|decision| theirs.next().is_none_or(|other| other.fired != decision.fired))
+        let own = self.all.iter().filter(|decision| decision.server == server);
+        let mut others = other.all.iter().filter(|decision| decision.server == server);
+        for decision in own {
+            let counterpart = others.next();
+            if counterpart.is_none_or(|other| other.fired != decision.fired) {
+                return Some(decision);
+            }
+        }
+        None
     }
 }

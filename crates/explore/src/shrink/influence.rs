@@ -7,19 +7,20 @@ use raft::NodeId;
 use sim::internal::ActKind;
 use sim::{Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
 
-/// Acts as the bits of a number. Those after the 64th are in no set.
-type Acts = u64;
+/// A set of actions, with one bit for each position in the script. Those after the 64th are in no set.
+type ActionSet = u64;
 
 /// The actions that reached each record of a run.
 pub(crate) struct Influence {
     /// By the number of the record.
-    records: Vec<Acts>,
+    records: Vec<ActionSet>,
     /// The actions that fired a rule at once. Others, such as a crash, work by preventing events, and no
     /// message carries that influence.
-    decided: Acts,
+    decided: ActionSet,
 }
 
 impl Influence {
+    /// Plays a script until a time, and follows each action through the messages.
     pub(crate) fn of(script: &Script, until: Time) -> Self {
         let mut run = Run::new(script);
         let mut spread = Spread::BEGIN;
@@ -42,59 +43,71 @@ impl Influence {
 
     /// False if what happened in this record cannot come from that action.
     pub(crate) fn may_cause(&self, act: usize, record: u64) -> bool {
-        let place = usize::try_from(record).ok().and_then(|number| number.checked_sub(1));
-        let reached = place.and_then(|place| self.records.get(place)).copied().unwrap_or(0);
-        !self.is_decision(act) || reached & bit(act) != 0
+        if !self.is_decision(act) {
+            return true;
+        }
+
+        // Records are numbered from 1.
+        let Some(position) = (record as usize).checked_sub(1) else { return false };
+        self.records.get(position).is_some_and(|reached| reached & bit(act) != 0)
     }
 }
 
-fn bit(act: usize) -> Acts {
-    u32::try_from(act).ok().and_then(|act| 1_u64.checked_shl(act)).unwrap_or(0)
+/// The set of the action at this position.
+fn bit(act: usize) -> ActionSet {
+    if act < ActionSet::BITS as usize { 1 << act } else { 0 }
 }
 
 /// The actions that have reached each server and each message by now.
 struct Spread {
+    /// The number of actions so far.
     acts: usize,
     /// By the number of the server.
-    servers: [Acts; NodeId::MAX as usize + 1],
+    servers: [ActionSet; NodeId::MAX as usize + 1],
     /// The messages in flight.
-    messages: Vec<(MessageId, Acts)>,
+    messages: Vec<(MessageId, ActionSet)>,
 }
 
 impl Spread {
     const BEGIN: Self =
         Self { acts: 0, servers: [0; NodeId::MAX as usize + 1], messages: Vec::new() };
 
-    fn at(&self, server: Option<NodeId>) -> Acts {
+    /// The actions that have reached this server.
+    fn at(&self, server: Option<NodeId>) -> ActionSet {
         server.and_then(|id| self.servers.get(usize::from(id.number()))).copied().unwrap_or(0)
     }
 
-    /// The actions that had reached this message, which is no longer in flight.
-    fn end(&mut self, message: MessageId) -> Acts {
-        let place = self.messages.iter().position(|(known, _)| *known == message);
-        place.map_or(0, |place| self.messages.swap_remove(place).1)
+    /// Forgets a message that is no longer in flight, and returns the actions that had reached it.
+    fn take_message(&mut self, message: MessageId) -> ActionSet {
+        let Some(position) = self.messages.iter().position(|(id, _)| *id == message) else {
+            return 0;
+        };
+        let (_, actions) = self.messages.swap_remove(position);
+        actions
     }
 
-    /// Takes in a record, and returns its action.
-    fn add_record(&mut self, record: &Record) -> Acts {
-        let (act, arrives) = match &record.action {
-            Action::Act(act) => {
+    /// Spreads the influence through one record. Returns the record's own action, or the empty set for an event.
+    fn add_record(&mut self, record: &Record) -> ActionSet {
+        let mut act = 0;
+        let mut received = 0;
+        match &record.action {
+            Action::Act(performed) => {
+                act = bit(self.acts);
                 self.acts += 1;
-                let delivered = if let ActKind::Message(MessageAct::Deliver(id)) = ActKind::of(act)
-                {
-                    Some(*id)
-                } else {
-                    None
-                };
-                (bit(self.acts - 1), delivered.map_or(0, |id| self.end(id)))
+                if let ActKind::Message(MessageAct::Deliver(id)) = ActKind::of(performed) {
+                    received = self.take_message(*id);
+                }
             }
-            Action::Event(Event::Deliver(id) | Event::Lose(id)) => (0, self.end(*id)),
-            Action::Event(_) => (0, 0),
-        };
+            Action::Event(Event::Deliver(id) | Event::Lose(id)) => {
+                received = self.take_message(*id)
+            }
+            Action::Event(_) => {}
+        }
 
+        // The server's new messages carry everything that has reached it.
         let server = record.followed.server.map(|id| usize::from(id.number()));
         if let Some(reached) = server.and_then(|number| self.servers.get_mut(number)) {
-            *reached |= act | arrives;
+            *reached |= act | received;
             let sent = record.followed.sent.iter().map(|flight| (flight.id, *reached));
             self.messages.extend(sent);
         }

@@ -23,16 +23,21 @@ enum Pass {
     Over,
 }
 
-/// The part of a run that stays as it is: the number of its actions, and its end.
-pub(crate) type Past = (usize, Time);
+/// The first part of a run, which stays as it is.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Past {
+    /// The number of its actions.
+    pub(crate) actions: usize,
+    pub(crate) end: Time,
+}
 
 /// A run that is being made shorter.
 #[derive(Clone, Debug)]
 pub(crate) struct Shrinker {
     pub(crate) best: Found,
     pass: Pass,
-    /// The place within the pass.
-    place: usize,
+    /// The number of candidates that this pass has rejected.
+    rejected: usize,
     /// True if a candidate was accepted since the first pass.
     is_shorter: bool,
     /// The part that stays as it is; none if everything may change.
@@ -42,6 +47,7 @@ pub(crate) struct Shrinker {
 /// The number of other seeds that are tried for each action.
 const SEEDS: usize = 12;
 
+/// The nearest multiple of `unit` microseconds.
 const fn rounded(time: Time, unit: u64) -> Time {
     Time((time.0 + unit / 2) / unit * unit)
 }
@@ -90,7 +96,7 @@ fn reseeded(script: &Script, attempt: usize) -> Option<Script> {
 impl Shrinker {
     pub(crate) fn new(found: Found, past: Option<Past>) -> Self {
         let pass = first_pass(&found.script);
-        Self { best: found, pass, place: 0, is_shorter: false, past }
+        Self { best: found, pass, rejected: 0, is_shorter: false, past }
     }
 
     /// Tries one candidate. False if there are no more.
@@ -99,20 +105,18 @@ impl Shrinker {
 
         // A run that breaks later than this is no simpler.
         let end = self.best.at + Span::ms(400);
-        let failed = played.fails_like(&candidate, &self.best.failure, end);
-        let found = failed.map(|(failure, at)| {
-            let script = without_later(candidate, at);
-            Found { script, failure, at }
-        });
+        let Some((failure, at)) = played.fails_like(&candidate, &self.best.failure, end) else {
+            self.rejected += 1;
+            return true;
+        };
 
-        match found.filter(|found| played.is_safe_with_rules(found)) {
-            Some(found) => {
-                debug_assert!(found.script.acts.len() <= self.best.script.acts.len());
-                self.best = found;
-                self.is_shorter = true;
-                // The next part has moved to this place.
-            }
-            None => self.place += 1,
+        let found = Found { script: without_later(candidate, at), failure, at };
+        if played.is_safe_with_rules(&found) {
+            debug_assert!(found.script.acts.len() <= self.best.script.acts.len());
+            self.best = found;
+            self.is_shorter = true;
+        } else {
+            self.rejected += 1;
         }
         true
     }
@@ -124,23 +128,23 @@ impl Shrinker {
             Pass::Drop(size) => self.without_actions(size),
             // These would change the part of the run that stays.
             Pass::Servers | Pass::Settings | Pass::Reseed if self.past.is_some() => None,
-            Pass::Servers if self.place == 0 => with_fewer_servers(script),
-            Pass::Settings => with_default_setting(script, self.place),
+            Pass::Servers if self.rejected == 0 => with_fewer_servers(script),
+            Pass::Settings => with_default_setting(script, self.rejected),
             Pass::Round(unit) => self.with_rounded_time(unit),
-            Pass::Reseed => reseeded(script, self.place),
+            Pass::Reseed => reseeded(script, self.rejected),
             Pass::Servers | Pass::Over => None,
         }
     }
 
     /// The number of actions that stay as they are.
     fn fixed_actions(&self) -> usize {
-        self.past.map_or(0, |(actions, _)| actions)
+        self.past.map_or(0, |past| past.actions)
     }
 
     /// The script without its next `size` actions, counted from the end: later actions depend on earlier ones.
     fn without_actions(&self, size: usize) -> Option<Script> {
         let script = &self.best.script;
-        let end = script.acts.len().checked_sub(self.place * size)?;
+        let end = script.acts.len().checked_sub(self.rejected * size)?;
         if end <= self.fixed_actions() {
             return None;
         }
@@ -155,10 +159,10 @@ impl Shrinker {
 
         let mut odd = script.acts.iter_mut().skip(self.fixed_actions()).filter(|timed| {
             let time = rounded(timed.at, unit);
-            let stays_after_past = self.past.is_none_or(|(_, end)| time > end);
+            let stays_after_past = self.past.is_none_or(|past| time > past.end);
             stays_after_past && (timed.at != time || timed.after > 0)
         });
-        let timed = odd.nth(self.place)?;
+        let timed = odd.nth(self.rejected)?;
         timed.at = rounded(timed.at, unit);
         timed.after = 0;
 
@@ -166,9 +170,9 @@ impl Shrinker {
         Some(script)
     }
 
-    /// True if there is another pass.
+    /// Starts the next pass. False if there is none.
     fn next_pass(&mut self) -> bool {
-        self.place = 0;
+        self.rejected = 0;
         self.pass = match self.pass {
             Pass::Drop(size) if size > 1 => Pass::Drop(size / 2),
             Pass::Drop(_) => Pass::Servers,
@@ -177,13 +181,18 @@ impl Shrinker {
             Pass::Round(100_000) => Pass::Round(10_000),
             Pass::Round(10_000) => Pass::Round(1_000),
             Pass::Round(_) => Pass::Reseed,
-            Pass::Reseed if core::mem::take(&mut self.is_shorter) => first_pass(&self.best.script),
+            // One simplification may allow others, so the passes repeat until none succeeds.
+            Pass::Reseed if self.is_shorter => {
+                self.is_shorter = false;
+                first_pass(&self.best.script)
+            }
             Pass::Reseed | Pass::Over => Pass::Over,
         };
         self.pass != Pass::Over
     }
 }
 
+/// The pass that drops half of the actions at once.
 fn first_pass(script: &Script) -> Pass {
     Pass::Drop((script.acts.len() / 2).max(1))
 }

@@ -75,6 +75,7 @@ pub struct Question<'a> {
     doubt: OnceCell<Option<Unsupported>>,
 }
 
+/// The terms of each server's entries.
 fn logs_of(world: &World) -> Logs {
     let terms = |server: &Server| {
         server.node().log().iter_from(Index(1)).map(|(_, entry)| entry.term.0).collect()
@@ -185,7 +186,9 @@ impl<'a> Question<'a> {
         if !self.up.contains(id) || voters.len() < majority {
             return Some(false);
         }
-        (!unknown.contains(id) && majority <= voters.without(unknown).len()).then_some(true)
+
+        let is_certain = !unknown.contains(id) && voters.without(unknown).len() >= majority;
+        if is_certain { Some(true) } else { None }
     }
 
     /// Answers whether a cluster that follows all rules can have these logs.
@@ -212,12 +215,19 @@ impl<'a> Question<'a> {
     #[must_use]
     pub fn larger_cluster(&self) -> Option<(usize, Vec<u64>)> {
         let count = self.logs.0.len();
-        (count + 1..=(2 * count + 1).min(NodeId::MAX.into())).find_map(|size| {
-            let table =
-                self.table().with_unknown(NodeSet::first(size as u8).without(self.logs.servers()));
-            let log = table.history().ok()??.logs.0.pop()?;
-            matches!(occurrence(&table), Occurrence::Possible(_)).then_some((size, log))
-        })
+        let largest = (2 * count + 1).min(NodeId::MAX.into());
+
+        for size in count + 1..=largest {
+            let added = NodeSet::first(size as u8).without(self.logs.servers());
+            let table = self.table().with_unknown(added);
+            let Ok(Some(mut history)) = table.history() else { continue };
+            let Some(added_log) = history.logs.0.pop() else { continue };
+
+            if matches!(occurrence(&table), Occurrence::Possible(_)) {
+                return Some((size, added_log));
+            }
+        }
+        None
     }
 
     /// Answers for each follower whether its log can occur beside the leader's, whatever the other logs are. Empty
@@ -228,10 +238,13 @@ impl<'a> Question<'a> {
         let Some(leader) = table.leader else { return Vec::new() };
         let followers =
             self.logs.servers().without(table.unknown).without([leader].into_iter().collect());
-        let beside = |id| {
-            occurrence(&table.clone().with_unknown(followers.without([id].into_iter().collect())))
-        };
-        followers.iter().map(|id| (id, beside(id))).collect()
+
+        let mut answers = Vec::new();
+        for id in followers.iter() {
+            let others = followers.without([id].into_iter().collect());
+            answers.push((id, occurrence(&table.clone().with_unknown(others))));
+        }
+        answers
     }
 
     /// True if a server is down or paused, or the network is partitioned. The answers assume that this ends, unless the
@@ -253,7 +266,7 @@ impl<'a> Question<'a> {
         let world = self.timeline.world();
         let rests = |server: &Server| {
             let is_idle_leader = server.standing() == RoleKind::Leader
-                && self.logs.highest() <= server.node().current_term().0
+                && server.node().current_term().0 >= self.logs.highest()
                 && self.logs.electable(self.up).contains(server.node().id());
             is_idle_leader || matches!(server.standing(), RoleKind::Follower | RoleKind::Down)
         };
@@ -267,8 +280,14 @@ impl<'a> Question<'a> {
         world.messages().next().is_none() && world.servers().iter().all(is_done)
     }
 
+    /// True if the log of every server that does not stay down is known.
+    fn are_all_logs_known(&self) -> bool {
+        self.unknown().and(self.up).is_empty()
+    }
+
+    /// True if a majority is up, or may restart.
     fn has_quorum(&self) -> bool {
-        self.logs.servers().majority() <= self.up.len()
+        self.up.len() >= self.logs.servers().majority()
     }
 
     /// For each server, the number of its entries that are known not to be lost in any future; none if Raft's
@@ -278,7 +297,7 @@ impl<'a> Question<'a> {
         if self.doubt().is_some() {
             return None;
         }
-        let knows_all_copies = self.is_at_rest() && self.unknown().and(self.up).is_empty();
+        let knows_all_copies = self.is_at_rest() && self.are_all_logs_known();
         let lasting_prefixes = self.lasting_prefixes();
 
         let mut lengths = Vec::new();
@@ -300,19 +319,26 @@ impl<'a> Question<'a> {
 
     /// The prefixes of logs that no future leader can overwrite, whether they are committed or not.
     fn lasting_prefixes(&self) -> Vec<&[u64]> {
-        match (self.is_at_rest(), self.has_quorum()) {
-            (true, false) => self.up.iter().map(|id| self.logs.of(id)).collect(),
-            (true, true) if self.unknown().and(self.up).is_empty() => {
-                [self.logs.safe_prefix(self.up)].into()
+        if !self.is_at_rest() {
+            if !self.has_nothing_pending() {
+                return Vec::new();
             }
             // Whoever leads has the entries that all servers have.
-            (false, _) if self.has_nothing_pending() => {
-                [self.logs.prefix_from(Default::default(), self.up)].into()
-            }
-            (true | false, _) => Vec::new(),
+            let lowest_threshold = (0, 0);
+            return [self.logs.prefix_from(lowest_threshold, self.up)].into();
+        }
+
+        if !self.has_quorum() {
+            // No leader can be elected, so every log stays as it is.
+            self.up.iter().map(|id| self.logs.of(id)).collect()
+        } else if self.are_all_logs_known() {
+            [self.logs.safe_prefix(self.up)].into()
+        } else {
+            Vec::new()
         }
     }
 
+    /// A driver at this moment, after all messages are dropped and the cluster has recovered.
     fn driver(&self) -> Option<Driver> {
         let mut driver = Driver::at(self.timeline)?;
         driver.step(MessageAct::DropAll(Several::All));
@@ -324,17 +350,14 @@ impl<'a> Question<'a> {
     #[must_use]
     pub fn election(&self, leader: NodeId) -> Option<Witness> {
         let mut driver = self.driver()?;
-        let is_same = logs_of(&driver.world).of(leader) == self.logs.of(leader);
-        driver.play(&[Leadership {
-            term: 0,
-            leader,
-            appends: 0,
-            copies: Vec::new(),
-            commits: 0,
-        }])?;
-        if !is_same {
+
+        // The recovery may have changed the log, as when a restart loses unsynced entries.
+        if logs_of(&driver.world).of(leader) != self.logs.of(leader) {
             return None;
         }
+
+        let leadership = Leadership { term: 0, leader, appends: 0, copies: Vec::new(), commits: 0 };
+        driver.play(&[leadership])?;
         Some(driver.witness)
     }
 
@@ -348,8 +371,7 @@ impl<'a> Question<'a> {
             return Fate::Unknown;
         };
 
-        let are_logs_known = self.unknown().and(self.up).is_empty();
-        if !self.is_kept(&self.logs, prefix) && self.is_at_rest() && are_logs_known {
+        if !self.is_kept(&self.logs, prefix) && self.is_at_rest() && self.are_all_logs_known() {
             return Fate::OnlyDown;
         }
 
@@ -360,11 +382,12 @@ impl<'a> Question<'a> {
             return if self.has_quorum() { Fate::Safe } else { Fate::NoQuorum };
         }
 
-        // A run would start from empty logs that the initial state rules out.
+        // A run would treat the unknown logs as empty, which they cannot be here, so it would prove nothing.
         if self.doubt() == Some(Unsupported::UnknownLogs) {
             return Fate::Unknown;
         }
 
+        // A new leader's no-op can make its log too up to date for the plan, so the second try goes without it.
         for skips_noop in [false, true] {
             if let Some(witness) = self.play_loss(prefix, skips_noop) {
                 return Fate::Lost(Box::new(witness));

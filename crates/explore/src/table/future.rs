@@ -32,27 +32,33 @@ fn overwriting_leader(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Leader
 /// Lets two rival leaders truncate the more up-to-date half of the logs to one entry past their fork. Returns
 /// these leaders, or none if that would make no older log electable.
 fn let_older_logs_win(logs: &mut Logs, up: NodeSet) -> Option<Vec<Leadership>> {
-    let mut by_age: Vec<NodeId> = up.iter().collect();
-    sim::ascend(&mut by_age, |id| key(logs.of(*id)));
-    let newer = by_age.split_off(up.len().min(logs.0.len() / 2));
+    let mut by_up_to_dateness: Vec<NodeId> = up.iter().collect();
+    sim::ascend(&mut by_up_to_dateness, |id| key(logs.of(*id)));
+    let newer = by_up_to_dateness.split_off(up.len().min(logs.0.len() / 2));
 
-    // `bar` is the last term and the length of the oldest log that can win now.
-    let bar = logs.bar(up);
-    let fork = logs.prefix_from(bar, up).len();
+    // The last term and the length of the least up-to-date log that can win now.
+    let threshold = logs.bar(up);
+    let fork = logs.prefix_from(threshold, up).len();
+
     let term_after_fork = |id: &NodeId| logs.of(*id).get(fork).copied();
-    let oldest = newer.iter().copied().min_by_key(term_after_fork)?;
-    let oldest_term = term_after_fork(&oldest)?;
-    let rival = newer.iter().copied().find(|id| term_after_fork(id) != Some(oldest_term))?;
-    if (oldest_term, fork + 1) >= bar {
+    let final_leader = newer.iter().copied().min_by_key(term_after_fork)?;
+    let final_term = term_after_fork(&final_leader)?;
+    let rival = newer.iter().copied().find(|id| term_after_fork(id) != Some(final_term))?;
+
+    // The truncated logs would end like this. Unless that is below the threshold, no further log becomes electable.
+    if (final_term, fork + 1) >= threshold {
         return None;
     }
 
     let mut leaders = Vec::new();
-    for leader in [rival, oldest] {
+
+    // Only a conflict truncates a log, so the rival goes first, and truncates the logs that agree with the final
+    // leader.
+    for leader in [rival, final_leader] {
         let replicated = logs.of(leader).get(..=fork)?.to_vec();
         let mut copies = Vec::new();
         for &follower in &newer {
-            if follower != oldest && !logs.of(follower).starts_with(&replicated) {
+            if follower != final_leader && !logs.of(follower).starts_with(&replicated) {
                 logs.0[row(follower)].clone_from(&replicated);
                 copies.push((follower, fork + 1));
             }

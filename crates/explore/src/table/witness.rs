@@ -53,6 +53,11 @@ const MAX_STEPS: usize = 10_000;
 /// The most timeouts that a candidate takes to reach its term.
 const MAX_TIMEOUTS: usize = 300;
 
+/// The oldest message in flight on a link.
+const fn oldest_message(from: NodeId, to: NodeId) -> MessageId {
+    MessageId { from, to, number: 0 }
+}
+
 /// True if the server's disk begins no write.
 #[must_use]
 pub(crate) fn is_disk_blocked(server: &Server) -> bool {
@@ -101,11 +106,8 @@ impl Origin {
             driver.perform(TimedAction { at: begins, after, act });
         }
         if !is_manual {
-            driver.perform(TimedAction {
-                at: begins,
-                after,
-                act: set("manual", Amount::Switch(true))?,
-            })?;
+            let act = set("manual", Amount::Switch(true))?;
+            driver.perform(TimedAction { at: begins, after, act })?;
         }
 
         driver.settle();
@@ -120,12 +122,14 @@ impl Driver {
         Origin::of(timeline).drive(NodeSet::EMPTY)
     }
 
+    /// Runs the events that manual mode does not hold back.
     fn settle(&mut self) {
         while let Some((_, event)) = self.world.next() {
             self.world.step(event);
         }
     }
 
+    /// Performs an action and adds it to the script; none if it is impossible, or the script is full.
     fn perform(&mut self, timed: TimedAction) -> Option<()> {
         let is_full = self.witness.script.acts.len() >= MAX_STEPS;
         if is_full || self.world.allows(&timed.act).is_err() {
@@ -191,65 +195,77 @@ impl Driver {
     /// not follow.
     pub(super) fn play(&mut self, leaderships: &[Leadership]) -> Option<()> {
         for leadership in leaderships {
-            let length = self.log(leadership.leader)?.last_index().0 as usize + leadership.appends;
-            // With more entries per message, a follower would get more than its prefix.
-            let is_partial = leadership
-                .copies
-                .iter()
-                .any(|(_, copied)| *copied < length || leadership.appends == 0);
-            if is_partial && self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some() {
-                self.witness.limits_batch = true;
-            }
+            self.play_leadership(leadership)?;
+        }
+        Some(())
+    }
 
-            let term = self.elect(leadership.leader, leadership.term)?;
-            while (self.log(leadership.leader)?.last_index().0 as usize) < length {
-                // Each write has a value of its own, so that conflicting entries look different.
-                let value = (self.world.ended() + self.world.pending().count() + 1).to_string();
-                self.step(ClientAct::Put("x".into(), value, Target::Server(leadership.leader)))?;
-            }
+    /// Elects one leader, and lets it append, replicate and commit its entries.
+    fn play_leadership(&mut self, leadership: &Leadership) -> Option<()> {
+        let Leadership { leader, appends, copies, .. } = leadership;
+        let length = self.log(*leader)?.last_index().0 as usize + appends;
 
-            for (follower, copied) in &leadership.copies {
-                self.copy(leadership.leader, *follower, Index(*copied as u64))?;
-            }
-            if leadership.commits > 0 {
-                for (from, _) in &leadership.copies {
-                    let acknowledgement =
-                        MessageId { from: *from, to: leadership.leader, number: 0 };
-                    while self.step(MessageAct::Deliver(acknowledgement)).is_some() {}
-                }
-            }
+        // With more entries per message, a follower would get more than its prefix. Without appends, that may be the
+        // leader's no-op.
+        let is_partial = copies.iter().any(|(_, copied)| *copied < length || *appends == 0);
+        if is_partial {
+            let is_changed = self.step(set::<Act>("raft batch", Amount::Number(1))?).is_some();
+            self.witness.limits_batch |= is_changed;
+        }
 
-            self.witness.reigns.push((self.world.now(), Leadership { term, ..leadership.clone() }));
+        let term = self.elect(*leader, leadership.term)?;
+        while (self.log(*leader)?.last_index().0 as usize) < length {
+            // Each write has a value of its own, so that conflicting entries look different.
+            let value = (self.world.ended() + self.world.pending().count() + 1).to_string();
+            self.step(ClientAct::Put("x".into(), value, Target::Server(*leader)))?;
+        }
+
+        for (follower, copied) in copies {
+            self.copy(*leader, *follower, Index(*copied as u64))?;
+        }
+        if leadership.commits > 0 {
+            for (follower, _) in copies {
+                let acknowledgement = oldest_message(*follower, *leader);
+                while self.step(MessageAct::Deliver(acknowledgement)).is_some() {}
+            }
+        }
+
+        self.witness.reigns.push((self.world.now(), Leadership { term, ..leadership.clone() }));
+        Some(())
+    }
+
+    /// Makes a leader a follower, by a crash and a restart.
+    fn depose(&mut self, id: NodeId) -> Option<()> {
+        if self.leads(id) {
+            self.step(ServerAct::Crash(id))?;
+            self.step(ServerAct::Restart(id))?;
         }
         Some(())
     }
 
     /// Elects a server in this term, or in the next unused one if that is later. Returns the term.
     fn elect(&mut self, id: NodeId, term: u64) -> Option<u64> {
-        let term = self.world.all().iter().map(|server| self.term(server) + 1).fold(term, u64::max);
-        if self.leads(id) {
-            self.step(ServerAct::Crash(id))?;
-            self.step(ServerAct::Restart(id))?;
-        }
+        let highest_term = self.world.all().iter().map(|server| self.term(server)).max()?;
+        let term = term.max(highest_term + 1);
+        self.depose(id)?;
 
+        // Failed elections raise the candidate to the term before. With pre-votes they would not.
         let has_pre_vote = self.world.settings().raft.pre_vote;
         for _ in 0..MAX_TIMEOUTS {
-            if term <= self.term(id) + 1 || has_pre_vote {
+            if self.term(id) + 1 >= term || has_pre_vote {
                 break;
             }
             self.step(ServerAct::ElectionTimeout(id))?;
-            if self.leads(id) {
-                // A single server wins at once.
-                self.step(ServerAct::Crash(id))?;
-                self.step(ServerAct::Restart(id))?;
-            }
+            // A single server wins at once.
+            self.depose(id)?;
         }
 
+        // Only the last election's requests arrive, and only at servers that may learn of this term.
         self.step(MessageAct::DropAll(Several::All));
         self.step(ServerAct::ElectionTimeout(id))?;
         for (to, limit) in self.world.all().iter().zip(self.limits.clone()) {
-            if limit < term {
-                self.step(MessageAct::Drop(MessageId { from: id, to, number: 0 }))?;
+            if term > limit {
+                self.step(MessageAct::Drop(oldest_message(id, to)))?;
             }
         }
 
@@ -259,21 +275,23 @@ impl Driver {
                 self.step(MessageAct::DeliverAll(Several::All))?;
             }
         }
-        self.leads(id).then(|| self.term(id))
+        if self.leads(id) { Some(self.term(id)) } else { None }
     }
 
     /// Exchanges messages until the follower has the leader's entry at this index.
     fn copy(&mut self, leader: NodeId, follower: NodeId, index: Index) -> Option<()> {
         let term = self.log(leader)?.term_at(index)?;
-        let oldest = |from, to| MessageAct::Deliver(MessageId { from, to, number: 0 });
+        let deliver = |from, to| MessageAct::Deliver(oldest_message(from, to));
 
         // Each entry takes a request and a reply, and so does each step back.
         for _ in 0..8 * (self.log(leader)?.last_index().0 + 2) {
             if self.log(follower)?.holds(index, term) {
                 return Some(());
             }
-            self.step(oldest(leader, follower))
-                .or_else(|| self.step(oldest(follower, leader)))
+
+            // The first of these that is possible: a request arrives, a reply arrives, or the leader sends again.
+            self.step(deliver(leader, follower))
+                .or_else(|| self.step(deliver(follower, leader)))
                 .or_else(|| self.step(ServerAct::HeartbeatTimeout(leader)))?;
         }
         None

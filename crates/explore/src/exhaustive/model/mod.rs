@@ -9,7 +9,9 @@ use crate::exhaustive::bounds::{Bound, Bounds};
 use crate::exhaustive::goal::Goal;
 use crate::exhaustive::ladder::repeats_timeouts;
 use crate::exhaustive::model::replica::Event;
-use crate::exhaustive::model::tables::{Aging, Outcome, Properties, ServerInfo, Tables, bit};
+use crate::exhaustive::model::tables::{
+    MonitorChange, Outcome, Properties, ServerInfo, Tables, bit,
+};
 use crate::exhaustive::reductions::{Reductions, waits_for_disk};
 use crate::exhaustive::start::{MAX_SERVERS, Start};
 use alloc::vec::Vec;
@@ -31,7 +33,8 @@ pub struct State {
 pub(crate) struct Head {
     pub(crate) servers: [u32; MAX_SERVERS],
     pub(crate) monitor: u32,
-    /// The lowest term in which steps are still taken.
+    /// The lowest term in which steps are still taken. Servers in earlier terms are dormant: they keep only their log
+    /// and commit index.
     pub(crate) phase: u32,
 }
 
@@ -69,6 +72,7 @@ impl Model {
     #[must_use]
     pub fn new(start: &Start, goal: Goal, bounds: Bounds, mut reductions: Reductions) -> Self {
         let starts_stalled = !start.stalled.is_empty();
+        // The start and the goal may rule out more reductions than the settings do.
         reductions.orders &= !starts_stalled || waits_for_disk(&start.settings);
         reductions.is_symmetric &=
             reductions.orders && !matches!(goal, Goal::Election(_)) && start.down.is_empty();
@@ -121,70 +125,83 @@ impl Model {
     }
 
     /// Lists the steps that may be possible in a state.
-    pub fn steps(&self, State { head, left, messages }: &State, steps: &mut Vec<Step>) {
+    pub fn steps(&self, state: &State, steps: &mut Vec<Step>) {
         steps.clear();
-        let idle = self.twins(head) | self.down;
-        let mut add = |server: usize, event, duplicates| {
-            if idle >> server & 1 == 0 {
-                steps.push(Step { server, event, duplicates });
-            }
-        };
+        // A server that stays down takes no step, and of interchangeable servers only the first does.
+        let skipped_servers = self.symmetric_duplicates(&state.head) | self.down;
 
-        for copies in messages.chunk_by(|one, other| one == other) {
+        // Equal messages give equal steps, so one copy is enough.
+        for copies in state.messages.chunk_by(|one, other| one == other) {
             let server = self.tables.message_info[copies[0] as usize].to;
-            add(server, Event::Receive(copies[0]), false);
-            if left[Bound::Duplicates] > 0 {
-                add(server, Event::Receive(copies[0]), true);
+            if has_server(skipped_servers, server) {
+                continue;
+            }
+
+            let event = Event::Receive(copies[0]);
+            steps.push(Step { server, event, duplicates: false });
+            if state.left[Bound::Duplicates] > 0 {
+                steps.push(Step { server, event, duplicates: true });
             }
         }
 
-        let command = self.bounds[Bound::Commands] - left[Bound::Commands];
         for server in 0..self.size {
-            let info = self.info(head, server);
-            let allows = |bound| left[bound] > 0 && u64::from(head.phase) <= info.term.0;
-            let events = [
-                (info.has_election_timer, Event::ElectionTimeout),
-                (info.has_heartbeat_timer && allows(Bound::Heartbeats), Event::HeartbeatTimeout),
-                (
-                    info.is_leader && allows(Bound::Commands),
-                    Event::Command(command.wrapping_add(1)),
-                ),
-                (allows(Bound::Crashes) || info.has_free_crash, Event::Crash),
-                (!info.is_stalled && allows(Bound::Stalls), Event::Stall),
-                (info.is_stalled, Event::Sync),
-            ];
-            for (is_possible, event) in events {
-                if is_possible {
-                    add(server, event, false);
-                }
+            if !has_server(skipped_servers, server) {
+                self.add_local_steps(state, server, steps);
+            }
+        }
+    }
+
+    /// Adds the steps of one server that need no message: timeouts, commands, crashes and disk events.
+    #[inline]
+    fn add_local_steps(&self, state: &State, server: usize, steps: &mut Vec<Step>) {
+        let info = self.info(&state.head, server);
+        let commands_sent = self.bounds[Bound::Commands] - state.left[Bound::Commands];
+
+        // A server in a term before the current phase uses up none of the bounded events.
+        let is_dormant = info.term.0 < u64::from(state.head.phase);
+        let allows = |bound| state.left[bound] > 0 && !is_dormant;
+
+        let events = [
+            (info.has_election_timer, Event::ElectionTimeout),
+            (info.has_heartbeat_timer && allows(Bound::Heartbeats), Event::HeartbeatTimeout),
+            (
+                info.is_leader && allows(Bound::Commands),
+                Event::Command(commands_sent.wrapping_add(1)),
+            ),
+            (allows(Bound::Crashes) || info.has_free_crash, Event::Crash),
+            (!info.is_stalled && allows(Bound::Stalls), Event::Stall),
+            (info.is_stalled, Event::Sync),
+        ];
+        for (is_possible, event) in events {
+            if is_possible {
+                steps.push(Step { server, event, duplicates: false });
             }
         }
     }
 
     /// The dormant servers that equal a lower one, one bit each. Neither has sent anything in this term, so the
     /// others treat both alike; in a term that began before the start, they may not.
-    fn twins(&self, head: &Head) -> u16 {
+    fn symmetric_duplicates(&self, head: &Head) -> u16 {
         if !self.reductions.is_symmetric || u64::from(head.phase) <= self.known_term.0 {
             return 0;
         }
 
-        let mut twins = 0;
+        let mut symmetric_duplicates = 0;
         for server in 1..self.size {
             let info = self.info(head, server);
             let is_dormant = info.term.0 < head.phase.into();
-            if is_dormant
-                && (0..server).any(|lower| self.info(head, lower).symmetry_key == info.symmetry_key)
-            {
-                twins |= 1 << server;
+            let has_same_key = |lower| self.info(head, lower).symmetry_key == info.symmetry_key;
+            if is_dormant && (0..server).any(has_same_key) {
+                symmetric_duplicates |= 1 << server;
             }
         }
-        twins
+        symmetric_duplicates
     }
 
     /// The first state of a new term without the servers' names; none for any other state.
     pub(crate) fn anonymous(&self, old: &State, new: &State) -> Option<(Head, Bounds)> {
         let is_new_term =
-            old.head.phase < new.head.phase && self.known_term.0 < new.head.phase.into();
+            new.head.phase > old.head.phase && u64::from(new.head.phase) > self.known_term.0;
         if !self.reductions.is_symmetric || !is_new_term {
             return None;
         }
@@ -212,15 +229,20 @@ impl Model {
         let outcome = self.tables.outcome(from, step.event);
         let ServerInfo { term, durable_term, .. } = self.tables.server_info[outcome.to as usize];
 
-        let is_postponed = self.postpones_order(&old.head);
-        let new_terms = if is_postponed { 0 } else { self.bounds[Bound::Terms] };
-        let last_term = self.known_term.0 + u64::from(new_terms);
-        let is_idle = outcome.to == from && outcome.sent.0 == outcome.sent.1;
-        if last_term < term.0 || term.0 < old.head.phase.into() || is_idle && self.reductions.covers
-        {
+        // Steps are taken in the order of their terms, up to the last term that the bounds allow.
+        let is_ordering_postponed = self.postpones_order(&old.head);
+        let allowed_new_terms = if is_ordering_postponed { 0 } else { self.bounds[Bound::Terms] };
+        let last_term = self.known_term.0 + u64::from(allowed_new_terms);
+        let is_term_allowed = (u64::from(old.head.phase)..=last_term).contains(&term.0);
+
+        // A step that changes no server and sends nothing only uses up a message or an event, so it shows nothing
+        // new.
+        let changes_nothing = outcome.to == from && outcome.sent_from == outcome.sent_until;
+        if !is_term_allowed || (changes_nothing && self.reductions.covers) {
             return None;
         }
 
+        // The step uses up one of the events that are left, and the message that it receives.
         new.head = old.head;
         new.left = old.left;
         let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
@@ -230,27 +252,32 @@ impl Model {
         }
 
         new.messages.clone_from(&old.messages);
-        if let (Event::Receive(message), false) = (step.event, step.duplicates) {
-            new.messages.remove(old.messages.binary_search(&message).ok()?);
+        if let Event::Receive(message) = step.event
+            && !step.duplicates
+        {
+            let position = old.messages.binary_search(&message).ok()?;
+            new.messages.remove(position);
         }
 
+        // The first step of a higher term makes the servers of earlier terms dormant.
         let begins_phase =
-            self.reductions.orders && !is_postponed && u64::from(old.head.phase) < term.0;
+            self.reductions.orders && !is_ordering_postponed && term.0 > u64::from(old.head.phase);
         if begins_phase {
             self.begin_phase(&mut new.head, term);
         }
         new.head.servers[step.server] = outcome.to;
 
+        // Only these changes can make a message in flight irrelevant.
         if begins_phase || durable_term != before.durable_term || before.is_candidate {
             new.messages.retain(|message| !self.is_dead(&new.head, *message));
         }
-        for message in &self.tables.sent[outcome.sent.0 as usize..outcome.sent.1 as usize] {
+        for message in &self.tables.sent[outcome.sent_from as usize..outcome.sent_until as usize] {
             if !self.is_dead(&new.head, *message) {
                 insert(&mut new.messages, *message);
             }
         }
 
-        Some(self.reaches_goal(&mut new.head, (from, step), outcome))
+        Some(self.reaches_goal(&mut new.head, from, step, outcome))
     }
 
     /// True if steps are not ordered by term yet, and no new term begins, because a disk is still stalled.
@@ -265,7 +292,7 @@ impl Model {
     #[inline]
     fn is_dead(&self, head: &Head, message: u32) -> bool {
         let info = &self.tables.message_info[message as usize];
-        if self.down >> info.to & 1 == 1 {
+        if has_server(self.down, info.to) {
             return true;
         }
         if !self.reductions.prunes || info.outlives_term {
@@ -292,41 +319,41 @@ impl Model {
             }
         }
 
+        // No other goal consults the monitor.
         if !matches!(self.goal, Goal::Violation(_)) {
             return;
         }
-        head.monitor = self.tables.aged(head.monitor, Aging::ForgetBefore(term));
-        // From now on an old entry can only be copied from a log.
-        if self.known_term < term {
-            head.monitor = self.tables.aged(head.monitor, Aging::ForgetWrites);
+        head.monitor = self.tables.changed_monitor(head.monitor, MonitorChange::ForgetBefore(term));
+
+        // From now on an old entry can only be copied from a log, so the monitor needs only the current logs. Their
+        // keys are sorted, so that the result does not depend on the servers' names.
+        if term > self.known_term {
+            head.monitor = self.tables.changed_monitor(head.monitor, MonitorChange::ForgetWrites);
             for symmetry_key in &self.symmetry_keys(head)[..self.size] {
-                head.monitor = self.tables.aged(head.monitor, Aging::Know(*symmetry_key));
+                head.monitor = self
+                    .tables
+                    .changed_monitor(head.monitor, MonitorChange::Remember(*symmetry_key));
             }
         }
     }
 
     /// True if a step reaches the goal. `from` is the number of its server's state before the step.
-    fn reaches_goal(
-        &mut self,
-        head: &mut Head,
-        (from, step): (u32, Step),
-        outcome: Outcome,
-    ) -> bool {
+    fn reaches_goal(&mut self, head: &mut Head, from: u32, step: Step, outcome: Outcome) -> bool {
         let replicas = &self.tables.replicas;
         match self.goal {
             Goal::Violation(property) => {
-                if !outcome.is_checked && !outcome.writes {
+                if !outcome.affects_monitor && !outcome.changes_log {
                     return false;
                 }
-                let violated = self.check_step(head, (from, step.event), outcome);
+                let violated = self.check_step(head, from, step.event, outcome);
                 let wanted = property.map_or(!0, bit);
                 violated & wanted != 0
             }
             Goal::Loss(LogPosition { index, term }) => {
                 let has = |log: &Log| log.holds(index, term);
-                let up = (0..self.size).filter(|server| self.down >> server & 1 == 0);
+                let up = (0..self.size).filter(|server| !has_server(self.down, *server));
                 let mut running = up.map(|server| &replicas[head.servers[server]]);
-                outcome.writes
+                outcome.changes_log
                     && !running.any(|replica| has(replica.node.log()) || has(&replica.disk().log))
             }
             Goal::Election(id) => {
@@ -342,19 +369,22 @@ impl Model {
     fn check_step(
         &mut self,
         head: &mut Head,
-        (old_replica, event): (u32, Event),
+        old_replica: u32,
+        event: Event,
         outcome: Outcome,
     ) -> Properties {
         let committed_before = self.tables.monitors[head.monitor].committed_through();
         let mut violated = 0;
-        if outcome.is_checked {
+        if outcome.affects_monitor {
             (head.monitor, violated) = self.tables.verdict(head.monitor, old_replica, event);
         }
 
         let Tables { replicas, monitors, server_info, .. } = &self.tables;
         let monitor = &monitors[head.monitor];
         let servers = &head.servers[..self.size];
-        let commit_advanced = committed_before < monitor.committed_through();
+        let commit_advanced = monitor.committed_through() > committed_before;
+
+        // The monitor sees one server at a time, but these two properties concern all of them.
         let mut leaders = servers.iter().filter(|number| server_info[**number as usize].is_leader);
         if commit_advanced && !leaders.all(|number| monitor.is_complete(&replicas[*number].node)) {
             violated |= bit(Property::LeaderCompleteness);
@@ -363,7 +393,7 @@ impl Model {
         let disks = servers
             .iter()
             .map(|number| (replicas[*number].node.id(), &replicas[*number].disk().log));
-        if (commit_advanced || outcome.writes)
+        if (commit_advanced || outcome.changes_log)
             && !monitor.is_kept(replicas[old_replica].node.configuration().0, disks)
         {
             violated |= bit(Property::CommittedIsKept);
@@ -372,7 +402,8 @@ impl Model {
     }
 }
 
-/// The bound that a step counts against.
+/// The bound that a step counts against. `may_repeat` is true if an election timeout starts no term, and could
+/// fire again and again.
 const fn cost(step: Step, may_repeat: bool) -> Option<Bound> {
     match step.event {
         Event::ElectionTimeout if may_repeat => Some(Bound::Timeouts),
@@ -385,6 +416,13 @@ const fn cost(step: Step, may_repeat: bool) -> Option<Bound> {
     }
 }
 
+/// Adds a message, and keeps the list ascending.
 fn insert(messages: &mut Vec<u32>, message: u32) {
-    messages.insert(messages.partition_point(|other| *other < message), message);
+    let position = messages.partition_point(|other| *other < message);
+    messages.insert(position, message);
+}
+
+/// True if a set with one bit for each server includes this one.
+const fn has_server(servers: u16, server: usize) -> bool {
+    servers >> server & 1 == 1
 }

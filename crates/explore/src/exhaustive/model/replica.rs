@@ -46,10 +46,11 @@ pub(crate) struct Replica {
     pub(crate) has_free_crash: bool,
     pub(crate) has_election_timer: bool,
     pub(crate) has_heartbeat_timer: bool,
+    /// The last vote that it has sent, for the check that it votes once per term.
     vote: Option<SentVote>,
 }
 
-/// The surroundings of a step.
+/// The inputs of a step other than its event, and the messages and violations that it produces.
 pub(crate) struct Context<'a> {
     pub(crate) settings: &'a Settings,
     pub(crate) now: LocalTime,
@@ -62,7 +63,7 @@ impl Replica {
     /// A server of a world in which only stalled disks have unfinished writes.
     pub(crate) fn of(world: &World, server: &Server) -> Self {
         let mut node = server.node().clone();
-        let runs = |timer| server.running().is_some_and(|running| running.runs(timer).is_some());
+        let is_set = |timer| server.running().is_some_and(|running| running.runs(timer).is_some());
         configure(&mut node, world.settings());
         let disk = server.disk().durable();
 
@@ -71,8 +72,8 @@ impl Replica {
             writes: pending_writes(server).cloned().collect(),
             is_stalled: server.disk().state() == DiskState::Stalled,
             has_free_crash: false,
-            has_election_timer: runs(Timer::Election),
-            has_heartbeat_timer: runs(Timer::Heartbeat),
+            has_election_timer: is_set(Timer::Election),
+            has_heartbeat_timer: is_set(Timer::Heartbeat),
             vote: last_vote(world, node.id()),
             node,
         }
@@ -83,7 +84,8 @@ impl Replica {
         self.disk.as_ref().unwrap_or_else(|| persistent(&self.node))
     }
 
-    /// The server once `phase` has begun without it. It can start that term only from the one before.
+    /// The server with only its log and commit index, once the term `phase` has begun without it. It keeps its term
+    /// if its next election would start `phase`. Otherwise its term becomes 0, so that more states are equal.
     pub(crate) fn dormant(&self, phase: Term, settings: &Settings) -> Self {
         let is_leader = matches!(self.node.role(), Role::Leader(_));
         let can_campaign =
@@ -143,6 +145,8 @@ impl Replica {
         if let Some(input) = input {
             new.step(input, context);
         }
+
+        // A working disk completes all writes within the step.
         while !new.is_stalled && !new.writes.is_empty() {
             let (id, write) = new.writes.remove(0);
             disk.write(&write);
@@ -151,13 +155,15 @@ impl Replica {
 
         // A dormant server gets its timer back when it learns of the new term.
         let is_follower = matches!(new.node.role(), Role::Follower(_));
-        new.has_election_timer |= is_follower && self.node.current_term() < new.node.current_term();
+        new.has_election_timer |= is_follower && new.node.current_term() > self.node.current_term();
+
         new.has_free_crash &= !new.writes.is_empty();
         new.writes.shrink_to_fit();
         new.disk = if disk == *persistent(&new.node) { None } else { Some(disk) };
         new
     }
 
+    /// Gives the core one input, shows the result to the monitor, and carries out the effects.
     fn step(&mut self, input: Input, context: &mut Context<'_>) {
         let before = Summary::of(&self.node);
         let mut output = Output::default();
@@ -167,13 +173,13 @@ impl Replica {
         context.monitor.observe(change, &output.effects, &mut self.vote, &mut context.broken);
 
         for effect in output.effects {
-            let runs = matches!(effect, Effect::Reset(_));
+            let is_reset = matches!(effect, Effect::Reset(_));
             match effect {
                 Effect::Send(message) => context.sent.push(message),
                 Effect::Persist(id, write) => self.writes.push((id, write)),
                 Effect::Reset(timer) | Effect::Stop(timer) => match timer {
-                    Timer::Election => self.has_election_timer = runs,
-                    Timer::Heartbeat => self.has_heartbeat_timer = runs,
+                    Timer::Election => self.has_election_timer = is_reset,
+                    Timer::Heartbeat => self.has_heartbeat_timer = is_reset,
                 },
                 Effect::Apply { .. }
                 | Effect::Reply(..)

@@ -70,6 +70,7 @@ fn read(bytes: &mut &[u8]) -> u32 {
     number
 }
 
+/// The bytes of the fixed-size field at this offset.
 #[inline]
 fn field<const N: usize>(bytes: &[u8], at: usize) -> [u8; N] {
     bytes[at..].first_chunk().copied().unwrap_or([0; N])
@@ -81,6 +82,7 @@ fn signature(state: &State) -> u64 {
 }
 
 impl Layout {
+    /// The length of the fixed fields before the state.
     const fn header(&self) -> usize {
         if self.covers { COVERING_HEADER } else { PREVIOUS }
     }
@@ -95,14 +97,16 @@ impl Layout {
         write(bytes, head.phase);
         let head_end = bytes.len();
 
-        let mut last = 0;
         for bound in &self.counted {
             write(bytes, left[*bound].into());
         }
 
+        // The messages ascend, so their differences are small.
         write(bytes, messages.len() as u32);
-        for message in messages {
-            write(bytes, message - core::mem::replace(&mut last, *message));
+        let mut previous = 0;
+        for &message in messages {
+            write(bytes, message - previous);
+            previous = message;
         }
 
         if self.covers { head_end } else { bytes.len() }
@@ -131,26 +135,30 @@ impl Layout {
 
     /// True if these stored events and messages include those of a state.
     fn includes(&self, mut bytes: &[u8], state: &State) -> bool {
-        if !self.counted.iter().all(|bound| u32::from(state.left[*bound]) <= read(&mut bytes)) {
-            return false;
+        for bound in &self.counted {
+            let stored_left = read(&mut bytes);
+            if stored_left < u32::from(state.left[*bound]) {
+                return false;
+            }
         }
 
+        // Both lists ascend, so one pass over the stored messages is enough.
         let count = read(&mut bytes);
         let mut last = 0;
         let mut stored = (0..count).map(|_| {
             last += read(&mut bytes);
             last
         });
-        state.messages.iter().all(|message| stored.find(|known| message <= known) == Some(*message))
+        state.messages.iter().all(|message| stored.find(|known| known >= message) == Some(*message))
     }
 
     /// True if the record at `at`, or an earlier one with the same head, covers a state.
-    fn is_covered(&self, bytes: &[u8], (mut at, key): (u32, usize), state: &State) -> bool {
+    fn is_covered(&self, bytes: &[u8], mut at: u32, key_length: usize, state: &State) -> bool {
         let wanted = signature(state);
         while at != NONE {
             let record = &bytes[at as usize..];
-            let lacks = wanted & !u64::from_le_bytes(field(record, SIGNATURE));
-            if lacks == 0 && self.includes(&record[COVERING_HEADER + key..], state) {
+            let missing_bits = wanted & !u64::from_le_bytes(field(record, SIGNATURE));
+            if missing_bits == 0 && self.includes(&record[COVERING_HEADER + key_length..], state) {
                 return true;
             }
             at = u32::from_le_bytes(field(record, PREVIOUS));
@@ -227,7 +235,8 @@ impl Store {
         self.bytes.len() - bytes.len()
     }
 
-    /// Adds a state unless it counts as seen.
+    /// Adds a state, unless it is stored already, or covered by one with the same head and at least its messages and
+    /// events left.
     pub(crate) fn add(&mut self, state: &State, parent: usize) {
         let Self { layout, bytes, newest, scratch, .. } = self;
         let length = layout.encode(state, scratch);
@@ -236,10 +245,11 @@ impl Store {
         let hashed = hash(key);
         let header = layout.header();
 
-        let previous = match newest
-            .find_mut(hashed, |position| bytes[*position as usize + header..].starts_with(key))
-        {
-            Some(known) if !layout.covers || layout.is_covered(bytes, (*known, length), state) => {
+        // The new record becomes the newest with its key, and links to the one that was. No key is a prefix of
+        // another.
+        let has_key = |position: &u32| bytes[*position as usize + header..].starts_with(key);
+        let previous = match newest.find_mut(hashed, has_key) {
+            Some(known) if !layout.covers || layout.is_covered(bytes, *known, length, state) => {
                 return;
             }
             Some(known) => core::mem::replace(known, at),

@@ -61,22 +61,25 @@ pub(crate) struct MessageInfo {
 /// The result of an event at one server.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Outcome {
+    /// The number of the server's new state.
     pub(crate) to: u32,
-    /// The range of its messages in [`Tables::sent`].
-    pub(crate) sent: (u32, u32),
+    /// The position of its first message in [`Tables::sent`].
+    pub(crate) sent_from: u32,
+    /// The position after its last message.
+    pub(crate) sent_until: u32,
     /// True if the checks have something to remember or to report.
-    pub(crate) is_checked: bool,
+    pub(crate) affects_monitor: bool,
     /// True if the log has changed, in memory or on disk.
-    pub(crate) writes: bool,
+    pub(crate) changes_log: bool,
 }
 
 /// A change of the monitor other than a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Aging {
+pub(crate) enum MonitorChange {
     ForgetBefore(Term),
     ForgetWrites,
     /// Remember the log of this symmetry key.
-    Know(u32),
+    Remember(u32),
 }
 
 /// The numbered values and the known steps.
@@ -91,12 +94,14 @@ pub(crate) struct Tables {
     pub(crate) messages: Pool<Message>,
     pub(crate) message_info: Vec<MessageInfo>,
     pub(crate) monitors: Pool<Monitor>,
+    /// The messages of all outcomes.
     pub(crate) sent: Vec<u32>,
     symmetry_keys: Pool<SymmetryKey>,
+    // The caches of the methods `outcome`, `verdict`, `dormant` and `changed_monitor`.
     outcomes: Map<(u32, Event), Outcome>,
     verdicts: Map<(u32, u32, Event), (u32, Properties)>,
     dormant: Map<(u32, Term), u32>,
-    aged: Map<(u32, Aging), u32>,
+    changed_monitors: Map<(u32, MonitorChange), u32>,
 }
 
 /// The heap memory of a server state and of a monitor, on average. Logs grow in chunks of 64 entries.
@@ -115,45 +120,51 @@ impl Tables {
             + self.messages.bytes(size_of::<MessageInfo>())
             + self.symmetry_keys.bytes(REPLICA_BYTES);
         let maps = self.outcomes.allocation_size() + self.verdicts.allocation_size();
-        pools + maps + self.dormant.allocation_size() + self.aged.allocation_size()
+        pools + maps + self.dormant.allocation_size() + self.changed_monitors.allocation_size()
     }
 
+    /// Interns a server state, and returns its number.
     pub(crate) fn add_replica(&mut self, mut replica: Replica) -> u32 {
         if self.forgets {
             forget_unread(&mut replica.node);
         }
 
         let (number, is_new) = self.replicas.add(hash(&replica), replica);
-        if is_new {
-            let replica = &self.replicas[number];
-            let term = replica.node.current_term();
-            let commit = replica.node.commit_index();
-            let mut hasher = FixedState::default().build_hasher();
-            (term, commit).hash(&mut hasher);
-            hash_log(replica.node.log(), &mut hasher);
-
-            let can_time_out = replica.has_election_timer;
-            let is_wiped = replica.disk().replaced;
-            let symmetry_key = SymmetryKey {
-                log: replica.node.log().clone(),
-                commit,
-                term,
-                can_time_out,
-                is_wiped,
-            };
-
-            self.server_info.push(ServerInfo {
-                term,
-                durable_term: replica.disk().current_term,
-                has_free_crash: replica.has_free_crash,
-                is_leader: matches!(replica.node.role(), Role::Leader(_)),
-                is_candidate: matches!(replica.node.role(), Role::Candidate(_)),
-                is_stalled: replica.is_stalled,
-                has_election_timer: replica.has_election_timer,
-                has_heartbeat_timer: replica.has_heartbeat_timer,
-                symmetry_key: self.symmetry_keys.add(hasher.finish(), symmetry_key).0,
-            });
+        if !is_new {
+            return number;
         }
+
+        let symmetry_key = self.add_symmetry_key(number);
+        let replica = &self.replicas[number];
+        self.server_info.push(ServerInfo {
+            term: replica.node.current_term(),
+            durable_term: replica.disk().current_term,
+            has_free_crash: replica.has_free_crash,
+            is_leader: matches!(replica.node.role(), Role::Leader(_)),
+            is_candidate: matches!(replica.node.role(), Role::Candidate(_)),
+            is_stalled: replica.is_stalled,
+            has_election_timer: replica.has_election_timer,
+            has_heartbeat_timer: replica.has_heartbeat_timer,
+            symmetry_key,
+        });
+        number
+    }
+
+    /// Interns the symmetry key of the server state with this number, and returns the key's number.
+    fn add_symmetry_key(&mut self, replica: u32) -> u32 {
+        let replica = &self.replicas[replica];
+        let key = SymmetryKey {
+            log: replica.node.log().clone(),
+            commit: replica.node.commit_index(),
+            term: replica.node.current_term(),
+            can_time_out: replica.has_election_timer,
+            is_wiped: replica.disk().replaced,
+        };
+
+        let mut hasher = FixedState::default().build_hasher();
+        (key.term, key.commit).hash(&mut hasher);
+        hash_log(&key.log, &mut hasher);
+        let (number, _) = self.symmetry_keys.add(hasher.finish(), key);
         number
     }
 
@@ -183,6 +194,7 @@ impl Tables {
         number
     }
 
+    /// Interns a monitor, and returns its number.
     pub(crate) fn add_monitor(&mut self, monitor: Monitor) -> u32 {
         self.monitors.add(hash(&monitor), monitor).0
     }
@@ -203,28 +215,29 @@ impl Tables {
         let message =
             if let Event::Receive(number) = event { Some(&self.messages[number]) } else { None };
         let new = old.after(event, message, &mut context);
-        (
-            new,
-            context.sent,
-            context.broken.iter().fold(0, |bits, violation| bits | bit(violation.property)),
-        )
+
+        let violated =
+            context.broken.iter().fold(0, |bits, violation| bits | bit(violation.property));
+        (new, context.sent, violated)
     }
 
+    /// The result of an event at the server state with the number `from`.
     #[inline]
     pub(crate) fn outcome(&mut self, from: u32, event: Event) -> Outcome {
         let known = self.outcomes.get(&(from, event)).copied();
         known.unwrap_or_else(|| self.new_outcome(from, event))
     }
 
+    /// Computes and caches an outcome that is not known yet.
     #[cold]
     fn new_outcome(&mut self, from: u32, event: Event) -> Outcome {
         // A step that leaves an empty monitor empty changes no other monitor either.
         let mut monitor = Monitor::default();
         let (new, messages, broken) = self.run(from, event, &mut monitor);
         let old = &self.replicas[from];
-        let writes = old.node.log() != new.node.log() || old.disk().log != new.disk().log;
+        let changes_log = old.node.log() != new.node.log() || old.disk().log != new.disk().log;
 
-        let first = self.sent.len() as u32;
+        let sent_from = self.sent.len() as u32;
         for message in messages {
             let number = self.add_message(message);
             self.sent.push(number);
@@ -232,9 +245,10 @@ impl Tables {
 
         let outcome = Outcome {
             to: self.add_replica(new),
-            sent: (first, self.sent.len() as u32),
-            is_checked: broken != 0 || monitor != Monitor::default(),
-            writes,
+            sent_from,
+            sent_until: self.sent.len() as u32,
+            affects_monitor: broken != 0 || monitor != Monitor::default(),
+            changes_log,
         };
         self.outcomes.insert((from, event), outcome);
         outcome
@@ -253,6 +267,7 @@ impl Tables {
         verdict
     }
 
+    /// The number of the dormant form of a server state, once `phase` has begun without it.
     pub(crate) fn dormant(&mut self, replica: u32, phase: Term) -> u32 {
         if let Some(known) = self.dormant.get(&(replica, phase)) {
             return *known;
@@ -263,20 +278,23 @@ impl Tables {
         number
     }
 
-    pub(crate) fn aged(&mut self, monitor: u32, aging: Aging) -> u32 {
-        if let Some(known) = self.aged.get(&(monitor, aging)) {
+    /// The number of a monitor after this change.
+    pub(crate) fn changed_monitor(&mut self, monitor: u32, change: MonitorChange) -> u32 {
+        if let Some(known) = self.changed_monitors.get(&(monitor, change)) {
             return *known;
         }
 
         let mut new = self.monitors[monitor].clone();
-        match aging {
-            Aging::ForgetBefore(term) => new.forget_before(term),
-            Aging::ForgetWrites => new.forget_writes(),
-            Aging::Know(symmetry_key) => new.know(&self.symmetry_keys[symmetry_key].log),
+        match change {
+            MonitorChange::ForgetBefore(term) => new.forget_before(term),
+            MonitorChange::ForgetWrites => new.forget_writes(),
+            MonitorChange::Remember(symmetry_key) => {
+                new.know(&self.symmetry_keys[symmetry_key].log)
+            }
         }
 
         let number = self.add_monitor(new);
-        self.aged.insert((monitor, aging), number);
+        self.changed_monitors.insert((monitor, change), number);
         number
     }
 }
