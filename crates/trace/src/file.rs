@@ -145,26 +145,27 @@ impl Limit {
 }
 
 /// The most bytes between two lines of the index.
-const STEP: usize = 1_024;
+const INDEX_INTERVAL: usize = 1_024;
 
 impl File {
-    /// Appends a line, and returns its number. `line` includes its line break, if it has one.
-    pub(crate) fn push(&mut self, line: &str, source: Option<u32>, number: u32) -> u32 {
-        let first = self.count;
-        let continues =
-            |span: &Span| span.source == source && span.number + (first - span.first) == number;
-        if !self.spans.last().is_some_and(continues) {
-            self.spans.push(Span { first, source, number });
+    /// Appends a line, and returns its number in the whole text. `line` includes its line break, if it has one.
+    pub(crate) fn push(&mut self, line: &str, source: Option<u32>, number_in_input: u32) -> u32 {
+        let line_number = self.count;
+        let continues_span = self.spans.last().is_some_and(|span| {
+            span.source == source && span.number + (line_number - span.first) == number_in_input
+        });
+        if !continues_span {
+            self.spans.push(Span { first: line_number, source, number: number_in_input });
         }
 
         let offset = self.next_offset();
-        if self.index.last().is_none_or(|(_, last)| *last as usize + STEP <= offset) {
-            self.index.push((first, offset as u32));
+        if self.index.last().is_none_or(|(_, last)| offset >= *last as usize + INDEX_INTERVAL) {
+            self.index.push((line_number, offset as u32));
         }
 
         self.text += line;
         self.count += 1;
-        first
+        line_number
     }
 
     /// Ends the last line, and returns the offset of the next one.
@@ -197,6 +198,7 @@ impl File {
         (path, span.number + (line - span.first))
     }
 
+    /// Records once that a file, or a part of it, was skipped.
     pub(crate) fn note(&mut self, path: &str, why: Skipped) {
         // Only these can be noted again and again for one file.
         let is_repeated = matches!(why, Skipped::LongLine | Skipped::CutLine | Skipped::Unreadable);
@@ -208,7 +210,7 @@ impl File {
 
 /// Counts a line that was left out. True if it is one of the first for its reason.
 pub(crate) fn leave_out(all: &mut Vec<LeftOut>, why: Unread, line: u32) -> bool {
-    const FEW: usize = 3;
+    const MAX_EXAMPLES: usize = 3;
     let position = all.partition_point(|left_out| left_out.why < why);
     if all.get(position).is_none_or(|left_out| left_out.why != why) {
         all.insert(position, LeftOut { why, count: 0, first: Vec::new() });
@@ -216,7 +218,7 @@ pub(crate) fn leave_out(all: &mut Vec<LeftOut>, why: Unread, line: u32) -> bool 
 
     let left_out = &mut all[position];
     left_out.count += 1;
-    let is_early = left_out.first.len() < FEW;
+    let is_early = left_out.first.len() < MAX_EXAMPLES;
     if is_early {
         left_out.first.push(line);
     }

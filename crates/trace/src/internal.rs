@@ -180,5 +180,5 @@ impl Details for Trace {
 /// # Errors
 /// The reason why the text is no pattern.
 pub fn file_pattern(text: &str) -> Result<Pattern, NoPattern> {
-    Pattern::of_format(text)
+    Pattern::read_unchecked(text)
 }

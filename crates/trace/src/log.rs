@@ -49,7 +49,7 @@ pub struct Log {
     /// The sources below headings, by their input and path.
     parts: Sorted<(usize, String), usize>,
     /// The source of the last line that was stored.
-    stored: Option<usize>,
+    last_source: Option<usize>,
     /// True if the clusters refer to `file`.
     is_shared: bool,
 }
@@ -80,7 +80,7 @@ impl Log {
             lines: 0,
             left_out: Vec::new(),
             parts: Sorted::new(),
-            stored: None,
+            last_source: None,
             is_shared: false,
         }
     }
@@ -107,12 +107,14 @@ impl Log {
 
         let mut rest = old.text.as_str();
         for (position, span) in old.spans.iter().enumerate() {
-            let count =
+            let line_count =
                 old.spans.get(position + 1).map_or(old.count, |next| next.first) - span.first;
-            let length = rest.split_inclusive('\n').take(count as usize).map(str::len).sum();
-            let (text, after) = rest.split_at(length);
+            let byte_count =
+                rest.split_inclusive('\n').take(line_count as usize).map(str::len).sum();
+            let (text, after) = rest.split_at(byte_count);
             rest = after;
 
+            // A span without a source is a generated heading, which `parse` writes again.
             let Some(source) = span.source.map(|source| source as usize) else { continue };
             if old.sources[source].resets.contains(&span.first) {
                 log.reset(source);
@@ -211,6 +213,7 @@ impl Log {
 
     /// The clusters so far, in the order of their appearance. There is at least one, which may be empty.
     pub fn clusters(&mut self) -> &[Rc<Trace>] {
+        // This takes the file from the clusters, and leaves the other fields free to borrow.
         self.file();
         let file = Arc::make_mut(&mut self.file);
         if file.limit.is_some() {
@@ -223,7 +226,7 @@ impl Log {
         file.own_patterns = patterns.len();
         file.aliases.extend_from_slice(&self.reader.aliases[file.aliases.len()..]);
 
-        self.assembly.update(&self.reader, file, (*unit, assumed));
+        self.assembly.update(&self.reader, file, *unit, assumed);
         file.left_out.clone_from(&self.left_out);
         self.assembly.attach_file(&mut self.file, self.lines);
         self.is_shared = true;
@@ -232,12 +235,14 @@ impl Log {
 
     /// The file, for changes. The clusters release it first, so that its text is not copied.
     fn file(&mut self) -> &mut File {
-        if core::mem::take(&mut self.is_shared) {
+        if self.is_shared {
             self.assembly.detach_file();
+            self.is_shared = false;
         }
         Arc::make_mut(&mut self.file)
     }
 
+    /// Adds a source of this input, and returns its position. `label` is the name of its server.
     fn add_source(&mut self, path: &str, label: String, input: usize) -> usize {
         self.reader.parts.add(&mut self.reader.names, &label);
         let sources = &mut self.file().sources;
@@ -245,6 +250,7 @@ impl Log {
         sources.len() - 1
     }
 
+    /// Notes that a source was truncated or rotated before its next line.
     fn reset(&mut self, source: usize) {
         self.reader.parts.select(source);
         self.reader.parts.current().is_reset = true;
@@ -253,6 +259,7 @@ impl Log {
         file.sources[source].resets.extend([file.count, file.count + 1]);
     }
 
+    /// Decodes and parses text that has no heading, as the next lines of the input's current source.
     fn push_part(&mut self, input: usize, text: &str) {
         if text.is_empty() || self.file.limit.is_some() {
             return;
@@ -267,22 +274,23 @@ impl Log {
 
     /// Parses and stores decoded lines, the first of which has this number. Returns how many there were.
     fn parse(&mut self, source: usize, text: &str, first: u32) -> u32 {
-        let Self { file, reader, options, left_out, lines, stored, .. } = self;
+        let Self { file, reader, options, left_out, lines, last_source, .. } = self;
         let file = Arc::make_mut(file);
-        let Source { path, input, above: carried, .. } = &file.sources[source];
+        let Source { path, input, above: previous_above, .. } = &file.sources[source];
         let path = path.clone();
-        let carried = carried.clone();
+        let previous_above = previous_above.clone();
 
-        let is_named = file.inputs.len() > 1 || file.inputs[*input].path != path;
-        if stored.replace(source) != Some(source) && is_named {
+        let needs_heading = file.inputs.len() > 1 || file.inputs[*input].path != path;
+        if *last_source != Some(source) && needs_heading {
             file.push(&format!("==> {path} <==\n"), None, 0);
         }
+        *last_source = Some(source);
         if !options.discards_others {
             file.text.reserve(text.len());
         }
 
         reader.parts.select(source);
-        let mut above = carried.as_str();
+        let mut above = previous_above.as_str();
         let mut count = 0;
         let reports_before = reader.reports.len();
         for whole in text.split_inclusive('\n') {
@@ -290,10 +298,12 @@ impl Log {
             let mut is_kept = !options.discards_others;
             if !line.trim_start().is_empty() {
                 *lines += 1;
-                is_kept |= read_line(reader, file, left_out, (line, above));
+                is_kept |= read_line(reader, file, left_out, line, above);
             }
 
-            if reader.retract_cut_line(line, file.count, line.len() < whole.len()) {
+            let has_break = line.len() < whole.len();
+            let was_cut = reader.retract_cut_line(line, file.count, has_break);
+            if was_cut {
                 file.note(&path, Skipped::CutLine);
                 leave_out(left_out, Unread::Print, file.count);
             }
@@ -341,33 +351,35 @@ fn file_headings(text: &str) -> Vec<(Range<usize>, &str)> {
     headings
 }
 
-/// Parses a line that is not empty. True if its text is needed later.
+/// Parses a line that is not empty. `above` is the last line that was not indented. True if its text is needed later.
 fn read_line(
     reader: &mut Reader,
     file: &mut File,
     left_out: &mut Vec<LeftOut>,
-    (line, above): (&str, &str),
+    line: &str,
+    above: &str,
 ) -> bool {
     let heading = heading(line);
     if let Some(heading) = heading {
         reader.parts.apply_heading(heading, &mut reader.names, reader.reports.len());
     }
-    // The first line of a test may stand behind its name.
+    // Only the heading that begins a test can have output on the same line.
     if matches!(heading, Some(Heading::File(_) | Heading::Again(_) | Heading::End(_))) {
         return true;
     }
 
-    let Err(why) = reader.read(file.count, (line, above), file.next_offset()) else { return true };
+    let Err(why) = reader.read(file.count, line, above, file.next_offset()) else { return true };
     let needs_pattern = matches!(why, Unread::Print | Unread::Nothing)
         && heading.is_none()
         && file.unread.len() < MAX_UNREAD
-        && reader.is_noticing()
+        && reader.examines_all_lines()
         && may_have_event(line)
         && suggest::role(line).is_some();
     if needs_pattern {
         file.unread.push(file.count);
     }
-    leave_out(left_out, why, file.count) || needs_pattern || heading.is_some()
+    let is_example = leave_out(left_out, why, file.count);
+    is_example || needs_pattern || heading.is_some()
 }
 
 fn exceeded_limit(reader: &Reader, file: &File) -> Option<Limit> {

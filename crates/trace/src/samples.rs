@@ -17,7 +17,7 @@ const FOLDER: &str = env!("CARGO_MANIFEST_DIR");
 fn read(text: &str, without: &str) -> String {
     let is_kept = |format: &Format| !format.patterns().eq(crate::pattern_lines(without));
     let patterns =
-        Format::all().filter(is_kept).flat_map(Format::patterns).flat_map(Pattern::of_format);
+        Format::all().filter(is_kept).flat_map(Format::patterns).flat_map(Pattern::read_unchecked);
     let mut log = Log::new(&["sample.log"], Options::default());
     log.use_formats(Formats::of(patterns));
     log.push(0, text);

@@ -1,8 +1,8 @@
 //! Turns the events of one run into a trace, and appends later ones to it.
 
+use crate::cluster::attribution::Attribution;
 use crate::cluster::builder::{Builder, Context};
 use crate::cluster::event::{Event, sort};
-use crate::cluster::speakers::Speakers;
 use crate::cluster::trace::Trace;
 use crate::cluster::{clocks, runs};
 use crate::line::Reader;
@@ -19,7 +19,7 @@ use sim::{History, Sorted, Time};
 #[derive(Clone, Debug)]
 pub(super) struct Appender {
     builder: Builder,
-    speakers: Rc<Speakers>,
+    attribution: Rc<Attribution>,
     /// The offset of each server's clock.
     clock_offsets: Sorted<Slot, i64>,
     /// The time that is displayed as 0.
@@ -37,7 +37,7 @@ impl Appender {
         trace: &mut Trace,
         context: Context<'_>,
         builder: Builder,
-        speakers: Rc<Speakers>,
+        attribution: Rc<Attribution>,
         events: &mut [Event],
     ) -> Self {
         let reader = context.reader;
@@ -60,11 +60,11 @@ impl Appender {
         trace.counts.messages = trace.history.flights().count();
         trace.order.reserve(events.len());
 
-        let mut appender = Self { builder, speakers, clock_offsets, start };
+        let mut appender = Self { builder, attribution, clock_offsets, start };
         for event in events {
-            let (report, naming) = appender.speakers.settle(event.report(&reader.reports));
+            let (report, naming) = appender.attribution.attribute(event.report(&reader.reports));
             let event = Event { time: event.time - start, ..*event };
-            appender.builder.add_report(trace, context, (&report, &event, naming));
+            appender.builder.add_report(trace, context, &report, &event, naming);
         }
         appender
     }
@@ -78,8 +78,8 @@ impl Appender {
     ) -> bool {
         let report = event.report(&context.reader.reports);
         let roster = &self.builder.roster;
-        let is_known = self.speakers.knows(report);
-        let (report, naming) = self.speakers.settle(report);
+        let is_known = self.attribution.knows(report);
+        let (report, naming) = self.attribution.attribute(report);
 
         let id = report
             .server
@@ -99,11 +99,12 @@ impl Appender {
         }
 
         let event = Event { time: time.max(end), server: report.server, ..event };
-        self.builder.add_report(trace, context, (&report, &event, naming));
+        self.builder.add_report(trace, context, &report, &event, naming);
         true
     }
 }
 
+/// The microseconds by which a server's clock is ahead of the others.
 fn clock_offset(offsets: &Sorted<Slot, i64>, server: Option<Slot>) -> i64 {
     server.and_then(|server| offsets.get(&server)).copied().unwrap_or(0)
 }

@@ -1,13 +1,13 @@
 //! The clusters of a log, assembled from its reports and extended while it grows.
 
 use crate::cluster::appender::Appender;
+use crate::cluster::attribution::Attribution;
 use crate::cluster::builder::{Builder, Context};
 use crate::cluster::event::{Event, merge, sort};
 use crate::cluster::gone::gone;
-use crate::cluster::members::{Members, Products, counts_without_group, members};
+use crate::cluster::members::{ClusterEvents, Products, counts_without_group, group_by_cluster};
 use crate::cluster::proof::Assumption;
 use crate::cluster::runs;
-use crate::cluster::speakers::Speakers;
 use crate::cluster::status::Status;
 use crate::cluster::times::Times;
 use crate::cluster::trace::Trace;
@@ -42,6 +42,7 @@ pub(crate) struct Assembly {
     addresses: usize,
 }
 
+/// The destination of a new report.
 #[derive(Clone, Copy, Debug)]
 enum Target {
     /// The reports are about a process, not a cluster.
@@ -64,15 +65,16 @@ impl Assembly {
         &mut self,
         reader: &Reader,
         file: &mut File,
-        (unit, assumed): (Option<Unit>, &[Assumption]),
+        unit: Option<Unit>,
+        assumed: &[Assumption],
     ) {
         let context = Context { reader, text: &file.text, assumed };
 
         // Guesses improve with more lines. Repeating them whenever the log doubles keeps the cost linear.
         let is_settled = self.reports_at_rebuild >= MIN_INCREMENTAL
             && reader.reports.len() < 2 * self.reports_at_rebuild;
-        let is_extended = is_settled && self.try_extend(context);
-        if !is_extended || self.reports_seen == 0 {
+        let is_extended = if is_settled { self.try_extend(context) } else { false };
+        if !is_extended {
             *self = Self::default();
             if let Err(limit) = self.assemble(context, unit) {
                 *self = Self::default();
@@ -132,13 +134,11 @@ impl Assembly {
         }
     }
 
-    /// True if the report counts. Otherwise its line is noted as left out.
-    fn includes(&mut self, reader: &Reader, report: &Report) -> bool {
-        let includes = self.products.includes(reader, report);
-        if !includes && self.dropped.last() != Some(&report.line) {
-            self.dropped.push(report.line);
+    /// Notes that a line is left out, once for all its reports.
+    fn note_dropped(&mut self, line: u32) {
+        if self.dropped.last() != Some(&line) {
+            self.dropped.push(line);
         }
-        includes
     }
 
     /// Builds all traces from scratch.
@@ -146,20 +146,27 @@ impl Assembly {
         let reader = context.reader;
         self.reports_at_rebuild = reader.reports.len();
         self.messages = reader.messages.len();
-        self.addresses = reader.addresses.values().count();
+        self.addresses = reader.addresses.len();
 
         for report in &reader.reports {
             self.products.note(reader, report);
         }
-        let included =
-            (0..).zip(&reader.reports).filter(|(_, report)| self.includes(reader, report));
-        let report_indexes = included.map(|(index, _)| index).collect();
+
+        let mut report_indexes = Vec::new();
+        for (index, report) in (0..).zip(&reader.reports) {
+            if self.products.includes(reader, report) {
+                report_indexes.push(index);
+            } else {
+                self.note_dropped(report.line);
+            }
+        }
         let (times, events) = Times::of(reader, report_indexes, unit.or(reader.unit));
         self.times = times;
 
         self.targets = alloc::vec![Target::Ignored; reader.parts.clusters().len()];
         let mut spare_entries = MAX_MISSING;
-        for members in members(reader, events, context.assumed.contains(&Assumption::OneRun)) {
+        let is_one_run = context.assumed.contains(&Assumption::OneRun);
+        for members in group_by_cluster(reader, events, is_one_run) {
             let last_cluster =
                 members.events.last().map(|event| event.report(&reader.reports).cluster);
             let is_whole = !members.is_part && last_cluster == Some(members.number);
@@ -184,26 +191,28 @@ impl Assembly {
     fn add_runs(
         &mut self,
         context: Context<'_>,
-        members: Members,
+        members: ClusterEvents,
         spare_entries: &mut usize,
     ) -> Result<(), Limit> {
-        let Members { number, name, follows_test, mut events, .. } = members;
+        let ClusterEvents { number, name, follows_test, mut events, .. } = members;
         let reader = context.reader;
         let reports = &reader.reports;
 
-        let speakers =
-            Rc::new(Speakers::of(events.iter().map(|event| event.report(reports)), reader)?);
+        let attribution =
+            Rc::new(Attribution::of(events.iter().map(|event| event.report(reports)), reader)?);
         for event in &mut events {
-            event.server = speakers.owner(event.report(reports));
+            event.server = attribution.owner(event.report(reports));
         }
         merge(&mut events, reader, self.times.is_timeless);
 
-        let is_single_run = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
-        let starts = if is_single_run {
+        let assumes_one_run = reader.is_simulated || context.assumed.contains(&Assumption::OneRun);
+        let starts = if assumes_one_run {
             Vec::from([0])
         } else {
             run_starts(&mut events, reports, follows_test)
         };
+
+        // A writer whose lines yield no event may still be a server, so it is offered to the roster.
         let silent_servers = match reader.silent.get(&number) {
             Some(servers) if self.products.is_empty() && starts.len() == 1 => servers.as_slice(),
             Some(_) | None => &[],
@@ -212,27 +221,27 @@ impl Assembly {
         for (index, &start) in starts.iter().enumerate() {
             let end = starts.get(index + 1).copied().unwrap_or(events.len());
             let events = &mut events[start..end];
-            if !is_single_run {
+            if !assumes_one_run {
                 runs::mark_repeated_election(events, reports);
             }
-            let roster = speakers.roster(reader, events, silent_servers)?;
+            let roster = attribution.roster(reader, events, silent_servers)?;
 
             let mut trace =
                 Trace { names: roster.named.clone(), name: name.clone(), ..Trace::empty() };
             if starts.len() > 1 {
                 number_run(&mut trace, index + 1);
             }
-            trace.has_file_names = speakers.has_file_names;
+            trace.has_file_names = attribution.has_file_names;
             trace.entries.spare = *spare_entries;
 
             let mut builder = Builder::new(roster, reader.is_paxos);
-            builder.doubts.files = speakers.files;
+            builder.doubts.files = attribution.files;
             if follows_test || index > 0 {
                 builder.doubts.previous = Some(self.last_leader(reader));
             }
 
             let appender =
-                Appender::build(&mut trace, context, builder, Rc::clone(&speakers), events);
+                Appender::build(&mut trace, context, builder, Rc::clone(&attribution), events);
             *spare_entries = trace.entries.spare;
             if trace.records() > 0 {
                 self.traces.push(Rc::new(trace));
@@ -253,7 +262,7 @@ impl Assembly {
     fn try_extend(&mut self, context: Context<'_>) -> bool {
         let reader = context.reader;
         if self.messages != reader.messages.len()
-            || self.addresses != reader.addresses.values().count()
+            || self.addresses != reader.addresses.len()
             || self.times.is_newest_first
         {
             return false;
@@ -264,16 +273,26 @@ impl Assembly {
             (self.reports_seen as u32..).zip(&reader.reports[self.reports_seen..])
         {
             let changes_clock = self.times.is_timeless && report.stamp.is_some();
-            if self.products.note(reader, report) || report.follows_reset || changes_clock {
+            let is_new_product = self.products.note(reader, report);
+            if is_new_product || report.follows_reset || changes_clock {
                 return false;
             }
-            if self.includes(reader, report) {
-                events.push(Event::new(index, index, self.times.next(reader, report)));
+
+            if self.products.includes(reader, report) {
+                events.push(Event::new(index, index, self.times.next_time(reader, report)));
+            } else {
+                self.note_dropped(report.line);
             }
         }
 
         sort(&mut events);
-        events.into_iter().all(|event| self.try_append(context, event))
+        for event in events {
+            let is_appended = self.try_append(context, event);
+            if !is_appended {
+                return false;
+            }
+        }
+        true
     }
 
     /// Passes an event to the trace of its cluster. Returns false if that takes a full assembly.

@@ -9,7 +9,7 @@ use crate::cluster::leaders::{Current, Leaders};
 use crate::cluster::log::KnownLog;
 use crate::cluster::outage::{Outages, add_late_symptom};
 use crate::cluster::proof::{Assumption, Proof, Sources};
-use crate::cluster::state::{Moment, State};
+use crate::cluster::state::{Moment, State, Update};
 use crate::cluster::story;
 use crate::cluster::trace::{Counts, Trace};
 use crate::format::symptom::Symptom;
@@ -64,7 +64,9 @@ impl Builder {
         &mut self,
         trace: &mut Trace,
         context: Context<'_>,
-        (report, event, naming): (&Report, &Event, Naming),
+        report: &Report,
+        event: &Event,
+        naming: Naming,
     ) {
         self.note_symptom(trace, context, report, Time(event.time as u64));
 
@@ -83,15 +85,15 @@ impl Builder {
         let keeps_role = only_denies_leadership(report) && old.standing != RoleKind::Leader;
         let report = if keeps_role { &Report { role: None, ..report.clone() } } else { report };
 
-        let (now, proof) = self.advance(trace, context, (report, event), server, &old);
+        let (now, proof) = self.advance(trace, context, report, event, server, &old);
         let led_term = proof.leads.map(|_| now.state.term);
 
-        self.doubts.note((report, event), context.reader.parts.stream(report.source), naming);
-        self.outages.observe(&mut trace.outages, (report, peer), (&old, &now));
-        self.record_leadership(trace, context, (report, &now), led_term);
+        self.doubts.note(report, event, context.reader.parts.stream(report.source), naming);
+        self.outages.observe(&mut trace.outages, Update { report, peer, old: &old, now: &now });
+        self.record_leadership(trace, context, report, &now, led_term);
         story::add_line(trace, context.text, before.as_ref(), &now);
-        self.checks.check(&trace.entries, before.as_ref(), &now, (&proof, report.basis));
-        self.judge(trace, context, &now);
+        self.checks.check(&trace.entries, before.as_ref(), &now, &proof, report.basis);
+        self.record_suspects(trace, context, &now);
 
         trace.order.push((server, trace.lives[number].len() as u32));
         trace.lives[number].push(now);
@@ -106,7 +108,8 @@ impl Builder {
         &mut self,
         trace: &mut Trace,
         context: Context<'_>,
-        (report, event): (&Report, &Event),
+        report: &Report,
+        event: &Event,
         server: NodeId,
         old: &State,
     ) -> (Moment, Proof) {
@@ -117,7 +120,7 @@ impl Builder {
         let infers_starts =
             !context.assumed.contains(&Assumption::NoRestart) && !sources.logs_starts;
         let (mut new, starts) = next_state(old, report, infers_starts);
-        let (led_term, led_term_source) = sources.leads_in(report, record).unzip();
+        let (led_term, led_term_source) = sources.note_role(report, record).unzip();
         new.term = led_term.unwrap_or(new.term);
 
         if let Some(vote) = report.vote {
@@ -134,6 +137,7 @@ impl Builder {
             if let Some(length) = Value(slice(context.text, range)).number() {
                 new.last = Index(length);
             } else {
+                // New entries remember this server and record, which a violation of Log Matching later quotes.
                 trace.entries.holder = (Some(server), record);
                 log.read(&mut trace.entries, context.text, range, report.from.index());
                 new.log = log.place;
@@ -143,7 +147,7 @@ impl Builder {
 
         let time = Time(event.time as u64);
         let now = Moment { record, time, server, line: report.line, starts, state: new };
-        let proof = sources.prove((report, event), (old, &now), context.reader.is_simulated);
+        let proof = sources.prove(report, event, old, &now, context.reader.is_simulated);
         (now, Proof { leads: led_term_source, ..proof })
     }
 
@@ -175,16 +179,18 @@ impl Builder {
         // A denied candidate knows the leader only from the voter, so it has not reached that leader.
         let is_denied = report.symptom == Some(Symptom::DeniedLeader);
         let reached_leader = if is_denied { None } else { report.leader };
-        let followed = report.named_leader().and_then(|slot| self.roster.id(slot));
+        let leader_id = report.named_leader().and_then(|slot| self.roster.id(slot));
 
-        let period = self.outages.findings(&mut trace.outages);
-        for (findings, scope) in [(period, Scope::Period), (&mut trace.symptoms, Scope::Log)] {
+        let period_findings = self.outages.findings(&mut trace.outages);
+        for (findings, scope) in
+            [(period_findings, Scope::Period), (&mut trace.symptoms, Scope::Log)]
+        {
             // A server that follows a leader has a connection to it, in both directions.
             if let (Some(leader), Some(_)) = (reached_leader, server) {
                 end_failures(findings, names.get(leader), server);
             }
-            if let (Some(follower), Some(_)) = (reporter, followed) {
-                end_failures(findings, follower, followed);
+            if let (Some(follower), Some(_)) = (reporter, leader_id) {
+                end_failures(findings, follower, leader_id);
             }
 
             // A winner no longer waits for votes.
@@ -197,15 +203,17 @@ impl Builder {
         }
     }
 
-    /// Records the leadership that a line announces, claims or names, and ends an outage with it.
+    /// Records the leadership that a line announces, claims or names, and ends an outage with it. `led_term` is the
+    /// term in which the line proves that its own server leads.
     fn record_leadership(
         &mut self,
         trace: &mut Trace,
         context: Context<'_>,
-        (report, now): (&Report, &Moment),
-        term: Option<Term>,
+        report: &Report,
+        now: &Moment,
+        led_term: Option<Term>,
     ) {
-        let shown = self.shown_leadership(trace, context, (report, now), term);
+        let shown = self.shown_leadership(trace, context, report, now, led_term);
         trace.has_own_terms |= report.own_term().is_some_and(|term| term > Term(0));
         let Some((index, server)) = shown else { return };
         let term = trace.leaders[index].term;
@@ -221,7 +229,8 @@ impl Builder {
         self.outages.note_leader(
             &mut trace.outages,
             Current { leadership: index, server, term },
-            (now.server, quote),
+            now.server,
+            quote,
         );
         trace.leader = self.outages.leader.map(|leader| leader.leadership);
     }
@@ -232,7 +241,8 @@ impl Builder {
         &mut self,
         trace: &mut Trace,
         context: Context<'_>,
-        (report, now): (&Report, &Moment),
+        report: &Report,
+        now: &Moment,
         term: Option<Term>,
     ) -> Option<(usize, Option<NodeId>)> {
         let named = report.named_leader();
@@ -245,7 +255,7 @@ impl Builder {
         {
             let lacks_leader = trace.leader.is_none() || trace.open_outage().is_some();
             let name = context.reader.names.get(leader);
-            let index = self.leaders.announce(&mut trace.leaders, (name, now), lacks_leader)?;
+            let index = self.leaders.announce(&mut trace.leaders, name, now, lacks_leader)?;
             return Some((index, self.roster.id(leader)));
         }
 
@@ -259,14 +269,14 @@ impl Builder {
             let name = self.roster.name(now.server).unwrap_or_default();
             let is_win = report.role.is_some() && report.basis == Basis::Event;
             let index =
-                self.leaders.claim(&mut trace.leaders, (name, now), (term.or(own_term), is_win));
+                self.leaders.claim(&mut trace.leaders, name, now, term.or(own_term), is_win);
             return Some((index, Some(now.server)));
         }
 
         if !leads {
             self.leaders.resign(now.server);
         }
-        self.record_named_leader(trace, context, (report, now), named?)
+        self.record_named_leader(trace, context, report, now, named?)
     }
 
     /// Records the leader that a server names. Returns the position of that leadership, and the leader's id.
@@ -274,7 +284,8 @@ impl Builder {
         &mut self,
         trace: &mut Trace,
         context: Context<'_>,
-        (report, now): (&Report, &Moment),
+        report: &Report,
+        now: &Moment,
         leader: Slot,
     ) -> Option<(usize, Option<NodeId>)> {
         // A server that has stepped down may still name itself.
@@ -283,7 +294,8 @@ impl Builder {
             return None;
         }
 
-        // A name without a term adds nothing to a log that has terms.
+        // In a log that has terms, a line without a term or a role adds nothing if its leader has no lines of its
+        // own.
         let id = self.roster.id(leader);
         let name = id.and_then(|id| self.roster.name(id));
         if term.is_none() && name.is_none() && trace.has_own_terms && report.role.is_none() {
@@ -291,12 +303,12 @@ impl Builder {
         }
 
         let name = name.unwrap_or(context.reader.names.get(leader));
-        let index = self.leaders.record_named_leader(&mut trace.leaders, (name, now), term)?;
+        let index = self.leaders.record_named_leader(&mut trace.leaders, name, now, term)?;
         Some((index, id))
     }
 
     /// Sorts what the checks have found into violations and warnings.
-    fn judge(&mut self, trace: &mut Trace, context: Context<'_>, now: &Moment) {
+    fn record_suspects(&mut self, trace: &mut Trace, context: Context<'_>, now: &Moment) {
         if trace.judged.len() != self.checks.judged.len() {
             trace.judged.clone_from(&self.checks.judged);
         }
@@ -378,6 +390,7 @@ fn record_origin(trace: &mut Trace, context: Context<'_>, report: &Report, namin
         matches!(report.origin, Origin::Product | Origin::Format) && report.role.is_some();
 }
 
+/// Counts a line under each kind of fact that it states.
 fn update_counts(counts: &mut Counts, report: &Report, starts: bool) {
     counts.roles += usize::from(report.role.is_some() || report.term.term().is_some());
     counts.votes += usize::from(report.vote.is_some());

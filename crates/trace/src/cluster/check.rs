@@ -179,17 +179,18 @@ impl Checks {
         entries: &Entries,
         before: Option<&Moment>,
         now: &Moment,
-        (proof, basis): (&Proof, Basis),
+        proof: &Proof,
+        basis: Basis,
     ) {
         if now.starts {
             self.starts.insert(now.server, now.record);
         }
 
-        if let Some(term) = proof.leads {
-            self.check_election_safety(now, term, basis);
+        if let Some(term_support) = proof.leads {
+            self.check_election_safety(now, term_support, basis);
         }
-        if let Some(term) = proof.vote {
-            self.check_one_vote(now, term);
+        if let Some(term_support) = proof.vote {
+            self.check_one_vote(now, term_support);
         }
 
         let old = before.map_or(State::UNKNOWN, |before| before.state);
@@ -198,13 +199,13 @@ impl Checks {
             return;
         }
 
-        let Some(log) = proof.log else { return };
+        let Some(log_support) = proof.log else { return };
         if let Some(source) = proof.leader_log {
-            self.check_append_only(entries, (&old, source), now);
+            self.check_append_only(entries, &old, source, now);
         }
         self.check_log_matching(entries, &old, now);
-        self.check_state_machine_safety(entries, &old, (now, log));
-        self.check_leader_completeness(entries, &old, (now, log));
+        self.check_state_machine_safety(entries, &old, now, log_support);
+        self.check_leader_completeness(entries, &old, now, log_support);
     }
 
     fn mark_checked(&mut self, property: Property) {
@@ -216,14 +217,11 @@ impl Checks {
     /// Notes a violation. `sources` are the lines that state the values which the evidence relies on.
     fn report(
         &mut self,
-        now: &Moment,
-        (property, other, index): (Property, Option<NodeId>, Index),
+        violation: Violation,
         evidence: &[Option<(u64, Fact)>],
         sources: &[(Support, Fact)],
         cause: Option<Cause>,
     ) {
-        let server = now.server;
-        let term = now.state.term;
         let mut all: Vec<Evidence> = Vec::new();
         let stated = sources.iter().map(|(source, fact)| (source.record, *fact));
         for (record, fact) in evidence.iter().copied().flatten().chain(stated) {
@@ -240,7 +238,6 @@ impl Checks {
             }
         }
 
-        let violation = Violation { property, server, other, term, index };
         self.found
             .push(Suspect { broken: Broken { violation, evidence: all, cause }, assumptions });
     }
@@ -253,7 +250,8 @@ impl Checks {
         }
 
         let first = &mut self.firsts[index];
-        if first.term.assumptions().next().is_some() && first.server == new.server {
+        let needs_assumption = first.term.assumptions().next().is_some();
+        if needs_assumption && first.server == new.server {
             return core::mem::replace(first, new);
         }
         *first
@@ -265,6 +263,7 @@ impl Checks {
         if from < start && start < to { Some((start, Fact::Starts)) } else { None }
     }
 
+    /// At most one server leads a term, and wins it only once. `term` is the support for the term of this line.
     fn check_election_safety(&mut self, now: &Moment, term: Support, basis: Basis) {
         self.mark_checked(Property::ElectionSafety);
         let first = self.first_in_term(
@@ -284,14 +283,15 @@ impl Checks {
             return;
         }
 
-        let about = (Property::ElectionSafety, Some(first.server), Index(0));
+        let violation = violation_at(now, Property::ElectionSafety, Some(first.server), Index(0));
         let evidence =
             [Some((first.record, Fact::Leads)), restart, Some((now.record, Fact::Leads))];
         let sources = [first.term, term].map(|source| (source, Fact::InTerm(now.state.term)));
         let cause = if restart.is_some() { Some(Cause::NotOnDisk) } else { None };
-        self.report(now, about, &evidence, &sources, cause);
+        self.report(violation, &evidence, &sources, cause);
     }
 
+    /// A server votes for at most one candidate per term. `term` is the support for the term of this line.
     fn check_one_vote(&mut self, now: &Moment, term: Support) {
         let Some(vote) = now.state.vote else { return };
         self.mark_checked(Property::OneVotePerTerm);
@@ -307,18 +307,19 @@ impl Checks {
         let evidence =
             [Some((first.record, fact_of(first.server))), start, Some((now.record, fact_of(vote)))];
         let sources = [first.term, term].map(|source| (source, Fact::InTerm(now.state.term)));
-        let about = (Property::OneVotePerTerm, Some(first.server), Index(0));
-        self.report(now, about, &evidence, &sources, Some(cause));
+        let violation = violation_at(now, Property::OneVotePerTerm, Some(first.server), Index(0));
+        self.report(violation, &evidence, &sources, Some(cause));
     }
 
+    /// A server's term, commit index and applied index never fall.
     fn check_monotonicity(&mut self, old: &State, now: &Moment, proof: &Proof) {
         let new = &now.state;
-        if let Some((term, source)) = proof.term {
+        if let Some((earlier_term, source)) = proof.term {
             self.mark_checked(Property::TermNeverFalls);
-            if new.term < term {
+            if new.term < earlier_term {
                 let evidence = [Some((now.record, Fact::InTerm(new.term)))];
-                let about = (Property::TermNeverFalls, None, Index(0));
-                self.report(now, about, &evidence, &[(source, Fact::InTerm(term))], None);
+                let violation = violation_at(now, Property::TermNeverFalls, None, Index(0));
+                self.report(violation, &evidence, &[(source, Fact::InTerm(earlier_term))], None);
             }
         }
 
@@ -326,26 +327,23 @@ impl Checks {
             (old.commit, new.commit, Fact::Commits as fn(Index) -> Fact),
             (old.applied, new.applied, Fact::Applies),
         ];
-        for ((old, new, fact), source) in indexes.into_iter().zip(proof.indexes) {
-            if old.max(new) == Index(0) {
+        for ((old_index, new_index, fact), source) in indexes.into_iter().zip(proof.indexes) {
+            if old_index.max(new_index) == Index(0) {
                 continue;
             }
             let Some(source) = source else { continue };
+
             self.mark_checked(Property::CommitNeverFalls);
-            if new < old {
-                let evidence = [Some((now.record, fact(new)))];
-                let about = (Property::CommitNeverFalls, None, new);
-                self.report(now, about, &evidence, &[(source, fact(old))], None);
+            if new_index < old_index {
+                let evidence = [Some((now.record, fact(new_index)))];
+                let violation = violation_at(now, Property::CommitNeverFalls, None, new_index);
+                self.report(violation, &evidence, &[(source, fact(old_index))], None);
             }
         }
     }
 
-    fn check_append_only(
-        &mut self,
-        entries: &Entries,
-        (old, source): (&State, Support),
-        now: &Moment,
-    ) {
+    /// A leader never overwrites or deletes its entries. `source` is the support for its earlier log.
+    fn check_append_only(&mut self, entries: &Entries, old: &State, source: Support, now: &Moment) {
         let new = &now.state;
         let still_leads = old.standing == RoleKind::Leader
             && new.standing == RoleKind::Leader
@@ -371,9 +369,12 @@ impl Checks {
 
         let evidence = [Some((now.record, entry_fact(entries, new.log, index)))];
         let sources = [(source, entry_fact(entries, old.log, index))];
-        self.report(now, (Property::LeaderAppendOnly, None, index), &evidence, &sources, None);
+        let violation = violation_at(now, Property::LeaderAppendOnly, None, index);
+        self.report(violation, &evidence, &sources, None);
     }
 
+    /// Two logs with an entry of the same index and term are equal up to that entry.
+    ///
     /// New entries are compared with the first that had their index and term. The violation has that index,
     /// and the evidence has the index at which the logs differ.
     fn check_log_matching(&mut self, entries: &Entries, old: &State, now: &Moment) {
@@ -384,49 +385,55 @@ impl Checks {
 
         self.mark_checked(Property::LogMatching);
         let divergence = entries.first_conflict(old.log, log);
-        let shared = divergence.map_or(entries.last(old.log), |index| Index(index.0 - 1));
-        let Some((first, other)) = entries.last_duplicate(log, shared) else { return };
-        let Some(index) = entries.first_conflict(first, other) else { return };
+        let unchanged_up_to =
+            divergence.map_or(entries.last(old.log), |conflict_index| Index(conflict_index.0 - 1));
+        let Some((first_seen, duplicate)) = entries.last_duplicate(log, unchanged_up_to) else {
+            return;
+        };
+        let Some(conflict_index) = entries.first_conflict(first_seen, duplicate) else { return };
 
-        let (server, record) = entries.get(first).holder;
-        let terms =
-            [first, log].map(|log| entries.at(log, index).map(|entry| entries.get(entry).term));
+        let (server, record) = entries.get(first_seen).holder;
+        let terms = [first_seen, log]
+            .map(|log| entries.at(log, conflict_index).map(|entry| entries.get(entry).term));
         let evidence = [
-            (record, entry_fact(entries, first, index)),
-            (now.record, entry_fact(entries, log, index)),
+            (record, entry_fact(entries, first_seen, conflict_index)),
+            (now.record, entry_fact(entries, log, conflict_index)),
         ]
         .map(Some);
         let cause = if terms[0] != terms[1] { Some(Cause::WrongTruncation) } else { None };
-        let about = (Property::LogMatching, server, entries.last(other));
-        self.report(now, about, &evidence, &[], cause);
+        let violation = violation_at(now, Property::LogMatching, server, entries.last(duplicate));
+        self.report(violation, &evidence, &[], cause);
     }
 
-    /// Two servers never commit different entries at one index.
+    /// Two servers never commit different entries at one index. `log` is the support for this server's log.
     fn check_state_machine_safety(
         &mut self,
         entries: &Entries,
         old: &State,
-        (now, log): (&Moment, Support),
+        now: &Moment,
+        log: Support,
     ) {
         let state = &now.state;
-        let known = entries.last(state.log);
-        let commit = state.commit.max(state.applied).min(known);
-        if commit <= old.commit.max(old.applied).min(known) && state.log == old.log {
+        let last_index = entries.last(state.log);
+        let commit = state.commit.max(state.applied).min(last_index);
+        let old_commit = old.commit.max(old.applied).min(last_index);
+        if commit <= old_commit && state.log == old.log {
             return;
         }
         let Some(entry) = entries.at(state.log, commit) else { return };
 
         self.mark_checked(Property::StateMachineSafety);
-        let shared = commit.min(Index(self.committed.len() as u64));
-        if shared > Index(0)
-            && let Some(index) = entries.first_conflict(self.committed_at(shared).entry, entry)
+        let already_committed = commit.min(Index(self.committed.len() as u64));
+        if already_committed > Index(0)
+            && let Some(index) =
+                entries.first_conflict(self.committed_at(already_committed).entry, entry)
         {
-            self.report_conflicting_commit(entries, (now, log), index);
+            self.report_conflicting_commit(entries, now, log, index);
             return;
         }
 
         // This server is the first to commit the remaining entries.
-        for index in shared.0 + 1..=commit.0 {
+        for index in already_committed.0 + 1..=commit.0 {
             if let Some(entry) = entries.at(state.log, Index(index)) {
                 self.committed.push(Committed {
                     entry,
@@ -447,7 +454,8 @@ impl Checks {
     fn report_conflicting_commit(
         &mut self,
         entries: &Entries,
-        (now, log): (&Moment, Support),
+        now: &Moment,
+        log: Support,
         index: Index,
     ) {
         let first = self.committed_at(index);
@@ -460,8 +468,8 @@ impl Checks {
         let second_fact = if log.record == now.record { ours } else { Fact::Commits(index) };
         let evidence = [Some((first.record, first_fact)), Some((now.record, second_fact))];
 
-        let about = (Property::StateMachineSafety, Some(first.server), index);
-        self.report(now, about, &evidence, &[(first.log, theirs), (log, ours)], None);
+        let violation = violation_at(now, Property::StateMachineSafety, Some(first.server), index);
+        self.report(violation, &evidence, &[(first.log, theirs), (log, ours)], None);
     }
 
     /// A new leader has every entry that was committed in an earlier term.
@@ -469,7 +477,8 @@ impl Checks {
         &mut self,
         entries: &Entries,
         old: &State,
-        (now, source): (&Moment, Support),
+        now: &Moment,
+        source: Support,
     ) {
         let log = now.state.log;
         let is_new = old.standing != RoleKind::Leader || old.term != now.state.term;
@@ -478,25 +487,39 @@ impl Checks {
         }
 
         let earlier = self.committed.partition_point(|committed| committed.term < now.state.term);
-        let Some(last) = earlier.checked_sub(1).map(|last| self.committed[last]) else { return };
+        let Some(last_committed) = self.committed[..earlier].last().copied() else { return };
         self.mark_checked(Property::LeaderCompleteness);
 
-        let index = match entries.first_conflict(log, last.entry) {
+        let index = match entries.first_conflict(log, last_committed.entry) {
             Some(conflict) => conflict,
-            None if entries.last(log) < entries.last(last.entry) => entries.last(log).next(),
+            None if entries.last(log) < entries.last(last_committed.entry) => {
+                entries.last(log).next()
+            }
             None => return,
         };
 
         let lost = self.committed_at(index);
         let term = entries.get(lost.entry).term;
+
+        // An entry that is older than the term of its commit suggests a commit by counting replicas (§5.4.2).
         let cause = if term < lost.term { Cause::CountedOldTerm } else { Cause::StaleCandidate };
         let ours = entry_fact(entries, log, index);
-        let leads = if source.record == now.record { ours } else { Fact::Leads };
-        let evidence = [(lost.record, Fact::Commits(index)), (now.record, leads)].map(Some);
+        let leader_fact = if source.record == now.record { ours } else { Fact::Leads };
+        let evidence = [(lost.record, Fact::Commits(index)), (now.record, leader_fact)].map(Some);
         let sources = [(lost.log, Fact::Holds(index, term)), (source, ours)];
-        let about = (Property::LeaderCompleteness, Some(lost.server), index);
-        self.report(now, about, &evidence, &sources, Some(cause));
+        let violation = violation_at(now, Property::LeaderCompleteness, Some(lost.server), index);
+        self.report(violation, &evidence, &sources, Some(cause));
     }
+}
+
+/// A violation by the server of this moment, in its term. `other` is the second server that is involved.
+const fn violation_at(
+    now: &Moment,
+    property: Property,
+    other: Option<NodeId>,
+    index: Index,
+) -> Violation {
+    Violation { property, server: now.server, other, term: now.state.term, index }
 }
 
 /// The entry of a log at this index, as a fact.

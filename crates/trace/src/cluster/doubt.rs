@@ -28,7 +28,7 @@ pub(crate) enum Naming {
 
 /// The facts about a record that decide whether it is evidence.
 #[derive(Clone, Copy, Debug)]
-struct Witness {
+struct LineFacts {
     server: Slot,
     stream: Slot,
     writer: Option<Slot>,
@@ -46,7 +46,7 @@ struct Witness {
 /// The facts about a cluster that weaken its evidence.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Doubts {
-    witnesses: Vec<Witness>,
+    lines: Vec<LineFacts>,
     /// The last record at which a new run may have started.
     boundary: u64,
     /// The time of the previous record.
@@ -66,32 +66,27 @@ pub(crate) struct Doubts {
 }
 
 /// The last term in which a new cluster elects its first leader, if nothing goes wrong.
-const BOOTSTRAP: Term = Term(2);
+const BOOTSTRAP_TERM: Term = Term(2);
 /// The number of mentions above which no more are stored.
 const MAX_MENTIONS: usize = 512;
 /// The number of records at the start of a test among which lines of the previous test are likely.
-const LEFTOVERS: u64 = 200;
+const MAX_LEFTOVER_RECORDS: u64 = 200;
 
 /// True if the violation is that two different servers led one term.
-fn are_rival_leaders(broken: &Broken, witnesses: &[Witness]) -> bool {
-    let (Some(one), Some(other)) = (witnesses.first(), witnesses.last()) else { return false };
+fn are_rival_leaders(broken: &Broken, lines: &[LineFacts]) -> bool {
+    let (Some(one), Some(other)) = (lines.first(), lines.last()) else { return false };
     broken.violation.property == Property::ElectionSafety && one.server != other.server
 }
 
 impl Doubts {
     /// Stores the facts about the next record that may later weaken it as evidence. `stream` is its file.
-    pub(crate) fn note(
-        &mut self,
-        (report, event): (&Report, &Event),
-        stream: Slot,
-        naming: Naming,
-    ) {
+    pub(crate) fn note(&mut self, report: &Report, event: &Event, stream: Slot, naming: Naming) {
         let Some(server) = report.server else { return };
         let is_product = report.origin == Origin::Product;
         let is_event = report.basis == Basis::Event;
         let is_complete =
             naming == Naming::Stated && report.own_term().is_some() && !report.inherits_term;
-        self.witnesses.push(Witness {
+        self.lines.push(LineFacts {
             server,
             stream,
             writer: report.writer,
@@ -102,8 +97,10 @@ impl Doubts {
             is_guess: report.origin == Origin::General && !is_complete,
         });
 
-        let record = self.witnesses.len() as u64;
-        if event.is_boundary {
+        // A new run may start at a weak boundary, or after a long pause in a first term. Evidence across such a
+        // record is doubtful.
+        let record = self.lines.len() as u64;
+        if event.is_possible_boundary {
             self.boundary = record;
         }
         let previous_time = self.last_time.replace(event.time);
@@ -128,7 +125,7 @@ impl Doubts {
     /// Notes the other servers that a line names, which shows that they are in the cluster of `server`.
     fn note_mentions(&mut self, server: Slot, report: &Report) {
         for other in [report.vote.flatten(), report.leader, report.peer].into_iter().flatten() {
-            let is_full = self.mentions.values().nth(MAX_MENTIONS).is_some();
+            let is_full = self.mentions.len() > MAX_MENTIONS;
             if other != server && !is_full {
                 self.mentions.insert((server, other), ());
             }
@@ -137,106 +134,117 @@ impl Doubts {
 
     /// Puts the assumptions about servers, runs and wording before those that a suspect has already.
     pub(crate) fn add_assumptions(&self, broken: &Broken, assumptions: &mut Vec<Assumption>) {
-        let witnesses: Vec<Witness> =
-            broken.evidence.iter().filter_map(|evidence| self.witness(evidence.record)).collect();
+        let lines: Vec<LineFacts> =
+            broken.evidence.iter().filter_map(|evidence| self.line(evidence.record)).collect();
 
-        let needed = self.assumptions(broken, &witnesses);
+        let needed = self.assumptions(broken, &lines);
         assumptions.retain(|assumption| !needed.contains(assumption));
         assumptions.splice(..0, needed);
 
         // A guess alone must not make a violation.
-        if assumptions.is_empty() && witnesses.iter().any(|witness| witness.is_guess) {
+        if assumptions.is_empty() && lines.iter().any(|line| line.is_guess) {
             assumptions.push(Assumption::Wording);
         }
     }
 
-    fn witness(&self, record: u64) -> Option<Witness> {
-        self.witnesses.get(record.wrapping_sub(1) as usize).copied()
+    /// The facts about the record with this number, from 1.
+    fn line(&self, record: u64) -> Option<LineFacts> {
+        self.lines.get(record.wrapping_sub(1) as usize).copied()
     }
 
     /// Returns the assumptions about servers and runs that a violation needs.
-    fn assumptions(&self, broken: &Broken, witnesses: &[Witness]) -> Vec<Assumption> {
+    fn assumptions(&self, broken: &Broken, lines: &[LineFacts]) -> Vec<Assumption> {
         let mut needed = Vec::new();
-        if self.may_span_two_runs(broken, witnesses) {
+        if self.may_span_two_runs(broken, lines) {
             needed.push(Assumption::OneRun);
         }
 
         // Two wins of a term are a violation whichever servers won.
-        let are_rivals = are_rival_leaders(broken, witnesses);
-        let relies_on_file = witnesses.iter().any(|witness| {
-            witness.naming == Naming::File
-                && !(are_rivals && witness.is_event)
-                && !(witness.is_product && self.files > 1)
+        let are_rivals = are_rival_leaders(broken, lines);
+        let relies_on_file = lines.iter().any(|line| {
+            line.naming == Naming::File
+                && !(are_rivals && line.is_event)
+                && !(line.is_product && self.files > 1)
         });
         if relies_on_file {
             needed.push(Assumption::ServerPerFile);
         }
 
-        if witnesses.iter().any(|witness| witness.naming == Naming::Word) {
+        if lines.iter().any(|line| line.naming == Naming::Word) {
             needed.push(Assumption::Names);
         }
-        if witnesses.iter().any(|witness| witness.is_loose) {
+        if lines.iter().any(|line| line.is_loose) {
             needed.push(Assumption::Wording);
         }
         needed
     }
 
     /// True if the evidence for a violation may come from two different runs or clusters.
-    fn may_span_two_runs(&self, broken: &Broken, witnesses: &[Witness]) -> bool {
-        let (Some(one), Some(other), Some(first)) =
-            (witnesses.first(), witnesses.last(), broken.evidence.first())
+    fn may_span_two_runs(&self, broken: &Broken, lines: &[LineFacts]) -> bool {
+        let (Some(one), Some(other), Some(first_evidence)) =
+            (lines.first(), lines.last(), broken.evidence.first())
         else {
             return false;
         };
         let term = broken.violation.term;
-        let are_rivals = are_rival_leaders(broken, witnesses);
+        let are_rivals = are_rival_leaders(broken, lines);
 
-        let crosses_boundary = first.record < self.boundary;
-        let crosses_pause = first.record < self.after_pause && term <= BOOTSTRAP;
+        let crosses_boundary = first_evidence.record < self.boundary;
+        let crosses_pause = first_evidence.record < self.after_pause && term <= BOOTSTRAP_TERM;
         let crosses_files = one.stream != other.stream
-            && witnesses.iter().any(|witness| self.streams.get(&witness.server) == Some(&None));
-        let crosses_clusters = are_rivals && one.is_product && self.are_strangers(one, other, term);
+            && lines.iter().any(|line| self.has_several_streams(line.server));
+        let crosses_clusters =
+            are_rivals && one.is_product && self.are_in_different_clusters(one, other, term);
 
         // The servers of the preceding test may still be printing.
         let is_leftover = match self.previous {
             None => false,
-            Some(last_leader) if are_rivals => witnesses
+            Some(previous_test_leader) if are_rivals => lines
                 .iter()
-                .any(|witness| !witness.is_event && last_leader == Some((witness.server, term))),
+                .any(|line| !line.is_event && previous_test_leader == Some((line.server, term))),
             Some(_) => {
-                let is_counter =
-                    matches!(first.fact, Fact::InTerm(_) | Fact::Commits(_) | Fact::Applies(_));
-                is_counter && first.record <= LEFTOVERS
+                let is_term_or_index = matches!(
+                    first_evidence.fact,
+                    Fact::InTerm(_) | Fact::Commits(_) | Fact::Applies(_)
+                );
+                is_term_or_index && first_evidence.record <= MAX_LEFTOVER_RECORDS
             }
         };
 
         crosses_boundary || crosses_pause || crosses_files || crosses_clusters || is_leftover
     }
 
+    /// True if the lines of this server are in more than one file, apart from rotations.
+    fn has_several_streams(&self, server: Slot) -> bool {
+        self.streams.get(&server) == Some(&None)
+    }
+
     /// True if two servers seem to be in different clusters: no chain of mentions connects them, although
     /// both mention others, or although both have only just bootstrapped.
-    fn are_strangers(&self, one: &Witness, other: &Witness, term: Term) -> bool {
-        let neighbours = self.connected(one.server);
-        if neighbours.contains(&other.server) {
+    fn are_in_different_clusters(&self, one: &LineFacts, other: &LineFacts, term: Term) -> bool {
+        let connected_to_one = self.connected(one.server);
+        if connected_to_one.contains(&other.server) {
             return false;
         }
-        if neighbours.len() > 1 && self.connected(other.server).len() > 1 {
+        if connected_to_one.len() > 1 && self.connected(other.server).len() > 1 {
             return true;
         }
 
         // A server that is its own cluster wins without anybody else entering its term.
-        let are_apart = one.writer != other.writer || self.terms.values().count() == 2;
+        let has_only_two_servers = self.terms.len() == 2;
+        let are_separate_processes = one.writer != other.writer || has_only_two_servers;
         let servers_in_term = self.terms.values().filter(|highest| **highest >= term).count();
+        let are_alone_in_term = servers_in_term == 2;
         let have_bootstrapped =
             self.has_early_lines(one.server) && self.has_early_lines(other.server);
-        term <= BOOTSTRAP && are_apart && servers_in_term == 2 && have_bootstrapped
+        term <= BOOTSTRAP_TERM && are_separate_processes && are_alone_in_term && have_bootstrapped
     }
 
     /// True if a server has several lines near the start. A bootstrap has at least a follower's or a candidate's,
     /// and the leader's.
     fn has_early_lines(&self, server: Slot) -> bool {
-        let early = self.witnesses.iter().take(1_000);
-        early.filter(|witness| witness.server == server).count() > 1
+        let early = self.lines.iter().take(1_000);
+        early.filter(|line| line.server == server).count() > 1
     }
 
     /// A server, and all that a chain of mentions connects it to.

@@ -2,7 +2,7 @@
 //!
 //! Each attempt counts, including a repeated pre-vote. A pre-vote and the vote after it are one.
 
-use crate::cluster::state::{Moment, State};
+use crate::cluster::state::{State, Update};
 use crate::format::symptom::Symptom;
 use crate::line::report::{Basis, Report};
 use raft::{NodeId, Term};
@@ -21,63 +21,84 @@ struct Attempt {
     has_expired: bool,
     /// The term in the last line that announced an election without stating a role.
     announced: Option<Term>,
-    /// The time of the line that was counted, and true if it was an announcement; none once both kinds were seen.
-    counted: Option<(Time, bool)>,
+    /// The line that was counted; none once both an announcement and a role were seen.
+    counted: Option<CountedLine>,
+}
+
+/// The line by which an election was counted.
+#[derive(Clone, Copy, Debug)]
+struct CountedLine {
+    time: Time,
+    is_announcement: bool,
 }
 
 /// The most time between the announcement of an election and the line with the candidate's role, in microseconds.
-const NEAR: u64 = 100_000;
+const MAX_ANNOUNCEMENT_LAG: u64 = 100_000;
 
 pub(super) const fn is_campaigning(role: RoleKind) -> bool {
     matches!(role, RoleKind::Candidate | RoleKind::PreCandidate)
 }
 
 impl Elections {
-    /// True if the line starts another election. A pre-vote and the vote after it count as one.
-    pub(super) fn starts(&mut self, report: &Report, (old, now): (&State, &Moment)) -> bool {
+    /// Notes a line. True if it starts another election.
+    pub(super) fn observe(&mut self, update: Update<'_>) -> bool {
+        let Update { report, old, now, .. } = update;
         let is_announcement = report.basis == Basis::Begins;
         let mentions_campaign =
             report.role.is_some_and(is_campaigning) || report.basis == Basis::Asks;
-        let is_stated = mentions_campaign && is_campaigning(now.state.standing);
+        let shows_candidacy = mentions_campaign && is_campaigning(now.state.standing);
         let expires = report.symptom == Some(Symptom::ElectionTimeout);
-        if !is_announcement && !is_stated && !expires {
+        if !is_announcement && !shows_candidacy && !expires {
             return false;
         }
 
         let attempt = self.0.entry(now.server, Attempt::default);
         attempt.has_expired |= expires;
-        let is_new = if is_announcement {
-            core::mem::replace(&mut attempt.announced, report.term.term()) != report.term.term()
-        } else {
-            is_stated && attempt.is_new_candidacy(report, (old, &now.state))
-        };
+        let mut is_new = false;
+        if is_announcement {
+            is_new = attempt.announced != report.term.term();
+            attempt.announced = report.term.term();
+        } else if shows_candidacy {
+            is_new = attempt.is_new_candidacy(report, old, &now.state);
+            attempt.lacks_term = report.own_term().is_none();
+            attempt.has_expired = false;
+        }
         if !is_new {
             return false;
         }
 
         // The announcement and the candidate's role are two lines about one election.
-        let is_same = attempt.counted.is_some_and(|(time, was_announcement)| {
-            was_announcement != is_announcement && now.time.0 <= time.0 + NEAR
+        let is_counted = attempt.counted.is_some_and(|counted| {
+            counted.is_announcement != is_announcement
+                && now.time.0 <= counted.time.0 + MAX_ANNOUNCEMENT_LAG
         });
-        attempt.counted = if is_same { None } else { Some((now.time, is_announcement)) };
-        !is_same
+        if is_counted {
+            // Both lines of this election have been seen, so the next one counts again.
+            attempt.counted = None;
+            return false;
+        }
+
+        attempt.counted = Some(CountedLine { time: now.time, is_announcement });
+        true
     }
 }
 
 impl Attempt {
-    fn is_new_candidacy(&mut self, report: &Report, (old, new): (&State, &State)) -> bool {
-        let has_term = report.own_term().is_some();
-        let had_term = !core::mem::replace(&mut self.lacks_term, !has_term);
-        let is_event = report.basis == Basis::Event;
-        if core::mem::take(&mut self.has_expired) {
+    /// True if a line that shows the server campaigning is about another attempt than this one.
+    fn is_new_candidacy(&self, report: &Report, old: &State, new: &State) -> bool {
+        if self.has_expired {
             return true;
         }
 
+        // Without terms to compare, only a reported event is a new attempt, and a repeated state is none.
+        let has_term = report.own_term().is_some();
+        let is_event = report.basis == Basis::Event;
         match (old.standing, new.standing) {
             (RoleKind::PreCandidate, RoleKind::Candidate) => false,
             (RoleKind::PreCandidate, _) => is_event,
+            // After a line without a term, a higher term may belong to the same attempt.
             (RoleKind::Candidate, RoleKind::Candidate) if has_term => {
-                had_term && old.term < new.term
+                !self.lacks_term && new.term > old.term
             }
             (RoleKind::Candidate, RoleKind::Candidate) => is_event,
             _ => true,

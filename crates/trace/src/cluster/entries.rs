@@ -76,9 +76,9 @@ impl Entries {
     /// The log up to this index; the whole one if it ends before.
     pub(crate) fn up_to(&self, log: Place, index: Index) -> Place {
         let mut here = log;
-        while index < self.last(here) {
+        while self.last(here) > index {
             let skip = self.get(here).skip;
-            here = if index <= self.last(skip) { skip } else { self.get(here).before };
+            here = if self.last(skip) >= index { skip } else { self.get(here).before };
         }
         here
     }
@@ -100,23 +100,26 @@ impl Entries {
         }
     }
 
+    /// True if a line has stated the entry of a log at this index.
     fn is_known_at(&self, log: Place, index: Index) -> bool {
         self.at(log, index).is_some_and(|entry| self.get(entry).term > Term(0))
     }
 
+    /// The first index at which two logs have different stored entries, up to the end of the shorter.
     fn first_difference(&self, one: Place, other: Place) -> Option<Index> {
         let shared = self.last(one).min(self.last(other));
         let mut one = self.up_to(one, shared);
         let mut other = self.up_to(other, shared);
+
         let mut divergence = None;
         while one != other {
             divergence = Some(self.last(one));
             // Skip pointers depend only on the index, so both logs stay at the same index.
             let ours = self.get(one);
             let theirs = self.get(other);
-            let is_beyond = ours.skip == theirs.skip;
+            let skips_too_far = ours.skip == theirs.skip;
             (one, other) =
-                if is_beyond { (ours.before, theirs.before) } else { (ours.skip, theirs.skip) };
+                if skips_too_far { (ours.before, theirs.before) } else { (ours.skip, theirs.skip) };
         }
         divergence
     }
@@ -174,7 +177,7 @@ impl Entries {
     /// Returns that first one, and the entry.
     pub(crate) fn last_duplicate(&self, log: Place, shared: Index) -> Option<(Place, Place)> {
         let mut here = log;
-        while !self.others.is_empty() && shared < self.last(here) {
+        while !self.others.is_empty() && self.last(here) > shared {
             let entry = self.get(here);
             let first = self.first(entry.index, entry.term).filter(|first| *first != here);
             if let Some(first) = first {

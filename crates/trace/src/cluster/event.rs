@@ -21,7 +21,7 @@ pub(crate) struct Event {
     /// True if the timestamp is earlier than that of the server's previous line.
     pub(crate) is_set_back: bool,
     /// True if a new run may start here.
-    pub(crate) is_boundary: bool,
+    pub(crate) is_possible_boundary: bool,
 }
 
 impl Event {
@@ -33,7 +33,7 @@ impl Event {
             rank: 0,
             server: None,
             is_set_back: false,
-            is_boundary: false,
+            is_possible_boundary: false,
         }
     }
 
@@ -48,9 +48,9 @@ impl Event {
 }
 
 /// The largest step back of a clock, in microseconds. An older line is taken to come from another file.
-const SET_BACK: i64 = 60_000_000;
+const MAX_STEP_BACK: i64 = 60_000_000;
 /// The fewest lines between two steps back of a clock, on average.
-pub(crate) const FEWEST_BETWEEN: usize = 6;
+pub(crate) const MIN_LINES_PER_STEP_BACK: usize = 6;
 
 /// Merges events, which are in the order of their files, by time. Without timestamps, terms give the order.
 pub(crate) fn merge(events: &mut [Event], reader: &Reader, is_timeless: bool) {
@@ -96,6 +96,7 @@ fn invent_times(events: &mut [Event]) {
     }
 }
 
+/// Sorts events by time, then by rank, then by their order in the files.
 pub(crate) fn sort(events: &mut [Event]) {
     events.sort_unstable_by_key(|event| (event.time, event.rank, event.index));
 }
@@ -109,20 +110,22 @@ fn keep_own_order(events: &mut [Event], reader: &Reader) {
 
     for (position, event) in events.iter().enumerate() {
         let report = event.report(&reader.reports);
-        let (last, latest) =
+        let (previous_time, time_before_step_back) =
             clocks.entry((report.source, event.server), || (event.time, event.time));
+
         let is_date = !matches!(report.stamp, Some(Timestamp::Number(_)));
-        if is_date && (1..SET_BACK).contains(&(*latest - event.time)) {
-            steps_back += usize::from(event.time < *last);
-            corrections.push((position, *latest));
+        if is_date && (1..MAX_STEP_BACK).contains(&(*time_before_step_back - event.time)) {
+            steps_back += usize::from(event.time < *previous_time);
+            corrections.push((position, *time_before_step_back));
         } else {
-            *latest = event.time;
+            *time_before_step_back = event.time;
         }
-        *last = event.time;
+        *previous_time = event.time;
     }
 
-    // Lines that are in no order at all are sorted by their timestamps.
-    if steps_back * FEWEST_BETWEEN <= events.len().max(FEWEST_BETWEEN) {
+    // Frequent steps back mean that the file is unordered, so the corrections apply only if they are rare.
+    let max_steps_back = (events.len() / MIN_LINES_PER_STEP_BACK).max(1);
+    if steps_back <= max_steps_back {
         for (position, time) in corrections {
             events[position].time = time;
             events[position].is_set_back = true;

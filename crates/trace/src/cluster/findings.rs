@@ -75,11 +75,12 @@ pub(crate) enum Scope {
 }
 
 /// The time before a period in which symptoms count for it, in microseconds.
-const BEFORE: u64 = 30_000_000;
+const LOOKBACK: u64 = 30_000_000;
 /// The most different symptoms in one list.
 const MAX_FINDINGS: usize = 64;
 
 impl Finding {
+    /// Counts another line. In a period, one after the end of a failure starts the count again.
     fn add(&mut self, quote: Quote, scope: Scope) {
         if self.is_over && scope == Scope::Period {
             self.count = 0;
@@ -96,7 +97,9 @@ impl Finding {
 
     /// Drops the lines that are too old for a period that starts now.
     fn slide(&mut self, now: Time) {
-        while self.window.pop_front_if(|quote| quote.time.0 + BEFORE < now.0).is_some() {}
+        while self.window.front().is_some_and(|oldest| oldest.time.0 + LOOKBACK < now.0) {
+            self.window.pop_front();
+        }
     }
 
     /// Keeps only the part that counts for a period that starts now. True if there is one.
@@ -123,7 +126,8 @@ impl Finding {
     /// The server that refused the vote, if the line names it.
     #[must_use]
     pub fn voter(&self) -> Option<&str> {
-        if self.symptom.is_denial() { &self.peer } else { &self.reporter }.as_deref()
+        let name = if self.symptom.is_denial() { &self.peer } else { &self.reporter };
+        name.as_deref()
     }
 
     /// The leader that the reporter lost, if the line names it.
@@ -136,7 +140,7 @@ impl Finding {
     /// True if the symptom may have held at this time: no line has to repeat it, or one did shortly before.
     #[must_use]
     pub fn may_last_until(&self, time: Time) -> bool {
-        self.is_lasting || time.0 <= self.last.time.0 + BEFORE
+        self.is_lasting || time.0 <= self.last.time.0 + LOOKBACK
     }
 
     /// True if this is the peer's rejection of the vote requests in another finding.
@@ -148,7 +152,7 @@ impl Finding {
 
     /// True if the peer is unreachable, or has left several vote requests without an answer.
     pub(crate) fn is_unanswered(&self) -> bool {
-        self.is_failure() || self.symptom == Symptom::Asked && self.count > 1
+        self.is_failure() || (self.symptom == Symptom::Asked && self.count > 1)
     }
 
     /// True if the peer is still unreachable, as far as the lines say.
@@ -183,6 +187,7 @@ impl Statement<'_> {
             .iter_mut()
             .find(|finding| finding.symptom == Symptom::Stop && self.has_reporter_of(finding));
         if let Some(stop) = stop {
+            // A start ends the stop, so this server's failed connections count again.
             stop.is_over |= symptom == Symptom::Start;
             if symptom == Symptom::Unreachable && !stop.is_over {
                 return;

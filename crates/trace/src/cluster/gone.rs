@@ -22,7 +22,7 @@ pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
             RoleKind::Follower
             | RoleKind::Learner
             | RoleKind::PreCandidate
-            | RoleKind::Candidate => missed_at(trace, status, name, last),
+            | RoleKind::Candidate => unreachable_since(trace, status, name, last),
         };
         if let Some(since) = since {
             gone.push((*id, since.max(last.time)));
@@ -53,14 +53,14 @@ fn deposed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Optio
 }
 
 /// The time at which a server shut down, or from which others failed to reach it after its last line.
-fn missed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
+fn unreachable_since(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
     let of_open_outage = trace.open_outage().into_iter().flat_map(|outage| &outage.findings);
     let failures = trace.symptoms.iter().filter(|finding| finding.is_failure());
     let unanswered = of_open_outage.filter(|finding| finding.is_unanswered());
 
-    // While a cluster has a leader, any other server that misses a peer may be the one that is cut off.
+    // A server that cannot reach a peer may itself be cut off. So only the leader's reports count, if there is one.
     let leader = trace.leader_name();
-    let misses = failures.chain(unanswered).filter(|finding| {
+    let failures_to_reach = failures.chain(unanswered).filter(|finding| {
         let is_credible = status == Status::NoLeader || finding.reporter.as_ref() == leader;
         is_credible && finding.peer.as_deref() == Some(name) && finding.last.time > last.time
     });
@@ -70,7 +70,7 @@ fn missed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option
             && finding.server == Some(last.server)
             && ends_its_log(trace, finding)
     });
-    misses.chain(stops).map(|finding| finding.quote.time).min()
+    failures_to_reach.chain(stops).map(|finding| finding.quote.time).min()
 }
 
 /// True if a server shut down or found its log damaged, and has not been back since.

@@ -40,18 +40,25 @@ pub(crate) type ByTerm = BTreeMap<(Option<NodeId>, Term), usize>;
 pub(crate) struct Leaders {
     /// The first leadership of each term.
     by_term: ByTerm,
-    /// For each leadership: true if only another server names it.
-    is_hearsay: Vec<bool>,
+    /// The source of each leadership.
+    sources: Vec<Source>,
     /// The leadership of each server, while it leads.
     of_server: Sorted<NodeId, usize>,
     /// The server and the time of the line that added the last leadership.
-    last: Option<(NodeId, Time)>,
+    last_added: Option<(NodeId, Time)>,
     /// The name in the last announcement.
     announced: Option<String>,
 }
 
+/// The server whose line shows a leadership.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Source {
+    Leader,
+    OtherServer,
+}
+
 /// The most time between a leader's own line and the announcement of another server, in microseconds.
-const NEAR: u64 = 5_000_000;
+const MAX_ANNOUNCEMENT_LAG: u64 = 5_000_000;
 
 impl Leaders {
     /// Notes that a server does not lead.
@@ -64,8 +71,10 @@ impl Leaders {
     pub(crate) fn claim(
         &mut self,
         leaderships: &mut Vec<Leadership>,
-        (name, now): (&str, &Moment),
-        (term, is_win): (Option<Term>, bool),
+        name: &str,
+        now: &Moment,
+        term: Option<Term>,
+        is_win: bool,
     ) -> usize {
         // The line may continue the server's current leadership.
         if let Some(index) = self.of_server.get(&now.server).copied() {
@@ -86,20 +95,20 @@ impl Leaders {
         // The leader's own line replaces what another server has said about it.
         let claimed = Leadership { term, server: name.into(), record: now.record };
         let index = match self.matching(leaderships, &claimed, now) {
-            Some(index) if self.is_hearsay[index] => {
+            Some(index) if self.sources[index] == Source::OtherServer => {
                 leaderships[index] =
                     Leadership { term: term.or(leaderships[index].term), ..claimed };
-                self.is_hearsay[index] = false;
+                self.sources[index] = Source::Leader;
                 index
             }
-            Some(_) | None => self.add(leaderships, claimed, now, false),
+            Some(_) | None => self.add(leaderships, claimed, now, Source::Leader),
         };
         self.of_server.insert(now.server, index);
         index
     }
 
-    /// The index of the leadership that a claim may be about: that of its term, or else the last one, if that has
-    /// the same name or was announced just before.
+    /// The index of the leadership that a claim may be about: that of its term. For a claim without a term it is the
+    /// last one, if that has the same name or was announced just before.
     fn matching(
         &self,
         leaderships: &[Leadership],
@@ -111,11 +120,11 @@ impl Leaders {
         }
 
         let last = leaderships.last()?;
-        let is_just_announced = self
-            .last
-            .is_some_and(|(reporter, time)| reporter != now.server && now.time.0 - time.0 < NEAR);
+        let is_just_announced = self.last_added.is_some_and(|(reporter, time)| {
+            reporter != now.server && now.time.0 - time.0 < MAX_ANNOUNCEMENT_LAG
+        });
         let is_same_leader =
-            last.server == claimed.server || last.term.is_none() && is_just_announced;
+            last.server == claimed.server || (last.term.is_none() && is_just_announced);
         if is_same_leader { Some(leaderships.len() - 1) } else { None }
     }
 
@@ -123,25 +132,29 @@ impl Leaders {
     pub(crate) fn record_named_leader(
         &mut self,
         leaderships: &mut Vec<Leadership>,
-        (name, now): (&str, &Moment),
+        name: &str,
+        now: &Moment,
         term: Option<Term>,
     ) -> Option<usize> {
         let last = leaderships.len().checked_sub(1);
-        // A term has a second leader after a violation.
-        if leaderships.last().is_some_and(|known| known.server == name && known.term == term) {
+        let latest = leaderships.last();
+        let has_same_name = latest.is_some_and(|known| known.server == name);
+        let latest_term = latest.and_then(|known| known.term);
+
+        // The latest leadership comes first: after a violation a term has two leaders, and `of_term` finds only the first.
+        if has_same_name && latest_term == term {
             return last;
         }
         if let Some(known) = term.and_then(|term| self.of_term(term)) {
             return Some(known);
         }
 
-        let is_same =
-            |known: &Leadership| known.server == name && (known.term.is_none() || term.is_none());
-        if leaderships.last().is_some_and(is_same) {
+        // If either term is unknown, the name alone identifies the leadership.
+        if has_same_name && (latest_term.is_none() || term.is_none()) {
             return last;
         }
 
-        // A leader that has its own lines may be known under another name there.
+        // Without a term, a new name may be an alias of the server that says in its own lines that it leads.
         let is_claimed_by_other =
             self.of_server.iter().any(|(id, index)| *id != now.server && Some(*index) == last);
         if term.is_none() && is_claimed_by_other {
@@ -149,35 +162,40 @@ impl Leaders {
         }
 
         let named = Leadership { term, server: name.into(), record: now.record };
-        Some(self.add(leaderships, named, now, true))
+        Some(self.add(leaderships, named, now, Source::OtherServer))
     }
 
     /// Notes that a server announces a leader, perhaps by a name that no other line uses. Returns the position of
-    /// the leadership, unless the line may be about one that is known under another name.
+    /// the leadership, unless the line may be about one that is known under another name. `lacks_leader` is true if
+    /// the cluster has no known leader now.
     pub(crate) fn announce(
         &mut self,
         leaderships: &mut Vec<Leadership>,
-        (name, now): (&str, &Moment),
+        name: &str,
+        now: &Moment,
         lacks_leader: bool,
     ) -> Option<usize> {
-        let previous = self.announced.replace(name.into());
+        let previously_announced = self.announced.replace(name.into());
         if now.state.standing == RoleKind::Leader {
             return None;
         }
 
-        // An announcement just after an election repeats its result, perhaps under another name.
+        // An announcement just after an election repeats its result, perhaps under another name. If the last leader
+        // has the name that was announced before, it came from that announcement and not from an election.
         let last_leader = leaderships.last().map(|known| known.server.as_str());
-        let follows_election = self.last.is_some_and(|(_, time)| now.time.0 < time.0 + NEAR);
-        let is_echo = follows_election && last_leader != previous.as_deref();
+        let follows_election =
+            self.last_added.is_some_and(|(_, time)| now.time.0 < time.0 + MAX_ANNOUNCEMENT_LAG);
+        let repeats_election = follows_election && last_leader != previously_announced.as_deref();
 
-        let has_changed = previous.as_ref().is_some_and(|earlier| earlier != name);
-        if has_changed && !is_echo && last_leader != Some(name) {
+        let has_changed = previously_announced.as_ref().is_some_and(|earlier| earlier != name);
+        if has_changed && !repeats_election && last_leader != Some(name) {
             let new = Leadership { term: None, server: name.into(), record: now.record };
-            return Some(self.add(leaderships, new, now, true));
+            return Some(self.add(leaderships, new, now, Source::OtherServer));
         }
 
-        let counts = lacks_leader || !is_echo && previous.is_none();
-        if counts { self.record_named_leader(leaderships, (name, now), None) } else { None }
+        let is_first = previously_announced.is_none();
+        let should_record = lacks_leader || (is_first && !repeats_election);
+        if should_record { self.record_named_leader(leaderships, name, now, None) } else { None }
     }
 
     /// The position of the first leadership of a term.
@@ -187,18 +205,19 @@ impl Leaders {
         if term > *highest { None } else { self.by_term.get(&(None, term)).copied() }
     }
 
+    /// Appends a leadership, and returns its position.
     fn add(
         &mut self,
         leaderships: &mut Vec<Leadership>,
         new: Leadership,
         now: &Moment,
-        is_hearsay: bool,
+        source: Source,
     ) -> usize {
         if let Some(term) = new.term {
             self.by_term.entry((None, term)).or_insert(leaderships.len());
         }
-        self.last = Some((now.server, now.time));
-        self.is_hearsay.push(is_hearsay);
+        self.last_added = Some((now.server, now.time));
+        self.sources.push(source);
         leaderships.push(new);
         leaderships.len() - 1
     }

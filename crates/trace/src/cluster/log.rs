@@ -55,6 +55,8 @@ impl KnownLog {
 
         let mut listed = parse_elements(&list["[".len()..], text).peekable();
         let first = listed.peek();
+
+        // Some programs keep a dummy entry at index 0, which is not part of the log.
         if is_whole_log && first.is_some_and(Element::is_placeholder) {
             self.place = Place::EMPTY;
             self.extend(entries, text, listed.skip(1));

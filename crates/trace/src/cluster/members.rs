@@ -34,12 +34,13 @@ impl Products {
         let names = [Some(reader.parts.stream(report.source)), report.server].into_iter().flatten();
         let mut is_new = false;
         for name in names {
-            is_new |= !core::mem::replace(&mut self.has_role[name.index()], true);
+            is_new |= !self.has_role[name.index()];
+            self.has_role[name.index()] = true;
         }
         is_new
     }
 
-    /// True if the report counts.
+    /// True if the report counts. In a product's file, a line that no pattern matches needs more evidence than elsewhere.
     pub(crate) fn includes(&self, reader: &Reader, report: &Report) -> bool {
         if !matches!(report.origin, Origin::General | Origin::Record) || self.has_role.is_empty() {
             return true;
@@ -50,7 +51,7 @@ impl Products {
         if report.origin == Origin::Record {
             return is_known || is_elsewhere || states_role(report);
         }
-        report.own_term().is_some() && (is_known && report.basis == Basis::Event || is_elsewhere)
+        report.own_term().is_some() && ((is_known && report.basis == Basis::Event) || is_elsewhere)
     }
 
     /// True if a product was recognized in the file or on the server of this name.
@@ -64,7 +65,8 @@ impl Products {
 }
 
 /// A cluster of the log, before it is split into runs.
-pub(crate) struct Members {
+pub(crate) struct ClusterEvents {
+    /// The number that its reports have as their cluster.
     pub(crate) number: u32,
     pub(crate) name: Option<String>,
     /// True if it has only some of the reports with its number.
@@ -74,6 +76,7 @@ pub(crate) struct Members {
     pub(crate) events: Vec<Event>,
 }
 
+/// True if the line has both a role and a term.
 fn states_role(report: &Report) -> bool {
     report.role.is_some() && report.term.term().is_some()
 }
@@ -92,40 +95,44 @@ fn is_initial_state(report: &Report) -> bool {
 }
 
 /// Groups events into clusters. With `is_one_run`, no file counts as a run of its own.
-pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> Vec<Members> {
-    let mut parts = reader.parts.clone();
-    let cluster_of = parts.assign(&reader.reports);
-    let clusters = parts.clusters();
+pub(crate) fn group_by_cluster(
+    reader: &Reader,
+    events: Vec<Event>,
+    is_one_run: bool,
+) -> Vec<ClusterEvents> {
+    let mut layout = reader.parts.clone();
+    let cluster_of = layout.assign(&reader.reports);
+    let clusters = layout.clusters();
     let events_by_cluster = distribute(events, &cluster_of, clusters.len());
 
-    let mut used = Vec::new();
+    let mut nonempty_clusters = Vec::new();
     for (cluster, events) in clusters.iter().zip(&events_by_cluster) {
         if !events.is_empty() {
-            used.push(cluster);
+            nonempty_clusters.push(cluster);
         }
     }
-    let grouped = used.iter().filter(|cluster| cluster.group.is_some());
-    let has_groups: Sorted<u32, ()> = grouped.map(|cluster| (cluster.test, ())).collect();
-    let first_test = used.first().map(|cluster| cluster.test);
-    let has_tests = used.iter().any(|cluster| cluster.test > 0);
+    let grouped = nonempty_clusters.iter().filter(|cluster| cluster.group.is_some());
+    let tests_with_groups: Sorted<u32, ()> = grouped.map(|cluster| (cluster.test, ())).collect();
+    let first_test = nonempty_clusters.first().map(|cluster| cluster.test);
+    let has_tests = nonempty_clusters.iter().any(|cluster| cluster.test > 0);
 
-    let mut members = Vec::new();
+    let mut all = Vec::new();
     for (number, (cluster, events)) in (0..).zip(clusters.iter().zip(events_by_cluster)) {
         let mut reports = events.iter().map(|event| event.report(&reader.reports));
 
         // Servers that are created before the heading of their test print their initial state.
-        let is_preamble = has_tests && cluster.test == 0 && parts.name(*cluster).is_none();
+        let is_preamble = has_tests && cluster.test == 0 && layout.name(*cluster).is_none();
         if is_preamble && reports.clone().all(is_initial_state) {
             continue;
         }
 
         // Lines without a group beside those of groups are about the process.
-        let is_process = cluster.group.is_none() && has_groups.get(&cluster.test).is_some();
+        let is_process = cluster.group.is_none() && tests_with_groups.get(&cluster.test).is_some();
         if events.is_empty() || (is_process && !reports.any(counts_without_group)) {
             continue;
         }
 
-        let name = parts.name(*cluster).map(|name| reader.names.get(name).into());
+        let name = layout.name(*cluster).map(|name| reader.names.get(name).into());
         let follows_test = first_test != Some(cluster.test);
         let mut split =
             if cluster.group.is_none() { split_by_container(reader, &events) } else { None };
@@ -134,7 +141,7 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
         }
 
         let Some(split) = split else {
-            members.push(Members { number, name, is_part: false, follows_test, events });
+            all.push(ClusterEvents { number, name, is_part: false, follows_test, events });
             continue;
         };
         for (part, events) in split {
@@ -142,10 +149,16 @@ pub(crate) fn members(reader: &Reader, events: Vec<Event>, is_one_run: bool) -> 
                 Some(name) => alloc::format!("{part}: {name}"),
                 None => part.into(),
             };
-            members.push(Members { number, name: Some(name), is_part: true, follows_test, events });
+            all.push(ClusterEvents {
+                number,
+                name: Some(name),
+                is_part: true,
+                follows_test,
+                events,
+            });
         }
     }
-    members
+    all
 }
 
 /// The events of each cluster. `cluster_of` has the cluster of each report.
@@ -231,7 +244,7 @@ fn split_by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
 
     let files = file_summaries(reader, events);
     let first_file = files.values().next()?;
-    if files.values().count() < 2 || !files.values().all(|file| file.is_run_like(first_file)) {
+    if files.len() < 2 || !files.values().all(|file| file.is_run_like(first_file)) {
         return None;
     }
 
@@ -257,6 +270,7 @@ impl FileSummary {
     }
 }
 
+/// The summary of each file, by the name of its stream.
 fn file_summaries(reader: &Reader, events: &[Event]) -> Sorted<Slot, FileSummary> {
     let mut files = Sorted::new();
     for event in events {

@@ -1,11 +1,12 @@
 //! A cluster: whose lines are whose, when each was written, and what they prove.
 //!
-//! `assembly` drives the stages. `members`, `speakers`, `times`, `clocks` and `runs` decide the cluster,
+//! `assembly` drives the stages. `members`, `attribution`, `times`, `clocks` and `runs` decide the cluster,
 //! server and time of each event. `builder` then computes the states, with `proof`, `check` and `doubt` for
 //! the verdicts, and `leaders`, `opening` and `outage` for the diagnosis.
 
 mod appender;
 pub(crate) mod assembly;
+mod attribution;
 mod builder;
 pub(crate) mod check;
 mod clocks;
@@ -22,7 +23,6 @@ pub(crate) mod opening;
 pub(crate) mod outage;
 pub(crate) mod proof;
 mod runs;
-mod speakers;
 pub(crate) mod state;
 pub(crate) mod status;
 mod story;

@@ -1,7 +1,7 @@
 //! The line with which a leaderless period starts.
 
 use crate::cluster::leaders::Current;
-use crate::cluster::state::{Moment, State};
+use crate::cluster::state::Update;
 use crate::format::symptom::Symptom;
 use crate::line::report::{Basis, Report};
 use core::cmp::Ordering;
@@ -32,12 +32,8 @@ impl Opening {
 }
 
 /// The event with which this line shows that `leader` no longer leads, if any.
-pub(super) fn opening(
-    leader: Option<Current>,
-    report: &Report,
-    peer: Option<NodeId>,
-    (old, now): (&State, &Moment),
-) -> Option<Opening> {
+pub(super) fn opening(leader: Option<Current>, update: Update<'_>) -> Option<Opening> {
+    let Update { report, peer, old, now } = update;
     let leads = now.state.standing == RoleKind::Leader;
     let is_from_leader = leader.is_some_and(|leader| leader.server == Some(now.server));
     let is_in_later_term = compare_term(leader, report) == Some(Ordering::Greater);
@@ -87,6 +83,7 @@ fn shows_election(leader: Option<Current>, report: &Report) -> bool {
 
     let order = compare_term(leader, report);
     match report.role {
+        // A pre-vote does not raise the term, so it counts in the leader's own term too.
         Some(RoleKind::PreCandidate) => order.is_none_or(Ordering::is_ge),
         Some(RoleKind::Candidate) => order.is_none_or(Ordering::is_gt),
         // The term is the one before or after the start of the election, and both are past the leader's.

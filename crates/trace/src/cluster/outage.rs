@@ -12,7 +12,7 @@ use crate::cluster::elections::{Elections, is_campaigning};
 use crate::cluster::findings::{Finding, Quote, Scope, Statement, end_failures};
 use crate::cluster::leaders::Current;
 use crate::cluster::opening::{Opening, opening};
-use crate::cluster::state::{Moment, State};
+use crate::cluster::state::{Moment, Update};
 use crate::format::symptom::Symptom;
 use crate::line::report::Report;
 use alloc::string::String;
@@ -88,8 +88,8 @@ impl Outage {
 
     /// Records whether a refused vote shows that the previous leader may still lead.
     fn record_refusal(&mut self, report: &Report, now: &Moment, is_timeout: bool) {
-        let has_leader = report.symptom == Some(Symptom::RejectedLeader)
-            && !is_campaigning(now.state.standing)
+        let has_leader = (report.symptom == Some(Symptom::RejectedLeader)
+            && !is_campaigning(now.state.standing))
             || report.symptom == Some(Symptom::DeniedLeader);
         if has_leader && !self.opening.is_confirmed() && !self.has_majority_campaigned {
             self.leader_seen_at = Some(Time(now.time.0 + 1));
@@ -144,9 +144,9 @@ pub(crate) struct Outages {
     /// The symptoms since the last period ended.
     recent: Vec<Finding>,
     /// The time of the last line, if its server was a follower.
-    quiet: Option<Time>,
+    last_follower_line_at: Option<Time>,
     /// The time of the last line.
-    last: Time,
+    last_line_at: Time,
     /// The greatest term that a server has entered.
     highest_term: Term,
     elections: Elections,
@@ -154,15 +154,16 @@ pub(crate) struct Outages {
     servers: usize,
 }
 
-/// The time after which a line of the leader shows that it outlived the start of a period.
-const OUTLIVES: u64 = 2_000_000;
+/// The microseconds within which the lines about one change of leader are written. A later line of the leader shows
+/// that it outlived the start of a period.
+const SETTLING_TIME: u64 = 2_000_000;
 /// The time within which a follower without a leader starts an election, with any usual timeout.
 pub(super) const LONGEST_TIMEOUT: u64 = 20_000_000;
 /// The time without a line after which a period is not taken to have continued.
 const LONG_SILENCE: u64 = 600_000_000;
 
 /// The last period, if it has not ended.
-fn open(outages: &mut [Outage]) -> Option<&mut Outage> {
+fn open_outage(outages: &mut [Outage]) -> Option<&mut Outage> {
     outages.last_mut().filter(|outage| outage.end.is_none())
 }
 
@@ -177,6 +178,7 @@ pub(super) fn add_late_symptom(outages: &mut [Outage], statement: &Statement<'_>
     }
 }
 
+/// The failures to reach a peer among these findings that may still hold now.
 fn disconnects(findings: &[Finding], now: Time) -> Vec<Disconnect> {
     let mut found = Vec::new();
     for finding in findings.iter().filter(|finding| finding.symptom == Symptom::Unreachable) {
@@ -196,7 +198,7 @@ impl Outages {
 
     /// The findings of the open period, or else those since the last one.
     pub(crate) fn findings<'a>(&'a mut self, outages: &'a mut [Outage]) -> &'a mut Vec<Finding> {
-        open(outages).map_or(&mut self.recent, |open| &mut open.findings)
+        open_outage(outages).map_or(&mut self.recent, |open| &mut open.findings)
     }
 
     /// Ends the failures before the next period to reach a server that has written a line since.
@@ -209,7 +211,8 @@ impl Outages {
         &mut self,
         outages: &mut Vec<Outage>,
         new: Current,
-        (reporter, quote): (NodeId, Quote),
+        reporter: NodeId,
+        quote: Quote,
     ) {
         let is_same = self.leader.is_some_and(|old| old.leadership == new.leadership);
 
@@ -239,17 +242,17 @@ impl Outages {
     /// Ends the open period at a line that names a new leader.
     fn note_new_leader(&mut self, outages: &mut Vec<Outage>, leader: Current, quote: Quote) {
         // A line that tells of a new term and names its leader shows no time without one.
-        if let Some(empty) = outages.pop_if(|outage| outage.end.is_none() && outage.start == quote)
-        {
+        let empty = outages.pop_if(|outage| outage.end.is_none() && outage.start == quote);
+        if let Some(empty) = empty {
             self.recent = empty.findings;
         }
 
-        match open(outages) {
+        match open_outage(outages) {
             Some(open) => self.end(open, leader, quote),
             None => self.recent.retain(|finding| {
                 let is_leaders_stop =
                     finding.symptom == Symptom::Stop && finding.server == leader.server;
-                finding.is_failure() || is_leaders_stop && !finding.is_over
+                finding.is_failure() || (is_leaders_stop && !finding.is_over)
             }),
         }
     }
@@ -262,7 +265,7 @@ impl Outages {
         reporter: NodeId,
         quote: Quote,
     ) {
-        let Some(open) = open(outages) else { return };
+        let Some(open) = open_outage(outages) else { return };
 
         // A follower that has not noticed anything yet still names the old leader, so only the server that missed
         // it can end the period.
@@ -271,7 +274,8 @@ impl Outages {
         if had_missed_leader && leader.term.is_none_or(|term| term >= self.highest_term) {
             open.is_partial = true;
             self.end(open, leader, quote);
-        } else if leader.term.is_none() && quote.time.0 >= open.start.time.0 + OUTLIVES {
+        } else if leader.term.is_none() && quote.time.0 >= open.start.time.0 + SETTLING_TIME {
+            // Without a term, a leader that is named this late may still lead, or lead again.
             open.leader_seen_at = Some(quote.time);
         }
     }
@@ -283,83 +287,80 @@ impl Outages {
             open.findings.iter().filter(|finding| finding.is_failure()).cloned().collect();
     }
 
-    /// Notes the new state of a server. `peer` is the server that its symptom names.
-    pub(crate) fn observe(
-        &mut self,
-        outages: &mut Vec<Outage>,
-        (report, peer): (&Report, Option<NodeId>),
-        (old, now): (&State, &Moment),
-    ) {
-        let quote = Quote { line: report.line, time: now.time };
+    /// Notes the new state of a server, which may open a period or change the open one.
+    pub(crate) fn observe(&mut self, outages: &mut Vec<Outage>, update: Update<'_>) {
+        let Update { report, now, .. } = update;
+        let quote = update.quote();
         self.highest_term = self.highest_term.max(now.state.term);
-        let opening = opening(self.leader, report, peer, (old, now));
+        let opening = opening(self.leader, update);
 
-        // A follower that times out long after the last election has had a leader meanwhile.
+        // A timeout after a long time as followers shows that the servers had a leader meanwhile. So the open period
+        // is discarded, and a new one starts.
         let is_timeout =
             matches!(opening, Some(Opening::TimedOut | Opening::Election)) && !now.starts;
-        if let Some(old) = outages.pop_if(|outage| is_timeout && outage.has_settled(now.time)) {
-            self.recent = old.findings;
+        let refuted = outages.pop_if(|outage| is_timeout && outage.has_settled(now.time));
+        if let Some(refuted) = refuted {
+            self.recent = refuted.findings;
         }
 
-        if let Some(open) = open(outages) {
+        if let Some(open) = open_outage(outages) {
             self.note_silence(open, now, quote);
             open.record_refusal(report, now, is_timeout);
             if !open.opening.is_confirmed() {
-                self.settle_doubt(open, opening, (report, peer), (old, now));
+                self.update_unconfirmed(open, opening, update);
             }
         } else if let Some(opening) = opening {
             let last_end = outages.last().and_then(|last| last.end).map(|(end, _)| end.time);
             outages.push(self.begin(opening, now, quote, last_end));
         }
-        self.note_elections(outages, report, (old, now));
+        self.note_elections(outages, update);
 
-        let is_quiet =
+        let is_following =
             now.state.standing == RoleKind::Follower && report.symptom != Some(Symptom::Stop);
-        self.quiet = if is_quiet { Some(now.time) } else { None };
-        self.last = now.time;
+        self.last_follower_line_at = if is_following { Some(now.time) } else { None };
+        self.last_line_at = now.time;
     }
 
     /// Notes a silence before this line, during which the cluster may have had a leader.
     fn note_silence(&self, open: &mut Outage, now: &Moment, quote: Quote) {
-        let was_following = self.quiet.is_some_and(|since| now.time.0 > since.0 + LONGEST_TIMEOUT);
+        let was_following =
+            self.last_follower_line_at.is_some_and(|since| now.time.0 > since.0 + LONGEST_TIMEOUT);
         if was_following && !now.starts {
             open.has_gap = true;
         }
-        if open.has_gap && now.time.0 > self.last.0 + LONG_SILENCE {
+        if open.has_gap && now.time.0 > self.last_line_at.0 + LONG_SILENCE {
             open.since = quote;
         }
     }
 
     /// Updates a period whose leader has not been seen to leave: this line may confirm its loss, or show that it
     /// still leads. `opening` is the event with which the line would have started a period.
-    fn settle_doubt(
-        &self,
-        open: &mut Outage,
-        opening: Option<Opening>,
-        (report, peer): (&Report, Option<NodeId>),
-        (old, now): (&State, &Moment),
-    ) {
+    fn update_unconfirmed(&self, open: &mut Outage, opening: Option<Opening>, update: Update<'_>) {
+        let Update { report, peer, old, now } = update;
         let Some(leader) = self.leader else { return };
-        let quote = Quote { line: report.line, time: now.time };
+        let quote = update.quote();
 
         if leader.server == Some(now.server) {
-            // Following the winner of the election is its result, unless a line says who deposed the leader.
-            let is_result = opening == Some(Opening::SteppedDown)
+            // A leader that steps down into a later term may only be following the winner, which does not explain the
+            // period. It does if the period was partial, or if the leader has reported a higher term.
+            let steps_down_after_election = opening == Some(Opening::SteppedDown)
                 && now.state.term > leader.term.unwrap_or(old.term)
                 && !open.is_partial
                 && !open.shows_deposal_of(now.server);
             if let Some(opening) = opening
                 && opening.is_confirmed()
-                && !is_result
+                && !steps_down_after_election
             {
                 open.confirm(opening, now.server, quote);
                 return;
             }
 
+            // The leader goes on, so perhaps only the server that opened the period has lost it.
             if now.state.standing == RoleKind::Leader {
                 let misses_reporter =
                     report.symptom == Some(Symptom::Unreachable) && peer == Some(open.server);
-                open.is_partial |= misses_reporter || now.time.0 >= open.start.time.0 + OUTLIVES;
+                open.is_partial |=
+                    misses_reporter || now.time.0 >= open.start.time.0 + SETTLING_TIME;
                 return;
             }
         }
@@ -379,14 +380,10 @@ impl Outages {
     }
 
     /// Notes when servers start elections and stop doing so.
-    fn note_elections(
-        &mut self,
-        outages: &mut [Outage],
-        report: &Report,
-        (old, now): (&State, &Moment),
-    ) {
-        let starts_election = self.elections.starts(report, (old, now));
-        let Some(open) = open(outages) else { return };
+    fn note_elections(&mut self, outages: &mut [Outage], update: Update<'_>) {
+        let Update { report, old, now, .. } = update;
+        let starts_election = self.elections.observe(update);
+        let Some(open) = open_outage(outages) else { return };
 
         let has_unlisted_leader = self.leader.is_none_or(|leader| leader.server.is_none());
         open.count_candidate(now, self.servers + usize::from(has_unlisted_leader));
@@ -446,14 +443,14 @@ impl Outages {
     fn is_unrelated(&self, finding: &Finding, start: Quote, last_end: Option<Time>) -> bool {
         let symptom = finding.symptom;
         let time = finding.last.time;
-        let is_old = time.0 + OUTLIVES < start.time.0;
+        let is_old = time.0 + SETTLING_TIME < start.time.0;
 
         if symptom == Symptom::Asked || symptom.is_answer() {
             // Earlier vote requests belong to an election that is over.
             finding.last.line != start.line
         } else if symptom.is_rejection() {
-            // So do the refusals of its last requests.
-            is_old && last_end.is_some_and(|end| time.0 <= end.0 + OUTLIVES)
+            // An old refusal from around the end of the previous period belongs to that period's election.
+            is_old && last_end.is_some_and(|end| time.0 <= end.0 + SETTLING_TIME)
         } else if symptom == Symptom::Slow {
             // A follower's delay that is over cannot have deposed the leader.
             let leader = self.leader.and_then(|leader| leader.server);

@@ -69,10 +69,12 @@ impl Support {
         Self { record, needs: 0 }
     }
 
+    /// The same support, which also needs this assumption if `is_needed`.
     fn assuming(self, is_needed: bool, assumption: Assumption) -> Self {
         Self { needs: self.needs | u8::from(is_needed) << assumption as u8, ..self }
     }
 
+    /// The assumptions that it needs.
     pub(crate) fn assumptions(self) -> impl Iterator<Item = Assumption> {
         Assumption::ALL
             .into_iter()
@@ -117,7 +119,7 @@ struct CurrentLine<'a> {
     /// The line as a source for later ones.
     here: Source,
     /// True if an omitted field keeps its value, in all terms.
-    is_complete: bool,
+    omits_no_change: bool,
 }
 
 impl CurrentLine<'_> {
@@ -158,30 +160,32 @@ pub(crate) struct Sources {
 }
 
 /// The time that a restart takes at least, in microseconds.
-const RESTART: i64 = 50_000;
+const MIN_RESTART_TIME: i64 = 50_000;
 
 impl Sources {
-    /// Returns the term in which the server leads, if the line says that it does. Without a term in the line,
-    /// it is the term in which the server was a candidate just before.
-    pub(crate) fn leads_in(&mut self, report: &Report, record: u64) -> Option<(Term, Support)> {
+    /// Notes the role and the term of a line. Returns the term in which the server leads, if the line says that it
+    /// does. Without a term in the line, it is the term in which the server was a candidate just before.
+    pub(crate) fn note_role(&mut self, report: &Report, record: u64) -> Option<(Term, Support)> {
         let term = report.term.term().filter(|term| *term > Term(0));
         let here = Support::certain(record);
         // Only a product is known to print a line for every election.
-        let until_win = here.assuming(report.origin != Origin::Product, Assumption::Unchanged);
+        let candidacy_support =
+            here.assuming(report.origin != Origin::Product, Assumption::Unchanged);
 
         match (report.basis, report.role) {
             (Basis::Mention, _) => return None,
             (Basis::Begins, _) => {
-                // A program that prints its old term here printed it before.
+                // The line may show the term before the election, so only a term above all earlier ones is the
+                // candidate's.
                 let new_term = term.filter(|term| *term > self.greatest);
                 self.candidacy =
                     new_term.map(|term| (term, here.assuming(true, Assumption::OwnTerm)));
                 return None;
             }
-            (Basis::Asks, _) => self.candidacy = term.map(|term| (term, until_win)),
+            (Basis::Asks, _) => self.candidacy = term.map(|term| (term, candidacy_support)),
             // `bump term to 3`, `enter candidate state`, `enter leader state`.
             (_, Some(RoleKind::Candidate)) => {
-                self.candidacy = term.map(|term| (term, until_win)).or(self.bare_term)
+                self.candidacy = term.map(|term| (term, candidacy_support)).or(self.bare_term)
             }
             (_, Some(RoleKind::Leader)) => self.candidacy = self.candidacy.or(self.bare_term),
             (_, Some(_)) => self.candidacy = None,
@@ -216,12 +220,14 @@ impl Sources {
     /// Returns what the line proves, and notes the values that it states.
     ///
     /// In the documented format an omitted field keeps its value, so a value from the same term still holds.
-    /// `is_complete` extends that to all terms. Other lines promise nothing about what they omit.
+    /// `omits_no_change` extends that to all terms. Other lines promise nothing about what they omit.
     pub(crate) fn prove(
         &mut self,
-        (report, event): (&Report, &Event),
-        (old, now): (&State, &Moment),
-        is_complete: bool,
+        report: &Report,
+        event: &Event,
+        old: &State,
+        now: &Moment,
+        omits_no_change: bool,
     ) -> Proof {
         let here = Source {
             support: Support::certain(now.record),
@@ -230,8 +236,9 @@ impl Sources {
             term: now.state.term,
             leads: now.state.standing == RoleKind::Leader,
         };
-        let line = CurrentLine { report, event, now, here, is_complete };
+        let line = CurrentLine { report, event, now, here, omits_no_change };
 
+        // The commit index and the applied index are volatile, so they are not compared across a restart.
         if now.starts || now.state.standing == RoleKind::Down {
             self.indexes = [None; 2];
             self.reports_starts |= now.starts;
@@ -239,7 +246,7 @@ impl Sources {
         }
 
         let mut proof = Proof::default();
-        let term = self.replace_term(report, now, here, is_complete);
+        let term = self.replace_term(report, now, here, omits_no_change);
         if !event.is_set_back {
             proof.term = term;
         }
@@ -261,7 +268,7 @@ impl Sources {
         if !states_vote && !is_candidacy {
             return None;
         }
-        if line.states_term() || line.is_complete {
+        if line.states_term() || line.omits_no_change {
             return Some(line.here.support);
         }
 
@@ -297,7 +304,7 @@ impl Sources {
 
     /// True if the server may have restarted between the two lines without reporting it.
     fn may_have_restarted(&self, earlier: &Source, line: &CurrentLine<'_>) -> bool {
-        if line.is_complete {
+        if line.omits_no_change {
             return false;
         }
 
@@ -307,7 +314,7 @@ impl Sources {
             return true;
         }
 
-        let is_too_soon = line.event.time - earlier.time < RESTART;
+        let is_too_soon = line.event.time - earlier.time < MIN_RESTART_TIME;
         let still_leads = earlier.leads && line.here.leads && earlier.term == new.term;
         !self.reports_starts && !is_too_soon && !still_leads
     }
@@ -317,9 +324,10 @@ impl Sources {
         let term = line.now.state.term;
 
         if line.report.log.is_some() {
-            if let Some(earlier) = self.log.replace(line.here)
+            let earlier = self.log.replace(line.here);
+            if let Some(earlier) = earlier
                 && line.follows(&earlier)
-                && (line.is_complete || (earlier.leads && earlier.term == term))
+                && (line.omits_no_change || (earlier.leads && earlier.term == term))
             {
                 let is_stated = line.is_record() || line.states_term();
                 proof.leader_log =
@@ -327,7 +335,9 @@ impl Sources {
             }
             proof.log = Some(line.here.support);
         } else if let Some(earlier) = self.log {
-            let is_current = line.is_complete || earlier.term == term;
+            // The line lists no log, so the last listed one is used. That is certain only in the documented format,
+            // and in other formats a log from an earlier term is not used at all.
+            let is_current = line.omits_no_change || earlier.term == term;
             if is_current || line.is_record() {
                 let is_certain = is_current && line.is_record();
                 proof.log = Some(earlier.support.assuming(!is_certain, Assumption::Unchanged));
@@ -335,18 +345,20 @@ impl Sources {
         }
     }
 
-    /// Notes the term of a line, and returns the one before it.
+    /// Notes the term of a line. Returns the earlier term that it must not fall below, with its support; none if
+    /// the two cannot be compared.
     fn replace_term(
         &mut self,
         report: &Report,
         now: &Moment,
         here: Source,
-        is_complete: bool,
+        omits_no_change: bool,
     ) -> Option<(Term, Support)> {
         // A crash may lose a term that was not yet on the disk, but not one in which the server led.
         let is_down = now.state.standing == RoleKind::Down;
-        if now.starts && report.symptom.is_none() || is_down {
-            self.term = if is_complete { None } else { self.led };
+        let starts_without_symptom = now.starts && report.symptom.is_none();
+        if starts_without_symptom || is_down {
+            self.term = if omits_no_change { None } else { self.led };
         }
         if is_down {
             return None;
@@ -358,20 +370,13 @@ impl Sources {
         }
         let term = report.own_term()?;
         if term == Term(0) {
-            // The server has not read its disk yet, or it is a new one.
-            let before = self.term.as_mut()?;
-            before.support = before.support.assuming(true, Assumption::OneRun);
-            // A product that becomes a follower of term 0 has read its disk, and found nothing.
-            let is_wiped = report.origin == Origin::Product
-                && report.basis == Basis::Event
-                && report.role == Some(RoleKind::Follower)
-                && before.index < here.index;
-            return if is_wiped { Some((before.term, before.support)) } else { None };
+            return self.note_term_zero(report, here);
         }
 
-        let is_role = report.role.is_some() && report.basis != Basis::Description;
-        let is_own = is_role || report.basis == Basis::State || report.origin != Origin::General;
-        let support = here.support.assuming(!is_own, Assumption::OwnTerm);
+        let states_own_role = report.role.is_some() && report.basis != Basis::Description;
+        let is_own_term =
+            states_own_role || report.basis == Basis::State || report.origin != Origin::General;
+        let support = here.support.assuming(!is_own_term, Assumption::OwnTerm);
         let here = Source { support, term, ..here };
 
         self.led = if here.leads { Some(here) } else { self.led.filter(|led| led.term <= term) };
@@ -379,6 +384,20 @@ impl Sources {
         if before.index >= here.index {
             return None;
         }
-        Some((before.term, before.support.assuming(!is_own, Assumption::OwnTerm)))
+        Some((before.term, before.support.assuming(!is_own_term, Assumption::OwnTerm)))
+    }
+
+    /// Notes a line with term 0: its server has not read its disk yet, or is a new one. Returns the earlier term only
+    /// if the disk is known to have lost it.
+    fn note_term_zero(&mut self, report: &Report, here: Source) -> Option<(Term, Support)> {
+        let before = self.term.as_mut()?;
+        before.support = before.support.assuming(true, Assumption::OneRun);
+
+        // A product that becomes a follower of term 0 has read its disk, and found nothing.
+        let is_wiped = report.origin == Origin::Product
+            && report.basis == Basis::Event
+            && report.role == Some(RoleKind::Follower)
+            && before.index < here.index;
+        if is_wiped { Some((before.term, before.support)) } else { None }
     }
 }

@@ -38,7 +38,7 @@ struct Run {
     /// The first leaders.
     leaders: Vec<(Term, Slot)>,
     /// True if a truncation or a deletion came after the last line with a term.
-    is_reset: bool,
+    follows_truncation: bool,
     /// The servers that may have restarted since their last line with a term.
     restarts: Sorted<Slot, Restart>,
 }
@@ -74,11 +74,11 @@ impl Restart {
 
 /// The events after a possible boundary.
 #[derive(Default)]
-struct Future {
+struct Lookahead {
     /// The number of servers whose next term is lower than their last.
     fallen: usize,
     /// The number of servers that state term 0.
-    blank: usize,
+    in_term_zero: usize,
     /// True if a server leads a term that the run has passed.
     leads_again: bool,
     /// True if that term had another leader.
@@ -98,12 +98,12 @@ enum Verdict {
 
 /// A line with one of the first terms, which the run has already passed.
 #[derive(Clone, Copy)]
-struct Relapse {
+struct TermReset {
     term: Term,
     /// True if the term is below the run's, and below the server's own if that has one.
     is_lower: bool,
     /// True if a truncation or a deletion precedes the line.
-    is_reset: bool,
+    follows_truncation: bool,
 }
 
 /// Marks the weak boundaries, and returns the index at which each run after the first starts.
@@ -115,7 +115,7 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
 
     for index in 0..events.len() {
         let report = events[index].report(reports);
-        run.is_reset |= report.follows_reset || report.symptom == Some(Symptom::Deleted);
+        run.follows_truncation |= report.follows_reset || report.symptom == Some(Symptom::Deleted);
         let Some(server) = events[index].server else { continue };
         if run.highest_term > Term(0) {
             Restart::note(&mut run.restarts, server, report);
@@ -123,17 +123,17 @@ pub(crate) fn boundaries(events: &mut [Event], reports: &[Report]) -> Vec<usize>
         let Some(term) = report.own_term() else { continue };
 
         let end = events.len().min(index + LOOKAHEAD.min(budget));
-        if let Some(relapse) = run.relapse(server, term, report)
-            && let Some(future) = run.future(&events[index..end], reports, &mut budget)
+        if let Some(reset) = run.term_reset(server, term, report)
+            && let Some(ahead) = run.look_ahead(&events[index..end], reports, &mut budget)
         {
             let earliest_start = starts.last().map_or(1, |start| start + 1);
             let start = start_of_run(events, index, reports).max(earliest_start);
-            match run.judge(relapse, &future, pause_before(events, start)) {
+            match run.judge(reset, &ahead, pause_before(events, start)) {
                 Verdict::Boundary => {
                     starts.push(start);
                     run = Run::default();
                 }
-                Verdict::Doubtful => events[index].is_boundary = true,
+                Verdict::Doubtful => events[index].is_possible_boundary = true,
                 Verdict::Continuation => {}
             }
         }
@@ -161,7 +161,7 @@ pub(crate) fn mark_repeated_election(events: &mut [Event], reports: &[Report]) {
     }
 
     for event in events {
-        event.is_boundary |= is_first_election(event.report(reports));
+        event.is_possible_boundary |= is_first_election(event.report(reports));
     }
 }
 
@@ -198,11 +198,11 @@ fn is_contested_again(win: &Event, events: &[Event], reports: &[Report]) -> bool
 pub(crate) fn is_election(report: &Report) -> bool {
     let campaigns = matches!(report.role, Some(RoleKind::Candidate | RoleKind::Leader));
     report.basis == Basis::Asks
-        || report.basis == Basis::Event && (campaigns || report.vote.flatten().is_some())
+        || (report.basis == Basis::Event && (campaigns || report.vote.flatten().is_some()))
 }
 
-/// Returns the first event of a run whose first term is at this index. Among the preceding events without a term, it
-/// is the first of the servers' last starts, or else the one after the longest pause.
+/// Returns the first event of a run whose first term is at this index. Among the preceding events without a term,
+/// it is the one after the longest pause or the first of the servers' last starts, whichever is earlier.
 fn start_of_run(events: &[Event], first_with_term: usize, reports: &[Report]) -> usize {
     let limit = first_with_term.saturating_sub(LOOKAHEAD / 10).max(1);
     let mut first = first_with_term;
@@ -220,7 +220,8 @@ fn start_of_run(events: &[Event], first_with_term: usize, reports: &[Report]) ->
         if Restart::of(events[index].report(reports)) != Some(Restart::Stated) {
             continue;
         }
-        if started.insert(events[index].server, ()).is_some() {
+        let has_started_again = started.insert(events[index].server, ()).is_some();
+        if has_started_again {
             break;
         }
         start = start.min(index);
@@ -229,17 +230,20 @@ fn start_of_run(events: &[Event], first_with_term: usize, reports: &[Report]) ->
 }
 
 impl Run {
+    /// Notes a server's line with this term.
     fn note(&mut self, server: Slot, term: Term, report: &Report) {
         // Term 0 may be printed before the disk is read.
         let last = self.last.entry(server, || term);
         if term > Term(0) {
             *last = term;
+
+            // A server that has stated a term since its restart continues this run.
             if Restart::of(report).is_none() {
                 self.restarts.remove(&server);
             }
         }
         self.highest_term = self.highest_term.max(term);
-        self.is_reset = false;
+        self.follows_truncation = false;
 
         let is_new = self.leaders.len() < MAX_LEADERS && !self.leaders.contains(&(term, server));
         if report.role == Some(RoleKind::Leader) && is_new {
@@ -247,8 +251,8 @@ impl Run {
         }
     }
 
-    /// The relapse that a server's line shows, if a new run may start there.
-    fn relapse(&self, server: Slot, term: Term, report: &Report) -> Option<Relapse> {
+    /// The term reset that a server's line shows, if a new run may start there.
+    fn term_reset(&self, server: Slot, term: Term, report: &Report) -> Option<TermReset> {
         if self.highest_term == Term(0) || term > first_term(report) {
             return None;
         }
@@ -256,95 +260,111 @@ impl Run {
         // A server that lags behind the others may raise its own term to one that they have passed.
         let is_lower =
             term < self.highest_term && self.last.get(&server).is_none_or(|last| term < *last);
-        let follows_restart = self.restarts.values().next().is_some() && is_election(report);
-        if is_lower || self.is_reset || follows_restart {
-            Some(Relapse { term, is_lower, is_reset: self.is_reset })
+        let follows_restart = !self.restarts.is_empty() && is_election(report);
+        if is_lower || self.follows_truncation || follows_restart {
+            Some(TermReset { term, is_lower, follows_truncation: self.follows_truncation })
         } else {
             None
         }
     }
 
-    /// Judges a relapse by the events after it, and by the pause before the run that would start.
-    fn judge(&self, relapse: Relapse, future: &Future, pause: i64) -> Verdict {
-        let servers = self.last.values().count();
-        let restarted = self.restarted(future, Restart::Stated);
-        let goes_back = relapse.is_lower || relapse.is_reset;
+    /// Judges a term reset by the events after it, and by the pause before the run that would start.
+    fn judge(&self, reset: TermReset, ahead: &Lookahead, pause: i64) -> Verdict {
+        let servers = self.last.len();
+        let restarted = self.restarted(ahead, Restart::Stated);
+        let goes_back = reset.is_lower || reset.follows_truncation;
 
-        let is_rerun = future.leads_again && restarted == servers;
-        if is_rerun || goes_back && self.ends(relapse, future, pause) {
+        let all_start_over = ahead.leads_again && restarted == servers;
+        if all_start_over || (goes_back && self.is_new_run(reset, ahead, pause)) {
             return Verdict::Boundary;
         }
 
         let most_restarted = restarted >= 2 && 2 * restarted > servers;
         let all_may_have_restarted =
-            pause >= PAUSE && self.restarted(future, Restart::Possible) == servers;
-        // One server that goes back at once, without starting an election, is a fault.
-        let is_fault = relapse.term != Term(0) && pause < PAUSE && !future.leads_again;
-        if most_restarted || all_may_have_restarted || goes_back && !is_fault {
+            pause >= PAUSE && self.restarted(ahead, Restart::Possible) == servers;
+        // A term that falls without a pause, and is not won again, is the server's own error. It stays a violation.
+        let is_own_error = reset.term != Term(0) && pause < PAUSE && !ahead.leads_again;
+        if most_restarted || all_may_have_restarted || (goes_back && !is_own_error) {
             Verdict::Doubtful
         } else {
             Verdict::Continuation
         }
     }
 
-    /// Examines the next events. Returns none if a server continues this run.
-    fn future(&self, events: &[Event], reports: &[Report], budget: &mut usize) -> Option<Future> {
-        let mut future = Future { restarts: self.restarts.clone(), ..Future::default() };
-        let mut seen: Sorted<Slot, ()> = Sorted::new();
-        let mut blank: Sorted<Slot, ()> = Sorted::new();
+    /// Examines the next events, and takes their number from `budget`. Returns none if a server continues this run.
+    fn look_ahead(
+        &self,
+        events: &[Event],
+        reports: &[Report],
+        budget: &mut usize,
+    ) -> Option<Lookahead> {
+        let mut ahead = Lookahead { restarts: self.restarts.clone(), ..Lookahead::default() };
+        let mut with_next_term: Sorted<Slot, ()> = Sorted::new();
+        let mut in_term_zero: Sorted<Slot, ()> = Sorted::new();
 
         for event in events {
             *budget -= 1;
             let report = event.report(reports);
             let Some(server) = event.server else { continue };
-            if seen.get(&server).is_none() && !future.leads_again {
-                Restart::note(&mut future.restarts, server, report);
+            if with_next_term.get(&server).is_none() && !ahead.leads_again {
+                Restart::note(&mut ahead.restarts, server, report);
             }
 
             let Some(term) = report.own_term() else { continue };
             if term == Term(0) {
-                future.blank += usize::from(blank.insert(server, ()).is_none());
+                let is_new = in_term_zero.insert(server, ()).is_none();
+                ahead.in_term_zero += usize::from(is_new);
                 continue;
             }
             if report.role == Some(RoleKind::Leader) && term <= self.highest_term {
-                future.leads_again = true;
-                future.has_rival |=
+                ahead.leads_again = true;
+                ahead.has_rival |=
                     self.leaders.iter().any(|(led, leader)| *led == term && *leader != server);
             }
 
+            // Only the first term that a known server states shows whether it continues.
             if let Some(last) = self.last.get(&server)
-                && seen.insert(server, ()).is_none()
+                && with_next_term.get(&server).is_none()
             {
+                with_next_term.insert(server, ());
+
                 // A server that was silent in the first terms of a new run may appear with a high one.
                 let is_late_starter = self.highest_term <= first_term(report)
-                    && future.restarts.get(&server).is_some();
+                    && ahead.restarts.get(&server).is_some();
                 let keeps_term = term >= *last && term > first_term(report);
-                if keeps_term && future.fallen < 2 && !is_late_starter {
+
+                // Once two servers have fallen back, one that keeps its term no longer rules out a new run.
+                if keeps_term && ahead.fallen < 2 && !is_late_starter {
                     return None;
                 }
-                future.fallen += usize::from(term < *last);
+                ahead.fallen += usize::from(term < *last);
             }
         }
-        Some(future)
+        Some(ahead)
     }
 
     /// The number of this run's servers with at least this evidence of a restart.
-    fn restarted(&self, future: &Future, least: Restart) -> usize {
-        let all = self.last.iter().filter_map(|(server, _)| future.restarts.get(server));
+    fn restarted(&self, ahead: &Lookahead, least: Restart) -> usize {
+        let all = self.last.iter().filter_map(|(server, _)| ahead.restarts.get(server));
         all.filter(|restart| **restart >= least).count()
     }
 
-    /// True if the evidence suffices to start a new run at this relapse.
-    fn ends(&self, relapse: Relapse, future: &Future, pause: i64) -> bool {
-        let Relapse { term, is_reset, .. } = relapse;
-        let is_blank = term == Term(0);
-        let is_alone = self.last.values().count() == 1;
-        match future.fallen {
+    /// True if the evidence suffices to start a new run at this term reset.
+    fn is_new_run(&self, reset: TermReset, ahead: &Lookahead, pause: i64) -> bool {
+        let TermReset { term, follows_truncation, .. } = reset;
+        let is_term_zero = term == Term(0);
+        let is_alone = self.last.len() == 1;
+
+        // The more servers fall back to an earlier term, the less other evidence is needed.
+        match ahead.fallen {
             0 => {
-                let starts_anew = is_blank && (future.blank > 1 || pause >= PAUSE);
-                future.has_rival && (is_reset || starts_anew || pause >= LONG_PAUSE)
+                let starts_anew = is_term_zero && (ahead.in_term_zero > 1 || pause >= PAUSE);
+                ahead.has_rival && (follows_truncation || starts_anew || pause >= LONG_PAUSE)
             }
-            1 => (is_reset || is_blank || pause >= PAUSE) && (future.leads_again || is_alone),
+            1 => {
+                (follows_truncation || is_term_zero || pause >= PAUSE)
+                    && (ahead.leads_again || is_alone)
+            }
             _ => true,
         }
     }

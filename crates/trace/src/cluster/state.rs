@@ -1,5 +1,6 @@
 //! The known state of a server at a moment.
 
+use super::findings::Quote;
 use crate::cluster::entries::Place;
 use crate::line::report::{Basis, Report};
 use crate::text::field::Field;
@@ -60,6 +61,22 @@ pub struct Moment {
     pub state: State,
 }
 
+/// A line, with the state of its server before and after it.
+#[derive(Clone, Copy)]
+pub(crate) struct Update<'a> {
+    pub(crate) report: &'a Report,
+    /// The other server in the line's symptom.
+    pub(crate) peer: Option<NodeId>,
+    pub(crate) old: &'a State,
+    pub(crate) now: &'a Moment,
+}
+
+impl Update<'_> {
+    pub(crate) const fn quote(self) -> Quote {
+        Quote { line: self.report.line, time: self.now.time }
+    }
+}
+
 /// The first record in which a server stated or implied each field. Until then, its [`State`] has only a default.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Stated([Option<u64>; Self::FIELDS.len()]);
@@ -70,19 +87,21 @@ impl Stated {
 
     /// Notes the fields of a line, which led to this moment.
     pub(crate) fn note(&mut self, report: &Report, now: &Moment) {
-        let is_own = !matches!(report.basis, Basis::Mention | Basis::Begins);
-        let states = [
-            is_own && report.role.is_some()
+        let describes_own_state = !matches!(report.basis, Basis::Mention | Basis::Begins);
+
+        // In the order of `FIELDS`.
+        let stated_fields = [
+            (describes_own_state && report.role.is_some())
                 || now.state.standing != RoleKind::Follower
                 || now.starts,
             report.own_term().is_some() || now.state.term > Term(0),
-            is_own && report.vote.is_some() || now.state.vote.is_some(),
-            is_own && report.commit.index().is_some(),
-            is_own && report.applied.index().is_some(),
+            (describes_own_state && report.vote.is_some()) || now.state.vote.is_some(),
+            describes_own_state && report.commit.index().is_some(),
+            describes_own_state && report.applied.index().is_some(),
             report.log.is_some(),
         ];
 
-        for (first, is_stated) in self.0.iter_mut().zip(states) {
+        for (first, is_stated) in self.0.iter_mut().zip(stated_fields) {
             if is_stated {
                 first.get_or_insert(now.record);
             }

@@ -39,6 +39,7 @@ pub enum Status {
 const SHORTEST_TIMEOUT: u64 = 500_000;
 
 impl Trace {
+    /// The status at the end of the log. Refused votes may show a leader that the roles do not.
     pub(crate) fn final_status(&self) -> Status {
         let by_roles = self.status_by_roles();
         let Some(refusal) = self.lasting_refusal() else { return by_roles };
@@ -205,5 +206,6 @@ fn shows_no_leader(finding: &Finding, outage: &Outage) -> bool {
 /// True if the server that opened the period reaches no majority of this many servers.
 fn lacks_majority(outage: &Outage, servers: usize) -> bool {
     let own = outage.findings.iter().filter(|finding| finding.server == Some(outage.server));
-    servers <= 2 * own.filter(|finding| finding.is_failure() && finding.peer.is_some()).count()
+    let unreachable = own.filter(|finding| finding.is_failure() && finding.peer.is_some()).count();
+    2 * unreachable >= servers
 }

@@ -28,14 +28,14 @@ pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&Moment>, n
 
     let mut line = Line { trace, text, now };
     if starts && old.is_some() {
-        line.action(ServerAct::Restart(server));
+        line.add_action(ServerAct::Restart(server));
     }
     if from != RoleKind::Down && to == RoleKind::Down {
-        line.action(ServerAct::Crash(server));
+        line.add_action(ServerAct::Crash(server));
     }
 
     if from != to || old.is_none_or(|old| old.term != term) {
-        line.role_change(from, old.map_or(Term(0), |old| old.term));
+        line.add_role_change(from, old.map_or(Term(0), |old| old.term));
         let edge = if old.is_some() || starts { Edge::between(from, to) } else { None };
         let change = RoleChange { record, time, server, from, to, term, edge };
         add_change(&mut line.trace.history, change);
@@ -47,16 +47,17 @@ pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&Moment>, n
         && candidate != server
         && (old.term, old.vote) != (term, state.vote)
     {
-        line.step(Step::Voted(candidate));
+        line.add_step(Step::Voted(candidate));
     }
     if from != RoleKind::Down && to != RoleKind::Down {
-        line.overwrites(&old);
+        line.add_overwrites(&old);
     }
     if to == RoleKind::Leader && state.commit > old.commit {
-        line.commits(&old);
+        line.add_commits(&old);
     }
 }
 
+/// Adds the event of a violation that this line shows.
 pub(super) fn add_violation(trace: &mut Trace, now: &Moment, violation: Violation) {
     Line { trace, text: "", now }.add(EventKind::Violation(violation, Vec::new()));
 }
@@ -74,11 +75,13 @@ impl Line<'_> {
         add_event(&mut self.trace.history, event);
     }
 
-    fn step(&mut self, step: Step) {
+    /// Adds an event of the line's server.
+    fn add_step(&mut self, step: Step) {
         self.add(EventKind::Server(self.now.server, self.now.state.term, step));
     }
 
-    fn action(&mut self, act: ServerAct) {
+    /// Adds a crash or a restart.
+    fn add_action(&mut self, act: ServerAct) {
         let action = Performed {
             resets_links: false,
             edit: None,
@@ -90,24 +93,25 @@ impl Line<'_> {
         self.add(EventKind::Action(Arc::new(action)));
     }
 
-    fn role_change(&mut self, from: RoleKind, old_term: Term) {
+    /// Adds the events of a change from this role and term to the new ones.
+    fn add_role_change(&mut self, from: RoleKind, old_term: Term) {
         let State { standing: to, term, .. } = self.now.state;
         if from == RoleKind::Candidate && to != RoleKind::Leader && old_term > Term(0) {
             self.add(EventKind::Server(self.now.server, old_term, Step::LostElection));
         }
         if from == RoleKind::Leader && !matches!(to, RoleKind::Leader | RoleKind::Down) {
-            self.step(Step::SteppedDown(None));
+            self.add_step(Step::SteppedDown(None));
         }
 
         if to == RoleKind::Candidate && term > Term(0) {
-            self.step(Step::Campaigned);
+            self.add_step(Step::Campaigned);
         } else if to == RoleKind::Leader {
-            self.step(Step::Won(Votes::default()));
+            self.add_step(Step::Won(Votes::default()));
         }
     }
 
     /// Adds an event for each overwritten entry. A shorter log alone proves nothing, because a line may print only a part of it.
-    fn overwrites(&mut self, old: &State) {
+    fn add_overwrites(&mut self, old: &State) {
         let log = self.now.state.log;
         let Some(conflict) = self.trace.entries.first_conflict(old.log, log) else { return };
 
@@ -119,25 +123,26 @@ impl Line<'_> {
                 return;
             }
             let overwrite = Overwrite { conflict: Some(conflict), ..Overwrite::default() };
-            self.step(Step::Overwrote(entry, overwrite));
+            self.add_step(Step::Overwrote(entry, overwrite));
         }
     }
 
-    fn commits(&mut self, old: &State) {
-        self.step(Step::AdvancedCommit);
+    /// Adds the events of a leader's new commit index, with one for each entry that is known.
+    fn add_commits(&mut self, old: &State) {
+        self.add_step(Step::AdvancedCommit);
 
         // Without the entries, a line proves only the new commit index.
         let State { log, commit, .. } = self.now.state;
         if commit.0 - old.commit.0 > MAX_ENTRIES || self.entry(log, commit).is_none() {
             let entry = Entry { index: commit, term: Term(0), content: Content::Unknown };
-            return self.step(Step::Committed(entry, NodeSet::EMPTY));
+            return self.add_step(Step::Committed(entry, NodeSet::EMPTY));
         }
 
         for index in (old.commit.next().0..=commit.0).map(Index) {
             if let Some(entry) = self.entry(log, index)
                 && !story(&self.trace.history, self.now.record).is_committed(&entry)
             {
-                self.step(Step::Committed(entry, NodeSet::EMPTY));
+                self.add_step(Step::Committed(entry, NodeSet::EMPTY));
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The time of each report.
 
-use crate::cluster::event::{Event, FEWEST_BETWEEN};
+use crate::cluster::event::{Event, MIN_LINES_PER_STEP_BACK};
 use crate::line::Reader;
 use crate::line::names::Slot;
 use crate::line::report::Report;
@@ -97,14 +97,15 @@ impl Times {
         for report in indexes.iter().map(report) {
             let stream = reader.parts.stream(report.source).index();
             if times.streams[stream].is_none() {
-                times.streams[stream] = times.written(report).map(Stream::starting_at);
+                times.streams[stream] = times.stated_time(report).map(Stream::starting_at);
             }
         }
 
         // Frequent drops mean that the lines are unordered, not that servers restarted.
         let mut with_restarts = Self { follows_restarts: true, ..times.clone() };
         let events = with_restarts.events(reader, &indexes);
-        if with_restarts.restarts * FEWEST_BETWEEN <= indexes.len().max(FEWEST_BETWEEN) {
+        let max_restarts = (indexes.len() / MIN_LINES_PER_STEP_BACK).max(1);
+        if with_restarts.restarts <= max_restarts {
             return (with_restarts, events);
         }
 
@@ -112,10 +113,11 @@ impl Times {
         (times, events)
     }
 
+    /// The events of the reports at these indexes, in that order.
     fn events(&mut self, reader: &Reader, report_indexes: &[u32]) -> Vec<Event> {
         let mut events = Vec::with_capacity(report_indexes.len());
         for (&report_index, position) in report_indexes.iter().zip(0..) {
-            let time = self.next(reader, &reader.reports[report_index as usize]);
+            let time = self.next_time(reader, &reader.reports[report_index as usize]);
             events.push(Event::new(report_index, position, time));
         }
         events
@@ -160,11 +162,13 @@ impl Times {
     }
 
     /// The time in the line, in microseconds; none if it cannot be compared with the others.
-    fn written(&self, report: &Report) -> Option<i64> {
+    fn stated_time(&self, report: &Report) -> Option<i64> {
         if self.is_timeless {
             return Some(i64::from(report.line) * 1_000);
         }
 
+        // The log has a unit only if most timestamps are bare numbers. Those of the rarer kind count only as Unix
+        // times.
         match (report.stamp?, self.unit) {
             (Timestamp::Number(stamp), Some(unit)) => Some(stamp.microseconds(unit)),
             (Timestamp::Number(stamp), None) if stamp.is_unix() => {
@@ -185,6 +189,7 @@ impl Times {
     /// Supplies the missing day or year: the one that puts the time at most a quarter of that cycle before the
     /// anchor, and at most three quarters after it.
     fn complete(&self, time: i64, cycle: Cycle) -> i64 {
+        // Without any full date, a time moves by one cycle if that brings it near the first timestamp.
         let Some(anchor) = self.anchor else {
             let length = cycle.microseconds();
             let first = self.first_cyclic.unwrap_or(time);
@@ -192,22 +197,25 @@ impl Times {
             return [time - length, time + length].into_iter().find(is_near).unwrap_or(time);
         };
 
-        let day = DAY as i64 * SECOND;
+        let day_length = DAY as i64 * SECOND;
         let earliest = (anchor - cycle.microseconds() / 4).max(0);
-        let (year, ..) = civil((earliest / day) as u64);
-        let (_, month, date) = civil((time / day) as u64);
-        let later_by = |cycles: u8| match cycle {
-            Cycle::Day => (earliest / day + i64::from(cycles)) * day + time % day,
+        let (year, ..) = civil((earliest / day_length) as u64);
+        let (_, month, day_of_month) = civil((time / day_length) as u64);
+        let after_cycles = |cycles: u8| match cycle {
+            Cycle::Day => {
+                (earliest / day_length + i64::from(cycles)) * day_length + time % day_length
+            }
             Cycle::Year => {
-                days(year + u64::from(cycles), month, date).unwrap_or(0) as i64 * day + time % day
+                days(year + u64::from(cycles), month, day_of_month).unwrap_or(0) as i64 * day_length
+                    + time % day_length
             }
         };
-        if later_by(0) >= earliest { later_by(0) } else { later_by(1) }
+        if after_cycles(0) >= earliest { after_cycles(0) } else { after_cycles(1) }
     }
 
     /// True if the timestamps fall more often than they rise, apart from midnight and restarts.
     fn mostly_fall<'a>(&self, reports: impl Iterator<Item = &'a Report>) -> bool {
-        let mut times = reports.filter_map(|report| self.written(report));
+        let mut times = reports.filter_map(|report| self.stated_time(report));
         let Some(mut previous) = times.next() else { return false };
 
         let mut rises = 0;
@@ -226,52 +234,70 @@ impl Times {
 
     /// Returns the time of the next report. It keeps rising where a clock begins anew: at midnight and at New
     /// Year if the lines do not say the day or the year, and after a restart if they count from the start.
-    pub(crate) fn next(&mut self, reader: &Reader, report: &Report) -> i64 {
-        let written = self.written(report);
+    pub(crate) fn next_time(&mut self, reader: &Reader, report: &Report) -> i64 {
+        let written = self.stated_time(report);
         let is_cyclic = matches!(report.stamp, Some(Timestamp::Cyclic(..)));
         self.is_date_guessed |= is_cyclic && self.anchor.is_some();
         self.timeless += usize::from(written.is_none());
 
         self.streams.resize(reader.names.len(), None);
         self.clocks.resize(reader.names.len(), None);
-        let name = reader.parts.stream(report.source);
+        let stream_id = reader.parts.stream(report.source);
         let first_time = written.or(self.anchor).unwrap_or(0);
-        let stream = self.streams[name.index()].get_or_insert(Stream::starting_at(first_time));
+        let stream =
+            *self.streams[stream_id.index()].get_or_insert(Stream::starting_at(first_time));
+
+        // A line without a timestamp has the time of the line before it.
         let Some(written) = written else { return stream.last + stream.shift };
 
+        // Each server has a clock of its own. A line that names none with certainty uses that of its writer.
         let server = if report.is_word { None } else { report.server };
-        let owner = server.or(report.writer).unwrap_or(name);
-        let mut clock = match self.clocks[owner.index()] {
-            Some(clock) if clock.stream == name => clock,
+        let owner = server.or(report.writer).unwrap_or(stream_id);
+        let clock = match self.clocks[owner.index()] {
+            Some(clock) if clock.stream == stream_id => clock,
             Some(_) | None => Clock {
-                stream: name,
+                stream: stream_id,
                 last: written,
                 shift: stream.shift_of_new_clock(written, is_cyclic),
             },
         };
 
-        match report.stamp {
+        let shift = self.next_shift(clock, stream, report.stamp, written);
+        let time = written + shift;
+        self.streams[stream_id.index()] =
+            Some(Stream { last: written, latest: stream.latest.max(time), shift });
+        self.clocks[owner.index()] = Some(Clock { stream: stream_id, last: written, shift });
+        time
+    }
+
+    /// The shift of a clock that now shows `written`. It grows if the clock has begun anew. Also counts the restarts.
+    fn next_shift(
+        &mut self,
+        clock: Clock,
+        stream: Stream,
+        stamp: Option<Timestamp>,
+        written: i64,
+    ) -> i64 {
+        match stamp {
+            // Midnight or New Year has passed.
             Some(Timestamp::Cyclic(_, cycle))
                 if clock.last - written > cycle.microseconds() / 2 =>
             {
-                clock.shift = (clock.shift + cycle.microseconds()).min(MAX_SHIFT);
+                (clock.shift + cycle.microseconds()).min(MAX_SHIFT)
             }
             Some(Timestamp::Number(_))
                 if self.follows_restarts && is_restart(clock.last, written) =>
             {
-                // Servers that restart together count once.
-                let is_together = clock.shift < stream.shift
-                    && (stream.last..=stream.last + MIN_RESTART_DROP).contains(&written);
-                clock.shift = (stream.latest - written).min(MAX_SHIFT);
-                self.restarts += usize::from(!is_together);
+                // Servers that restart together count once: this counter is then close to that of the previous line.
+                let is_close = (stream.last..=stream.last + MIN_RESTART_DROP).contains(&written);
+                let has_restarted_together = stream.shift > clock.shift && is_close;
+                if !has_restarted_together {
+                    self.restarts += 1;
+                }
+                (stream.latest - written).min(MAX_SHIFT)
             }
-            Some(_) | None => {}
+            Some(_) | None => clock.shift,
         }
-
-        let time = written + clock.shift;
-        *stream = Stream { last: written, latest: stream.latest.max(time), shift: clock.shift };
-        self.clocks[owner.index()] = Some(Clock { last: written, ..clock });
-        time
     }
 }
 

@@ -179,9 +179,8 @@ impl Trace {
     /// The last record at this time or before; 0 before the first.
     #[must_use]
     pub fn record_at(&self, time: Time) -> u64 {
-        self.order
-            .partition_point(|&(server, index)| self.life(server)[index as usize].time <= time)
-            as u64
+        let time_of = |&(server, index): &(NodeId, u32)| self.life(server)[index as usize].time;
+        self.order.partition_point(|record| time_of(record) <= time) as u64
     }
 
     /// The time of the last record.
@@ -282,6 +281,7 @@ impl Trace {
             return Some(suggestion);
         }
 
+        // If other lines were read, only one about a leader is worth showing.
         let (number, _) =
             if has_records { about_leader? } else { about_leader.or(lines.first())? };
         Some((*number, String::new()))
@@ -305,6 +305,7 @@ impl Trace {
         (self.find_place)(self, line, field)
     }
 
+    /// Finds a field in a line: in its object, among its pairs, or by a pattern.
     fn parse_place(&self, line: u32, field: Field) -> Option<Range<usize>> {
         let line = self.line(line);
         let (name, value) = find_in_object(line, field)

@@ -3,7 +3,7 @@
 //! Invariant: a fault hides only the symptoms of the server that reports it, so the log of a further server adds
 //! causes and removes no lost majority.
 
-use super::notable::{RECENT, current, findings};
+use super::notable::{RECENT, current_findings, findings};
 use crate::cluster::findings::Finding;
 use crate::cluster::gone::ends_its_log;
 use crate::cluster::opening::Opening;
@@ -81,33 +81,45 @@ pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
 /// True if two findings have the same line, or say that the same server is slow.
 fn is_same_cause(one: &Finding, other: &Finding) -> bool {
     let are_slow = one.symptom == Symptom::Slow && other.symptom == Symptom::Slow;
-    one.quote == other.quote || are_slow && one.server == other.server
+    one.quote == other.quote || (are_slow && one.server == other.server)
 }
 
+/// The causes of a leaderless period that continues: the servers' faults, and the most telling symptom.
 fn of_outage<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<OutageCause<'a>> {
     let mut all = ranked_findings(trace, outage);
     let mut causes = faults(outage, &all);
     all.retain(|finding| !follows_from_fault(finding, &causes));
 
-    // Beside a fault, a symptom is named only if it adds something.
-    if let Some(symptom) = lost_quorum(trace, outage, &all).or_else(|| best_symptom(outage, &all)) {
-        let has_only_stopped = outage.opening == Opening::Stopped && outage.elections == 0;
-        let is_repeated = symptom.finding.symptom.is_condition() && symptom.finding.count > 1;
-        if causes.is_empty() || symptom.rank == Rank::Majority || is_repeated && !has_only_stopped {
-            causes.push(symptom);
-        }
+    let symptom = lost_quorum(trace, outage, &all).or_else(|| best_symptom(outage, &all));
+    if let Some(symptom) = symptom
+        && (causes.is_empty() || adds_to_faults(&symptom, outage))
+    {
+        causes.push(symptom);
     }
 
-    // The lost leader and a rejected certificate are always named, whatever else explains the period.
+    // The lost leader and a rejected connection are always named, whatever else explains the period.
     let rejection =
         all.iter().copied().find(|finding| finding.symptom == Symptom::RejectedConnection);
     for (rank, finding) in [(Rank::LostLeader, lost_leader(outage)), (Rank::Symptom, rejection)] {
         if let Some(finding) = finding {
             causes.retain(|cause| cause.finding != finding);
-            causes.push(stated(rank, finding, &[]));
+            causes.push(cause_of(rank, finding, &[]));
         }
     }
     causes
+}
+
+/// True if a symptom is worth naming although a fault explains the period too.
+fn adds_to_faults(symptom: &OutageCause<'_>, outage: &Outage) -> bool {
+    // A lost majority blocks every election, also once the fault is fixed.
+    if symptom.rank == Rank::Majority {
+        return true;
+    }
+
+    // If the leader has stopped and no election has begun, its shutdown explains everything so far.
+    let has_leader_just_stopped = outage.opening == Opening::Stopped && outage.elections == 0;
+    let is_repeated = symptom.finding.symptom.is_condition() && symptom.finding.count > 1;
+    is_repeated && !has_leader_just_stopped
 }
 
 /// The findings of a period, and those with which a server's log ends, the most important first.
@@ -126,6 +138,8 @@ fn ranked_findings<'a>(trace: &'a Trace, outage: &'a Outage) -> Vec<&'a Finding>
             all.push(finding);
         }
     }
+
+    // Among equal ranks, the finding of the line that opened the period comes first.
     sim::ascend(&mut all, |finding| (finding.symptom.rank(), finding.quote != outage.shown_by));
     all
 }
@@ -138,7 +152,7 @@ fn faults<'a>(outage: &Outage, all: &[&'a Finding]) -> Vec<OutageCause<'a>> {
         let is_shutdown = finding.symptom == Symptom::Stop && is_down;
         let is_known = causes.iter().any(|cause| cause.finding.reporter == finding.reporter);
         if (finding.symptom.is_fault() || is_shutdown) && !is_known && causes.len() < MAX_FAULTS {
-            causes.push(stated(Rank::Fault, finding, all));
+            causes.push(cause_of(Rank::Fault, finding, all));
         }
     }
     causes
@@ -195,10 +209,11 @@ fn unanswered_requests(outage: &Outage, candidate: NodeId) -> Option<OutageCause
     }
     let voters = peers.len() + 1;
 
-    peers.retain(|peer| {
+    let mut unanswered = peers;
+    unanswered.retain(|peer| {
         own.clone().any(|finding| finding.peer.as_deref() == Some(peer) && finding.is_unanswered())
     });
-    let reached = voters - peers.len();
+    let reached = voters - unanswered.len();
     if reached > voters / 2 {
         return None;
     }
@@ -206,7 +221,7 @@ fn unanswered_requests(outage: &Outage, candidate: NodeId) -> Option<OutageCause
         rank: Rank::Majority,
         kind: CauseKind::NoQuorum(voters),
         finding: request,
-        peers,
+        peers: unanswered,
         failures: Vec::new(),
     })
 }
@@ -214,7 +229,7 @@ fn unanswered_requests(outage: &Outage, candidate: NodeId) -> Option<OutageCause
 /// The symptom that explains a period best. A condition explains more than the event that ended a leadership.
 fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<'a>> {
     let conditions = all.iter().filter(|finding| finding.symptom.is_condition());
-    let candidates = conditions.map(|finding| stated(Rank::Symptom, finding, all));
+    let candidates = conditions.map(|finding| cause_of(Rank::Symptom, finding, all));
     let best = candidates.min_by_key(|cause| {
         (
             cause.rank,
@@ -223,7 +238,7 @@ fn best_symptom<'a>(outage: &Outage, all: &[&'a Finding]) -> Option<OutageCause<
             Reverse(cause.failures.len()),
         )
     });
-    best.or_else(|| Some(stated(Rank::Symptom, all.first()?, all)))
+    best.or_else(|| Some(cause_of(Rank::Symptom, all.first()?, all)))
 }
 
 /// True for a single line that is only a vote request, or long before the period.
@@ -235,7 +250,7 @@ fn is_weak(finding: &Finding, outage: &Outage) -> bool {
 
 /// The most telling symptom of the leader, and that of any other server, at the end of a log without an open period.
 fn of_symptoms(trace: &Trace) -> Vec<OutageCause<'_>> {
-    let all = current(trace);
+    let all = current_findings(trace);
     let leader = trace.leader_name();
 
     // One refused vote says little about the end of the log.
@@ -245,15 +260,16 @@ fn of_symptoms(trace: &Trace) -> Vec<OutageCause<'_>> {
     let mut causes = Vec::new();
     for is_of_leader in [true, false] {
         let own = telling.clone().filter(|finding| {
-            (leader.is_some() && finding.reporter.as_ref() == leader) == is_of_leader
+            let is_from_leader = leader.is_some() && finding.reporter.as_ref() == leader;
+            is_from_leader == is_of_leader
         });
         let Some(finding) = own.min_by_key(|finding| finding.symptom.rank()) else { continue };
         let rank = if finding.symptom.is_fault() { Rank::Fault } else { Rank::Symptom };
-        let mut cause = stated(rank, finding, &all);
+        let mut cause = cause_of(rank, finding, &all);
 
         // Only the leader needs a majority.
-        let is_harmless =
-            if is_of_leader { trace.names.len() > 2 * cause.peers.len() } else { leader.is_some() };
+        let reaches_majority = trace.names.len() > 2 * cause.peers.len();
+        let is_harmless = if is_of_leader { reaches_majority } else { leader.is_some() };
         if is_harmless && cause.kind == CauseKind::Unreachable {
             cause = OutageCause { rank, kind: CauseKind::Stated, failures: Vec::new(), ..cause };
         }
@@ -274,7 +290,7 @@ fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
 
     let explanations = findings(outage).filter(|finding| explains_change(finding, trace, outage));
     let best = explanations.min_by_key(|finding| finding.symptom.rank());
-    Some(stated(Rank::Past, best.or_else(|| lost_leader(outage))?, &[]))
+    Some(cause_of(Rank::Past, best.or_else(|| lost_leader(outage))?, &[]))
 }
 
 /// True for a stall of any server, and for a symptom of the previous leader that can end a leadership.
@@ -300,7 +316,8 @@ fn explains_change(finding: &Finding, trace: &Trace, outage: &Outage) -> bool {
 }
 
 /// The cause for a finding. One about a failure or an answer has all peers among `all` to which it applies.
-fn stated<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCause<'a> {
+/// Several simultaneous failures of its reporter get the rank `Majority`, whatever `rank` is.
+fn cause_of<'a>(rank: Rank, finding: &'a Finding, all: &[&'a Finding]) -> OutageCause<'a> {
     let mut cause = OutageCause {
         rank,
         kind: CauseKind::Stated,

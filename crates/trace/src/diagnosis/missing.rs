@@ -1,6 +1,6 @@
 //! The logs that would show what this log cannot.
 
-use super::notable::current;
+use super::notable::current_findings;
 use super::servers::aliases;
 use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
@@ -25,26 +25,27 @@ pub enum Missing<'a> {
 pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
     let status = trace.final_status();
     let open = super::open(trace);
-    let all = current(trace);
+    let all = current_findings(trace);
 
-    let previous = open.and_then(|outage| super::silent_leader(trace, outage));
-    let failures = all.iter().filter(|finding| {
+    let unconfirmed_leader = open.and_then(|outage| super::silent_leader(trace, outage));
+    let about_peers = all.iter().filter(|finding| {
         let is_request = matches!(finding.symptom, Symptom::Asked | Symptom::ErrorResponse);
         finding.is_failure() || is_request || finding.lost_leader().is_some()
     });
-    let mut peers: Vec<&str> = failures
+    let mut peers: Vec<&str> = about_peers
         .filter_map(|finding| finding.peer.as_deref())
         .filter(|peer| !has_log(trace, peer))
         .collect();
     // The leader may be one of these peers under another name.
     if peers.is_empty() {
-        peers.extend(previous.filter(|leader| !has_log(trace, leader)));
+        peers.extend(unconfirmed_leader.filter(|leader| !has_log(trace, leader)));
     }
 
-    let named = all.iter().rev().find_map(|finding| finding.leader.as_deref());
+    // A leader whose own lines show that it has left is no longer a possible one, whoever still names it.
+    let last_named_leader = all.iter().rev().find_map(|finding| finding.leader.as_deref());
     let has_left =
         open.is_some_and(|outage| outage.opening.is_confirmed()) && status == Status::Unknown;
-    let leader = if has_left { previous } else { named.or(previous) };
+    let leader = if has_left { None } else { last_named_leader.or(unconfirmed_leader) };
     match (status, leader) {
         (Status::Leader(_), _) => None,
         (Status::Followed, Some(leader)) => Some(Missing::DistantLeader(leader)),

@@ -73,6 +73,7 @@ pub fn lost_contact(trace: &Trace, outage: &Outage) -> Option<Quote> {
     }
     sim::ascend(&mut quotes, |quote| quote.time);
 
+    // With this disconnect, more than half of the followers have lost the leader.
     let followers = trace.names.len() - usize::from(id.is_some());
     quotes.get(followers / 2).copied()
 }

@@ -18,6 +18,7 @@ pub fn findings(outage: &Outage) -> impl Iterator<Item = &Finding> + Clone {
     outage.findings.iter().filter(|finding| is_notable_in(outage, finding))
 }
 
+/// True if a finding of this period is worth a sentence.
 fn is_notable_in(outage: &Outage, finding: &Finding) -> bool {
     let is_open = outage.end.is_none();
     if finding.symptom == Symptom::Unreachable {
@@ -32,7 +33,7 @@ fn is_notable_in(outage: &Outage, finding: &Finding) -> bool {
     // The last request of a won election may not have been needed.
     if finding.symptom == Symptom::Asked {
         let is_rejected = outage.findings.iter().any(|other| other.is_rejection_of(finding));
-        return finding.count > 1 || is_open && !is_rejected;
+        return finding.count > 1 || (is_open && !is_rejected);
     }
 
     // The period of a known leader reports its end already.
@@ -64,6 +65,7 @@ fn is_routine(finding: &Finding, trace: &Trace) -> bool {
     }
 }
 
+/// True if the cluster had no leader at this time.
 fn is_in_period(trace: &Trace, time: Time) -> bool {
     let all = &trace.outages;
     let started = &all[..all.partition_point(|outage| outage.start.time <= time)];
@@ -82,7 +84,8 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::Disconnected
         | Symptom::NewLeader
         | Symptom::Resigned => false,
-        // The first timeout opens a period, which reports it, but not its leader.
+        // A single timeout is already reported as the start of a period, so it counts only if it names the lost
+        // leader.
         Symptom::LostLeader => finding.count > 1 || finding.lost_leader().is_some(),
         // Kafka reports each rejection twice, once with its reason.
         Symptom::Rejected => !of_same_server.any(|other| {
@@ -131,7 +134,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
 }
 
 /// The symptoms that continue at the end of the log: those of the open period, or else the recent ones.
-pub(super) fn current(trace: &Trace) -> Vec<&Finding> {
+pub(super) fn current_findings(trace: &Trace) -> Vec<&Finding> {
     if let Some(outage) = super::open(trace) {
         return findings(outage).collect();
     }

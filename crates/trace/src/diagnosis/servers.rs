@@ -1,6 +1,6 @@
 //! The state of each server at the end of a log.
 
-use super::notable::current;
+use super::notable::current_findings;
 use crate::cluster::findings::{Finding, Quote};
 use crate::cluster::trace::Trace;
 use crate::format::symptom::Symptom;
@@ -34,11 +34,12 @@ pub struct ServerRow<'a> {
 /// The servers with lines of their own, followed by those that the end of the log mentions.
 #[must_use]
 pub fn servers(trace: &Trace) -> Vec<ServerRow<'_>> {
-    let mut failures = current(trace);
+    // The peers that are still unreachable at the end get a row too.
+    let mut failures = current_findings(trace);
     failures.retain(|finding| {
         finding.is_unanswered()
             && finding.may_last_until(trace.end())
-            && !has_arrived(trace, finding)
+            && !has_reached_peer(trace, finding)
     });
 
     let leader = trace.leaders.last().map(|leader| leader.server.as_str());
@@ -54,7 +55,7 @@ pub fn servers(trace: &Trace) -> Vec<ServerRow<'_>> {
 
 /// True if the peer has logged the last of these vote requests. It then chose not to answer, as etcd's voters do
 /// while they have a leader.
-fn has_arrived(trace: &Trace, requests: &Finding) -> bool {
+fn has_reached_peer(trace: &Trace, requests: &Finding) -> bool {
     const CLOCK_SKEW: Span = Span::ms(500);
     requests.symptom == Symptom::Asked
         && trace.symptoms.iter().any(|refusal| {

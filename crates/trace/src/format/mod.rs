@@ -87,7 +87,7 @@ pub(crate) struct Formats {
 impl Formats {
     /// The formats of all known programs. A test reads each pattern.
     pub(crate) fn known() -> Self {
-        Self::of(Format::all().flat_map(Format::patterns).flat_map(Pattern::of_format))
+        Self::of(Format::all().flat_map(Format::patterns).flat_map(Pattern::read_unchecked))
     }
 
     pub(crate) fn of(patterns: impl Iterator<Item = Pattern>) -> Self {
@@ -111,15 +111,15 @@ impl Formats {
         self.around.fitting(line, line).flat_map(|(_, captured)| captured).collect()
     }
 
-    /// Finds the patterns that match a line. `is_event` tries the general reader if none does.
+    /// Finds the patterns that match a line. If none does, it calls `try_general_reader`.
     pub(crate) fn reading(
         &self,
         line: &str,
         message_text: &str,
-        is_event: impl FnOnce() -> bool,
+        try_general_reader: impl FnOnce() -> bool,
     ) -> Reading {
         let sentence = self.sentences.fitting(line, message_text).next().map(|(index, _)| index);
-        let is_event = sentence.is_none() && is_event();
+        let is_event = sentence.is_none() && try_general_reader();
         if sentence.is_none() && !is_event {
             return Reading::default();
         }
@@ -233,7 +233,8 @@ impl Patterns {
             .split(|character: char| !character.is_ascii_alphanumeric())
             .filter(|word| word.len() > 1);
 
-        // The candidates stay in the order of the patterns. A few of those have no word that stands alone.
+        // The candidates stay in the order of the patterns. A pattern without a whole word is indexed under the empty
+        // one, so that is always looked up.
         let mut candidates: Vec<Anchor> = Vec::new();
         let mut present_words = 0;
         for word in core::iter::once("").chain(words).map(hash) {
@@ -285,7 +286,7 @@ mod tests {
             assert!(!format.programs.is_empty() && format.source.contains(' '), "{format:?}");
             assert!(0 < format.patterns().count(), "{format:?}");
             for text in format.patterns() {
-                let pattern = Pattern::of_format(text).expect(text);
+                let pattern = Pattern::read_unchecked(text).expect(text);
                 assert!(pattern.is_around() || !pattern.words().is_empty(), "{text}");
             }
         }

@@ -151,7 +151,7 @@ impl Pattern {
     /// # Errors
     /// The reason why the pattern is invalid.
     pub fn read(text: &str) -> Result<Self, NoPattern> {
-        let pattern = Self::of_format(text)?;
+        let pattern = Self::read_unchecked(text)?;
 
         let is_informative = |part: &Part| match part {
             Part::Word(Capture::Group) => pattern.is_around,
@@ -170,21 +170,21 @@ impl Pattern {
     }
 
     /// Parses a pattern that may capture nothing. Such a pattern keeps the general reader from misreading a line.
-    pub(crate) fn of_format(text: &str) -> Result<Self, NoPattern> {
+    pub(crate) fn read_unchecked(text: &str) -> Result<Self, NoPattern> {
         let mut parts: Vec<Part> = Vec::new();
-        let mut plain = String::new();
+        let mut pending_text = String::new();
         let text = text.trim();
         let around = text.strip_prefix(AROUND);
         let mut rest = around.unwrap_or(text);
 
         while let Some(at) = rest.find(['{', '}']) {
-            plain += &rest[..at];
+            pending_text += &rest[..at];
             let brace = &rest[at..=at];
             rest = &rest[at + 1..];
 
             // A doubled brace is text.
             if let Some(after) = rest.strip_prefix(brace) {
-                plain += brace;
+                pending_text += brace;
                 rest = after;
                 continue;
             }
@@ -192,8 +192,8 @@ impl Pattern {
             let (name, after) = rest.split_once('}').ok_or(NoPattern::OpenBrace)?;
             let name = name.trim();
             let part = Part::named(name).ok_or_else(|| NoPattern::Unknown(name.to_owned()))?;
-            if !plain.is_empty() {
-                parts.push(Part::Text(core::mem::take(&mut plain)));
+            if !pending_text.is_empty() {
+                parts.push(Part::Text(core::mem::take(&mut pending_text)));
             }
 
             let last = parts.iter().rfind(|part| !part.is_constant());
@@ -204,9 +204,9 @@ impl Pattern {
             rest = after;
         }
 
-        plain += rest;
-        if !plain.is_empty() {
-            parts.push(Part::Text(plain));
+        pending_text += rest;
+        if !pending_text.is_empty() {
+            parts.push(Part::Text(pending_text));
         }
         Ok(Self { parts, is_around: around.is_some() })
     }
@@ -289,6 +289,7 @@ impl Pattern {
         Some(found)
     }
 
+    /// The next fixed text after the part at this index.
     fn text_after(&self, index: usize) -> Option<&str> {
         self.parts[index + 1..].iter().find_map(Part::text)
     }
@@ -390,17 +391,17 @@ fn strip_text<'a>(mut line: &'a str, text: &str) -> Option<&'a str> {
 impl fmt::Display for Pattern {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(if self.is_around { AROUND } else { "" })?;
-        self.parts.iter().try_for_each(|part| match part {
-            Part::Text(text) => text.chars().try_for_each(|letter| match letter {
-                '{' | '}' => write!(f, "{letter}{letter}"),
-                _ => write!(f, "{letter}"),
-            }),
-            Part::Word(capture) => write!(f, "{{{}}}", capture.id()),
-            Part::Words => f.write_str("{...}"),
-            Part::Role(role_kind) => write!(f, "{{role={}}}", field::name_of(*role_kind)),
-            Part::Symptom(symptom) => write!(f, "{{event={}}}", symptom.id()),
-            Part::Group(group) => write!(f, "{{group={group}}}"),
-        })
+        for part in &self.parts {
+            match part {
+                Part::Text(text) => f.write_str(&text.replace('{', "{{").replace('}', "}}"))?,
+                Part::Word(capture) => write!(f, "{{{}}}", capture.id())?,
+                Part::Words => f.write_str("{...}")?,
+                Part::Role(role) => write!(f, "{{role={}}}", field::name_of(*role))?,
+                Part::Symptom(symptom) => write!(f, "{{event={}}}", symptom.id())?,
+                Part::Group(group) => write!(f, "{{group={group}}}")?,
+            }
+        }
+        Ok(())
     }
 }
 

@@ -69,21 +69,22 @@ fn is_server(words: &[Word<'_>], index: usize) -> bool {
 /// Replaces the server, role and term in a line with placeholders.
 fn draft(line: &str) -> Option<String> {
     let words = message_words(line)?;
-    let (role, role_kind) = first_role(&words)?;
-    let term = (0..words.len()).find(|index| is_term(&words, *index));
-    let server_before = (0..role).rfind(|index| is_server(&words, *index));
-    let server_after = (role..words.len()).find(|index| is_server(&words, *index));
-    let server = server_before.or(server_after)?;
+    let (role_index, role_kind) = first_role(&words)?;
+    let term_index = (0..words.len()).find(|index| is_term(&words, *index));
+    let server_before = (0..role_index).rfind(|index| is_server(&words, *index));
+    let server_after = (role_index..words.len()).find(|index| is_server(&words, *index));
+    let server_index = server_before.or(server_after)?;
 
-    // Without a term, only a line that ends by naming one leader is worth a pattern.
-    let ends_with_leader = role_kind == RoleKind::Leader && role + 2 >= words.len();
+    // Without a term, only a line that ends by naming one leader is worth a pattern: at most one word follows the
+    // role.
+    let ends_with_leader = role_kind == RoleKind::Leader && role_index + 2 >= words.len();
     let names_two_servers = server_before.is_some() && server_after.is_some();
-    if term.is_none() && (!ends_with_leader || names_two_servers) {
+    if term_index.is_none() && (!ends_with_leader || names_two_servers) {
         return None;
     }
 
     // The pattern reaches from the word before the first placeholder to the last one.
-    let placeholders = [Some(server), Some(role), term].into_iter().flatten();
+    let placeholders = [Some(server_index), Some(role_index), term_index].into_iter().flatten();
     let first = placeholders.clone().min()?.saturating_sub(1);
     let last = placeholders.max()?;
 
@@ -93,9 +94,9 @@ fn draft(line: &str) -> Option<String> {
             text += &word.gap.replace('{', "{{").replace('}', "}}");
         }
         text += match index {
-            _ if index == server => "{server}",
-            _ if index == role => "{role}",
-            _ if Some(index) == term => "{term}",
+            _ if index == server_index => "{server}",
+            _ if index == role_index => "{role}",
+            _ if Some(index) == term_index => "{term}",
             _ if has_digit(word.text) => "{_}",
             _ => word.text,
         };
@@ -115,7 +116,7 @@ fn is_plausible(pattern: &Pattern, lines: &[(u32, &str)]) -> bool {
         let Some(server) = value(Field::Server).map(|server| server.0) else { return false };
         let term = value(Field::Term).and_then(|term| term.number()).unwrap_or(0);
         // Timestamps, indexes and durations are not names or terms.
-        if term > 1_000_000 || server.ends_with("ms") || is_number(server) && server.len() > 5 {
+        if term > 1_000_000 || server.ends_with("ms") || (is_number(server) && server.len() > 5) {
             return false;
         }
 
@@ -129,7 +130,8 @@ fn is_plausible(pattern: &Pattern, lines: &[(u32, &str)]) -> bool {
         }
     }
 
+    // More than nine names are plausible only if they average three lines each.
     let is_few =
-        servers.len() <= 9 || servers.len() * 3 <= matches && servers.len() <= NodeId::MAX.into();
+        servers.len() <= 9 || (servers.len() * 3 <= matches && servers.len() <= NodeId::MAX.into());
     matches > 0 && is_few && falls * 3 <= matches
 }

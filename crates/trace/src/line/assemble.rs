@@ -1,9 +1,9 @@
 //! Turns the values that were found in a line into a report, and adds it to the reader.
 
-use super::{Line, Reader, Unread, first_of_two, symptom};
+use super::{Line, Reader, Unread, symptom, timestamp_line_above};
 use crate::line::message::Message;
 use crate::line::names::{Names, Slot};
-use crate::line::parts::Above;
+use crate::line::parts::LineContext;
 use crate::line::report::{Basis, Number, Report};
 use crate::line::values::Values;
 use crate::text::date::Date;
@@ -28,10 +28,10 @@ impl Reader {
         basis: Basis,
         writer: Option<&str>,
     ) -> Result<(), Unread> {
-        let named =
+        let certain_name =
             values.get(Field::Server).map(Value::text).filter(|name| !Names::is_nobody(name));
-        let server = named.or(values.possible_server.map(Value::text));
-        let is_word = named.is_none() && server.is_some();
+        let server = certain_name.or(values.possible_server.map(Value::text));
+        let is_word = certain_name.is_none() && server.is_some();
         let writer = writer.filter(|name| !Names::is_nobody(name) && !values.is_group(name));
 
         let is_record =
@@ -45,6 +45,8 @@ impl Reader {
         let vote = values.get(Field::Vote).map(|vote| self.server_slot(vote.text()));
         let leader = values.leader.and_then(|leader| self.server_slot(leader.text()));
         let peer = values.peer.and_then(|peer| self.server_slot(peer));
+
+        // `node1 | …`, as Docker Compose prefixes its lines.
         if let Some(writer) = writer
             && line.text.contains(" | ")
         {
@@ -52,7 +54,7 @@ impl Reader {
         }
 
         // A state that certainly names its server needs no writer.
-        let needs_writer = named.is_none() || basis != Basis::State;
+        let needs_writer = certain_name.is_none() || basis != Basis::State;
         let writer = if needs_writer { writer.or(self.parts.writer()) } else { None };
         let context = self.context_of(line, values, server);
 
@@ -99,7 +101,12 @@ impl Reader {
     }
 
     /// The time, group and term of a line. An indented line without a time inherits those that it omits.
-    fn context_of(&mut self, line: Line<'_>, values: &Values<'_>, server: Option<Slot>) -> Above {
+    fn context_of(
+        &mut self,
+        line: Line<'_>,
+        values: &Values<'_>,
+        server: Option<Slot>,
+    ) -> LineContext {
         let stamp = match values.get(Field::Time) {
             Some(time) => {
                 Timestamp::read(time.text()).map(|time| time.counted_in(values.time_unit))
@@ -109,15 +116,15 @@ impl Reader {
         let group = values.group.map(|(_, group)| self.names.slot(group.text()));
 
         let is_continuation = stamp.is_none() && line.text.starts_with([' ', '\t']);
-        let above = match self.parts.current().above {
+        let inherited = match self.parts.current().above {
             Some(above) if is_continuation => above,
-            _ => Above::default(),
+            _ => LineContext::default(),
         };
 
-        let (term, server) = above.term_of(number(values, Field::Term), server);
-        Above {
-            stamp: stamp.or(above.stamp).or_else(|| Date::of_line(first_of_two(line))),
-            group: group.or(above.group),
+        let (term, server) = inherited.term_of(number(values, Field::Term), server);
+        LineContext {
+            stamp: stamp.or(inherited.stamp).or_else(|| Date::of_line(timestamp_line_above(line))),
+            group: group.or(inherited.group),
             term,
             server,
         }

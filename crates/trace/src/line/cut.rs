@@ -16,7 +16,8 @@ impl Reader {
 
         // A complete line with one of the first terms starts a new run.
         let min_term = if has_break { 3 } else { 1 };
-        if term < min_term || numbered(line).1 != Some(term) {
+        let (_, final_number) = numbered(line);
+        if term < min_term || final_number != Some(term) {
             return false;
         }
         if !follows_longer_term(last, term, earlier, has_break) {
@@ -43,6 +44,8 @@ fn follows_longer_term(last: &Report, term: u64, earlier: &[Report], has_break: 
         let Some(Term(earlier_term)) = report.own_term() else { continue };
 
         let is_prefix = [10, 100, 1_000].into_iter().any(|scale| earlier_term / scale == term);
+
+        // The cut term may be the next one: `1` after term 9 may be the start of 10.
         let lacks_digit = term.saturating_mul(10) <= earlier_term.saturating_add(1);
         if is_prefix || (!has_break && lacks_digit) {
             return true;

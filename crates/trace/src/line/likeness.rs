@@ -46,7 +46,7 @@ impl Form {
         let (prefix, number) = numbered(name);
         let is_numeric =
             name.contains(':') || name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-        let is_hash = !is_numeric && (has_digit(prefix) || has_digit(name) && number.is_none());
+        let is_hash = !is_numeric && (has_digit(prefix) || (has_digit(name) && number.is_none()));
 
         Self {
             is_address: is_numeric && number != name.parse().ok(),

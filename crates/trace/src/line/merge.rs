@@ -4,7 +4,7 @@ use crate::format::pattern::{Capture, Captured};
 use crate::format::symptom::Symptom;
 use crate::line::prose::Event;
 use crate::line::report::{Basis, Origin};
-use crate::line::values::{OWN_STATE_FIELDS, STATE_FIELDS, Values};
+use crate::line::values::{BEST_RANK, OWN_STATE_FIELDS, STATE_FIELDS, Values};
 use crate::text::field::{self, Field};
 use crate::text::scan::Value;
 use crate::text::words::offset_from;
@@ -52,14 +52,14 @@ impl<'a> Match<'a> {
         // A product prints the id of its installation on only some lines, so that is no group.
         let is_product = self.origin == Origin::Product || symptom.is_some();
         if let Some(group) = captured_group(line, self.sentence.iter().chain(&self.context)) {
-            values.group = Some((0, group));
+            values.group = Some((BEST_RANK, group));
         } else if !is_product || !fields.has_cluster_id() {
             values.group = fields.group;
         }
 
         for (capture, value) in self.sentence.into_iter().chain(self.context) {
             match capture {
-                Capture::Field(field) => values.put(field, 0, value),
+                Capture::Field(field) => values.put(field, BEST_RANK, value),
                 Capture::Leader => values.leader = Some(value),
                 Capture::Peer => values.peer = Some(value.0),
                 Capture::Group
@@ -90,9 +90,11 @@ pub(super) fn merge_event<'a>(
     values.set(Field::Server, if event.is_word { None } else { event.subject.map(Value) });
 
     // Beside a refused vote or a failed connection, only certain fields are the server's own state.
-    let has_own_state =
-        fields.has_any(&[Field::Role]) || fields.is_structured && fields.has_any(&OWN_STATE_FIELDS);
+    let has_own_state = fields.has_any(&[Field::Role])
+        || (fields.is_structured && fields.has_any(&OWN_STATE_FIELDS));
     let keeps_fields = event.is_only_symptom() && has_own_state;
+
+    // An event overwrites the term, the vote and the role. A mere symptom keeps all state fields, or clears them.
     if !event.is_only_symptom() {
         values.set(Field::Term, event.term.map(Value).or(structured_term(fields)));
         values.set(Field::Vote, event.vote.map(Value));
@@ -104,7 +106,7 @@ pub(super) fn merge_event<'a>(
     }
 
     if let Some(group) = captured_group(line, context.iter()) {
-        values.group = Some((0, group));
+        values.group = Some((BEST_RANK, group));
     }
     for (capture, value) in context {
         if *capture == Capture::Field(Field::Server) {
@@ -114,6 +116,7 @@ pub(super) fn merge_event<'a>(
     (values, basis_of_event(event, keeps_fields))
 }
 
+/// The basis of a sentence. `keeps_fields` is true if the line's fields state the server's own state.
 fn basis_of_event(event: &Event<'_>, keeps_fields: bool) -> Basis {
     let is_bare_start = event.starts && event.role.is_none();
     if event.stops || is_bare_start || event.is_mention {

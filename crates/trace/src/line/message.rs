@@ -28,7 +28,7 @@ enum Delivery {
     /// Sent; another line may report the arrival.
     Sent,
     /// Sent, and arrived or lost at this time.
-    Ends(Timestamp, bool),
+    Ends { at: Timestamp, arrives: bool },
     /// Arrived.
     Received,
 }
@@ -115,7 +115,7 @@ impl Message {
         let (from, to) = if is_sent { (server, other) } else { (other, server) };
         let delivery = match ends {
             _ if !is_sent => Delivery::Received,
-            Some(end) => Delivery::Ends(end, arrives),
+            Some(at) => Delivery::Ends { at, arrives },
             None => Delivery::Sent,
         };
         Some(Self {
@@ -162,14 +162,14 @@ pub(crate) fn flights(
         let number = counts.entry((from, to), || 0);
         *number += 1;
         let (ended_at, arrived) = match message.delivery {
-            Delivery::Ends(end, arrives) => (convert(end).unwrap_or(now).max(now), arrives),
+            Delivery::Ends { at, arrives } => (convert(at).unwrap_or(now).max(now), arrives),
             Delivery::Sent | Delivery::Received => {
                 waiting.entry((from, to, message.kind), VecDeque::new).push_back(flights.len());
                 (Time::NEVER, false)
             }
         };
 
-        // A lost message is lost halfway.
+        // A lost message is taken to vanish halfway, so it would have needed the same time again to arrive.
         let remaining = if arrived { 0 } else { ended_at.since(now).0.min(u64::MAX / 4) };
         flights.push(Flight {
             id: MessageId { from, to, number: *number },

@@ -26,7 +26,7 @@ use crate::line::message::Message;
 use crate::line::names::{Names, Slot};
 use crate::line::parts::Parts;
 use crate::line::report::{Basis, Number, Origin, Report};
-use crate::line::values::{STATE_FIELDS, Values};
+use crate::line::values::{BEST_RANK, STATE_FIELDS, Values};
 use crate::text::date::Date;
 use crate::text::field::Field;
 use crate::text::scan::{Pairs, Value};
@@ -72,7 +72,7 @@ pub(crate) struct Reader {
     /// `true` says that only their file names them.
     pub(crate) silent: Sorted<u32, Vec<(Slot, bool)>>,
     /// The number of lines that were searched for such servers.
-    noticed: u32,
+    lines_searched: u32,
     /// The address of each server id, where a line has both.
     pub(crate) addresses: Sorted<Slot, Slot>,
     /// The pairs of names that a line ties to one server. They are only shown.
@@ -85,7 +85,7 @@ pub(crate) struct Reader {
 }
 
 /// The first lines in which servers are sought that say nothing of their state.
-const MAX_NOTICED: u32 = 10_000;
+const MAX_SEARCHED_LINES: u32 = 10_000;
 /// The most such names that are kept for one cluster.
 const MAX_SILENT: usize = 200;
 
@@ -109,7 +109,8 @@ impl Reader {
     pub(crate) fn read(
         &mut self,
         number: u32,
-        (text, above): (&str, &str),
+        text: &str,
+        above: &str,
         begins: usize,
     ) -> Result<(), Unread> {
         let mut line = Line { number, text, begins, above };
@@ -139,8 +140,8 @@ impl Reader {
     }
 
     /// True if lines without an event are still examined. That is too slow for all lines of a long log.
-    pub(crate) fn is_noticing(&self) -> bool {
-        self.noticed < MAX_NOTICED
+    pub(crate) fn examines_all_lines(&self) -> bool {
+        self.lines_searched < MAX_SEARCHED_LINES
     }
 
     /// The messages that belong to a report.
@@ -170,14 +171,16 @@ impl Reader {
         values.is_structured |= values.message_text.is_some();
 
         let result = self.read_fields(line, &values, values.message_text, false);
-        (result, members.behind())
+        (result, members.rest_after_object())
     }
 
     /// Reads a line that is no object: a sentence, `key=value` pairs, or both.
     fn read_text(&mut self, line: Line<'_>) -> Result<(), Unread> {
         let text = line.text;
         let shape = Shape::of(text);
-        if !self.is_noticing()
+
+        // In a long log, a line is skipped if an earlier one of the same shape said nothing.
+        if !self.examines_all_lines()
             && self.readings.get(shape).is_some_and(|reading| reading.says_nothing)
         {
             return Err(Unread::Print);
@@ -188,19 +191,18 @@ impl Reader {
         let rest = after_spans.unwrap_or(text);
         values.is_structured |= after_spans.is_some();
 
-        let mut has_words = true;
+        let mut is_prose = true;
         if text.contains('=') || after_spans.is_some() || prose::may_have_event(text) {
             let mut pairs = Pairs::of(rest);
             values.take_all(&mut pairs);
-            has_words = pairs.has_words;
-            if has_words && values.get(Field::Time).is_some_and(|time| is_no_timestamp(time, text))
-            {
+            is_prose = pairs.has_words;
+            if is_prose && values.get(Field::Time).is_some_and(|time| is_no_timestamp(time, text)) {
                 values.set(Field::Time, None);
             }
         }
 
         let message_text = values.message_text.unwrap_or(rest);
-        let result = self.read_fields(line, &values, Some(message_text), has_words);
+        let result = self.read_fields(line, &values, Some(message_text), is_prose);
         if result == Err(Unread::Print) && self.user_formats.is_empty() {
             self.readings.set(shape, Reading { says_nothing: true, ..Reading::default() });
         }
@@ -231,8 +233,10 @@ impl Reader {
             return self.read_server_list(line, values, servers);
         }
 
-        let is_record =
-            !is_prose && values.message_text.is_none() && values.has_any(&[Field::Role]);
+        // A line of fields alone that states a role needs no sentence.
+        let has_message_field = values.message_text.is_some();
+        let is_only_fields = !is_prose && !has_message_field;
+        let is_record = is_only_fields && values.has_any(&[Field::Role]);
         if !is_record
             && let Some(message_text) = message_text
             && let Some(result) = self.read_message_text(line, values, message_text)
@@ -240,28 +244,29 @@ impl Reader {
             return result;
         }
 
-        let has_state = values.has_any(&STATE_FIELDS) || values.has_messages();
-        if !has_state {
-            let names_server = values.has_any(&[Field::Server]) && values.message_text.is_none();
+        let has_state_fields = values.has_any(&STATE_FIELDS) || values.has_messages();
+        if !has_state_fields {
+            let names_server = values.has_any(&[Field::Server]) && !has_message_field;
             self.record_silent_server(line, values, message_text);
             return Err(if names_server { Unread::Nothing } else { Unread::Print });
         }
-        if message_text.is_none() || !is_prose && values.message_text.is_none() {
+        if message_text.is_none() || is_only_fields {
             return self.report_fields(line, values, Basis::State);
         }
 
+        // In an unknown sentence, fields count only if a role is among them.
         if is_prose && !values.has_any(&[Field::Role]) {
             self.record_silent_server(line, values, message_text);
             return Err(Unread::Print);
         }
 
         // Beside a text, a term may be that of a message; a role is the server's own.
-        let is_state =
+        let is_own_state =
             values.has_any(&[Field::Role, Field::Vote, Field::Commit, Field::Applied, Field::Log])
                 || values.has_current_term();
         let mut values = values.clone();
         values.origin = Origin::General;
-        self.report_fields(line, &values, if is_state { Basis::State } else { Basis::Mention })
+        self.report_fields(line, &values, if is_own_state { Basis::State } else { Basis::Mention })
     }
 
     /// Remembers the server that writes a line about Raft which says nothing of its own state.
@@ -271,11 +276,11 @@ impl Reader {
         values: &Values<'_>,
         message_text: Option<&str>,
     ) {
-        if !self.is_noticing() {
+        if !self.examines_all_lines() {
             return;
         }
         let Some(message_text) = message_text else { return };
-        self.noticed += 1;
+        self.lines_searched += 1;
 
         let name = match values.get(Field::Server) {
             Some(field) if values.is_structured => Some(field.text()),
@@ -286,10 +291,11 @@ impl Reader {
         let name = name.or(writer_of(line)).map(|name| self.names.slot(name));
         let group = values.group.map(|(_, group)| self.names.slot(group.text()));
 
+        let is_file = name.is_none();
         let Some(server) = name.or(self.parts.writer()) else { return };
         let silent = self.silent.entry(self.parts.cluster(group), Vec::new);
-        if silent.len() < MAX_SILENT && !silent.contains(&(server, name.is_none())) {
-            silent.push((server, name.is_none()));
+        if silent.len() < MAX_SILENT && !silent.contains(&(server, is_file)) {
+            silent.push((server, is_file));
         }
     }
 
@@ -307,9 +313,9 @@ impl Reader {
                 Some(mut members) => state.take_all(&mut members),
                 // The beginning of a file names its servers: all are followers of term 0 (§5.2).
                 None => {
-                    state.put(Field::Server, 0, server);
-                    state.put(Field::Role, 0, Value("follower"));
-                    state.put(Field::Time, 0, Value("0"));
+                    state.put(Field::Server, BEST_RANK, server);
+                    state.put(Field::Role, BEST_RANK, Value("follower"));
+                    state.put(Field::Time, BEST_RANK, Value("0"));
                 }
             }
 
@@ -344,7 +350,7 @@ impl Reader {
 }
 
 /// The line above, if that has a time and this one has none: some loggers print two lines. Otherwise nothing.
-fn first_of_two(line: Line<'_>) -> &str {
+fn timestamp_line_above(line: Line<'_>) -> &str {
     let has_time = |line: &str| Date::of_line(line).is_some();
     let is_second = !line.text.starts_with('{') && !has_time(line.text) && has_time(line.above);
     if is_second { line.above } else { "" }
@@ -352,7 +358,7 @@ fn first_of_two(line: Line<'_>) -> &str {
 
 /// The writer that a line names, or the one above it.
 fn writer_of(line: Line<'_>) -> Option<&str> {
-    writer(line.text).or_else(|| writer(first_of_two(line)))
+    writer(line.text).or_else(|| writer(timestamp_line_above(line)))
 }
 
 /// True if another object follows, as in `, {"id":2}`.

@@ -105,11 +105,11 @@ impl Roster {
 
         let mut ids = Sorted::new();
         let mut named: Vec<(NodeId, String)> = Vec::new();
-        for ((id, (slot, _)), (name, has_lines)) in numbers.iter().zip(servers).zip(&all) {
-            ids.insert(*slot, *id);
+        for (&id, &(slot, has_lines)) in numbers.iter().zip(servers) {
+            ids.insert(slot, id);
             let Some(id) = id else { continue };
-            if *has_lines && !named.iter().any(|(known, _)| known == id) {
-                named.push((*id, (*name).to_owned()));
+            if has_lines && !named.iter().any(|(known, _)| *known == id) {
+                named.push((id, names.get(slot).to_owned()));
             }
         }
 
@@ -152,16 +152,17 @@ fn by_number(all: &[(&str, bool)]) -> Option<Vec<Option<NodeId>>> {
         numbers.push((number, *has_lines));
     }
 
-    // A vote for 0 is a vote for nobody where no server has that number. Where one has, it is the
-    // last here, so that all others keep their numbers.
+    // Ids start at 1. A server 0 with lines of its own gets the id after the highest, so that the others keep theirs.
+    // Otherwise 0 means nobody, as in a vote for 0.
     let last = numbers.iter().map(|(number, _)| *number).max().unwrap_or(0);
-    let zero = if numbers.contains(&(0, true)) { last + 1 } else { 0 };
-    if zero > NodeId::MAX {
+    let id_for_zero = if numbers.contains(&(0, true)) { last + 1 } else { 0 };
+    if id_for_zero > NodeId::MAX {
         return None;
     }
 
-    let ids =
-        numbers.iter().map(|&(number, _)| NodeId::new(if number == 0 { zero } else { number }));
+    let ids = numbers
+        .iter()
+        .map(|&(number, _)| NodeId::new(if number == 0 { id_for_zero } else { number }));
     Some(ids.collect())
 }
 

@@ -15,7 +15,7 @@ pub(crate) struct Parts {
     /// The file that is being read.
     source: usize,
     /// The use of each name, indexed by its slot.
-    kinds: Vec<Kinds>,
+    uses: Vec<NameUses>,
     /// The name of each test. Test 0 is for lines before any heading.
     tests: Vec<Option<Slot>>,
     /// The clusters, by their numbers.
@@ -34,14 +34,14 @@ pub(crate) struct Cursor {
     writer: Slot,
     test: u32,
     /// The last line that was read.
-    pub(crate) above: Option<Above>,
+    pub(crate) above: Option<LineContext>,
     /// True if the file was truncated since its last report.
     pub(crate) is_reset: bool,
 }
 
 /// The facts of a line that also hold for indented lines below it.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Above {
+pub(crate) struct LineContext {
     pub(crate) stamp: Option<Timestamp>,
     pub(crate) group: Option<Slot>,
     pub(crate) term: Number,
@@ -49,7 +49,7 @@ pub(crate) struct Above {
     pub(crate) server: Option<Slot>,
 }
 
-impl Above {
+impl LineContext {
     /// The term of an indented line, and the server whose term it is. A log with a column for each server is
     /// indented too, so a line that names a server never takes the term of a line that names one.
     pub(crate) fn term_of(&self, stated: Number, server: Option<Slot>) -> (Number, Option<Slot>) {
@@ -64,7 +64,7 @@ impl Above {
 
 /// The uses of a name.
 #[derive(Clone, Copy, Debug, Default)]
-struct Kinds {
+struct NameUses {
     is_file: bool,
     is_prefix: bool,
     /// The last test of this name, or 0.
@@ -87,7 +87,7 @@ impl Parts {
     /// Adds a file whose server has this name.
     pub(crate) fn add(&mut self, names: &mut Names, label: &str) {
         let stream = names.slot(if matches!(label, "" | "-") { NAMELESS } else { label });
-        self.kinds_mut(stream).is_file = true;
+        self.uses_mut(stream).is_file = true;
         self.cursors.push(Cursor { stream, writer: stream, test: 0, above: None, is_reset: false });
     }
 
@@ -119,26 +119,26 @@ impl Parts {
         self.cursors.get(self.source).map(|cursor| cursor.writer)
     }
 
-    fn kinds_mut(&mut self, name: Slot) -> &mut Kinds {
-        if self.kinds.len() <= name.index() {
-            self.kinds.resize(name.index() + 1, Kinds::default());
+    fn uses_mut(&mut self, name: Slot) -> &mut NameUses {
+        if self.uses.len() <= name.index() {
+            self.uses.resize(name.index() + 1, NameUses::default());
         }
-        &mut self.kinds[name.index()]
+        &mut self.uses[name.index()]
     }
 
     /// True if the name is that of a file or of a heading.
     pub(crate) fn is_file(&self, name: Slot) -> bool {
-        self.kinds.get(name.index()).is_some_and(|kinds| kinds.is_file)
+        self.uses.get(name.index()).is_some_and(|uses| uses.is_file)
     }
 
     /// True if lines begin with this name, as `alpha1  | …` does.
     pub(crate) fn is_prefix(&self, name: Slot) -> bool {
-        self.kinds.get(name.index()).is_some_and(|kinds| kinds.is_prefix)
+        self.uses.get(name.index()).is_some_and(|uses| uses.is_prefix)
     }
 
     /// Remembers a name with which a line begins.
     pub(crate) fn add_prefix(&mut self, name: Slot) {
-        self.kinds_mut(name).is_prefix = true;
+        self.uses_mut(name).is_prefix = true;
     }
 
     /// Applies a heading. `reports` is the number of reports before it.
@@ -152,7 +152,7 @@ impl Parts {
             Heading::File(name) => {
                 let name = names.slot(name);
                 self.current().writer = name;
-                self.kinds_mut(name).is_file = true;
+                self.uses_mut(name).is_file = true;
             }
             Heading::Test(name) => self.begin_test(Some(names.slot(name)), reports),
             Heading::End(name) => {
@@ -165,7 +165,7 @@ impl Parts {
                 self.begin_test(None, reports);
             }
             Heading::Again(name) => {
-                let known = self.kinds_mut(names.slot(name)).test;
+                let known = self.uses_mut(names.slot(name)).test;
                 if known > 0 {
                     self.current().test = known;
                 }
@@ -173,27 +173,28 @@ impl Parts {
         }
     }
 
-    /// Begins a test at this report. Of two adjacent headings, the last one counts.
-    fn begin_test(&mut self, name: Option<Slot>, reports: usize) {
+    /// Begins a test after so many reports. Adjacent headings share one test, unless both have a name.
+    fn begin_test(&mut self, name: Option<Slot>, report_count: usize) {
+        // Test 0 is reserved for the lines before any heading.
         if self.tests.is_empty() {
             self.tests.push(None);
         }
 
         // Parallel Go tests print all their headings first, so a named test keeps its number.
-        let follows_heading = self.boundaries.last() == Some(&reports);
+        let follows_heading = self.boundaries.last() == Some(&report_count);
         let is_second_name = name.is_some() && self.tests.last().is_some_and(Option::is_some);
         if !follows_heading || is_second_name {
             self.tests.push(None);
         }
         if !follows_heading {
-            self.boundaries.push(reports);
+            self.boundaries.push(report_count);
         }
 
         let test = self.tests.len() - 1;
         self.current().test = test as u32;
         self.tests[test] = name.or(self.tests[test]);
         if let Some(name) = name {
-            self.kinds_mut(name).test = test as u32;
+            self.uses_mut(name).test = test as u32;
         }
     }
 
@@ -203,6 +204,7 @@ impl Parts {
         self.number(Cluster { test, group })
     }
 
+    /// The number of a cluster, which is added if it is new.
     fn number(&mut self, cluster: Cluster) -> u32 {
         *self.numbers.entry((cluster.test, cluster.group), || {
             self.clusters.push(cluster);
@@ -299,5 +301,5 @@ fn nearest(indexes: &[usize], target: usize) -> Option<usize> {
     let neighbours = &indexes[after.saturating_sub(1)..indexes.len().min(after + 1)];
 
     let closest = neighbours.iter().copied().min_by_key(|index| index.abs_diff(target))?;
-    (closest.abs_diff(target) < MAX_HEADING_OFFSET).then_some(closest)
+    if closest.abs_diff(target) < MAX_HEADING_OFFSET { Some(closest) } else { None }
 }

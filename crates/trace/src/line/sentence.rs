@@ -1,6 +1,6 @@
 //! The sentence in a line: matched against the user's patterns, the built-in ones, and then read in general.
 
-use super::{Line, Reader, Unread, first_of_two, symptom, writer_of};
+use super::{Line, Reader, Unread, symptom, timestamp_line_above, writer_of};
 use crate::format::Formats;
 use crate::format::pattern::{Capture, Captured, Pattern};
 use crate::format::shape::{Reading, Shape};
@@ -52,7 +52,9 @@ impl Reader {
         let formats = self.formats.get_or_insert_with(Formats::known);
         let user_captures = context.len();
         let in_line = formats.around_by(reading, line.text).into_iter();
-        let in_line_above = formats.around(first_of_two(line));
+        let in_line_above = formats.around(timestamp_line_above(line));
+
+        // Without a line to compare with, only modules and common words are rejected as servers.
         context.extend(in_line.chain(in_line_above).filter(|capture| is_plausible(capture, "")));
 
         let Some(mut sentence) = formats.sentence_by(reading, line.text, message_text) else {
@@ -66,6 +68,8 @@ impl Reader {
             sentence.retain(|(capture, name)| *capture != SERVER || has_digit(name.0));
         }
 
+        // A distinctive pattern, a built-in context pattern or a long hexadecimal id identifies a known product. Its
+        // lines skip the checks for chance matches.
         let is_product = formats.is_distinctive(reading)
             || context.len() > user_captures
             || sentence.iter().any(|(_, value)| is_hash(value.0));
@@ -91,11 +95,12 @@ impl Reader {
         let is_symptom = sentence.iter().any(|(capture, _)| matches!(capture, Capture::Symptom(_)));
 
         // A pattern matches anywhere in a line, also after another program's `not`.
-        if !is_product && !is_symptom && is_denied(sentence, message_text) {
+        if !is_product && !is_symptom && is_negated(sentence, message_text) {
             return Err(Unread::Nothing);
         }
 
-        // The few words by which a product's lines are ignored also occur in free-form text.
+        // A pattern without captures marks a line to ignore. Free-form text can match it by chance, so a symptom in
+        // such text still counts.
         if !is_product
             && sentence.is_empty()
             && let Some(event) = prose::peer_symptom(message_text, Date::range(message_text))
@@ -168,6 +173,9 @@ impl Reader {
 
         let mut values = matched.into_values(line.text, fields, symptom);
         values.error = error;
+
+        // A structured line may carry its term whatever it reports. So it has a state only with a role, a vote, a
+        // commit index or a stop.
         let has_term_field = symptom.is_none() && structured_term(fields).is_some();
         let has_state =
             values.has_any(&STATE_FIELDS) && (!has_term_field || values.has_any(&OWN_STATE_FIELDS));
@@ -217,7 +225,8 @@ impl Reader {
             self.build_report(line, &before, Basis::State, writer)?;
         }
 
-        // A list of voters gives one report for each.
+        // Each listed voter gets one report. An iteration reports the previous voter, and the call after the loop
+        // reports the last.
         if matches!(symptom, Symptom::Denied | Symptom::Asked) {
             for (position, voter) in symptom::listed_voters(line.text).enumerate() {
                 if position > 0 {
@@ -246,7 +255,7 @@ impl Reader {
         }
 
         self.note_alias(id, address);
-        let is_full = self.addresses.values().nth(MAX_ADDRESSES).is_some();
+        let is_full = self.addresses.len() > MAX_ADDRESSES;
         if !is_full {
             let id = self.names.slot(id);
             let address = self.names.slot(address);
@@ -262,19 +271,21 @@ impl Reader {
         context: &Captured<'a>,
         event: Event<'a>,
     ) -> Result<(), Unread> {
-        let event = event.as_hearsay(self.parts.has_several());
+        let event = event.as_third_party_claim(self.parts.has_several());
         let (mut values, basis) = merge_event(line.text, fields, context, &event);
 
         let has_state = values.has_any(&OWN_STATE_FIELDS) || values.leader.is_some();
-        let needs_term = event.is_mention || matches!(basis, Basis::Asks | Basis::Begins);
-        let has_term = needs_term && values.has_any(&[Field::Term]);
+        let term_suffices = event.is_mention || matches!(basis, Basis::Asks | Basis::Begins);
+        let has_sufficient_term = term_suffices && values.has_any(&[Field::Term]);
         // Anything can crash or start, so only a server that has reported its state counts.
         let is_known_process = values.symptom.is_some()
             && event.subject.is_some_and(|name| self.has_reported_state(name));
-        if !has_state && !has_term && !is_known_process && event.peer_symptom.is_none() {
+        if !has_state && !has_sufficient_term && !is_known_process && event.peer_symptom.is_none() {
             return Err(Unread::Nothing);
         }
 
+        // A structured field that names the writer overrides any guess. Otherwise the sentence's subject is the best
+        // one.
         let program = fill_in_server(&mut values, fields);
         if program.is_some() {
             values.possible_server = None;
@@ -340,7 +351,7 @@ fn is_hash(word: &str) -> bool {
 }
 
 /// True if the message text negates a captured role, vote or term.
-fn is_denied(captured: &Captured<'_>, message_text: &str) -> bool {
+fn is_negated(captured: &Captured<'_>, message_text: &str) -> bool {
     captured.iter().any(|(capture, value)| {
         matches!(capture, Capture::Field(Field::Role | Field::Vote | Field::Term))
             && prose::denies(message_text, value.0)

@@ -40,6 +40,9 @@ pub(super) const STATE_FIELDS: [Field; 8] = [
 pub(super) const OWN_STATE_FIELDS: [Field; 4] =
     [Field::Role, Field::Vote, Field::Commit, Field::Stop];
 
+/// The rank of a value that no other name of its field replaces.
+pub(super) const BEST_RANK: usize = 0;
+
 /// The deepest nesting of objects that is searched for fields. Each level scans its text again.
 pub(crate) const MAX_DEPTH: usize = 8;
 
@@ -120,6 +123,7 @@ impl<'a> Values<'a> {
         }
     }
 
+    /// Takes an object that describes a message, if its name says so.
     fn take_message(&mut self, name: &str, value: Value<'a>) {
         match name {
             "sent" | "send" | "sends" => self.sent = Some(value),
@@ -129,6 +133,7 @@ impl<'a> Values<'a> {
         }
     }
 
+    /// Takes one member, by the meaning of its name. Unknown names are ignored.
     fn take(&mut self, name: &'a str, value: Value<'a>) {
         if MESSAGE_FIELDS.contains(&name) && value.0.starts_with(['"', '\'']) {
             self.message_text = self.message_text.or(Some(value.text()));
@@ -140,7 +145,7 @@ impl<'a> Values<'a> {
         } else if name == "name" {
             self.take_event_name(value.text());
         } else if name == "ctx" {
-            // MongoDB's `id` before it is that of the message.
+            // MongoDB writes a message's number as `id` before `ctx`, and that was taken for the server.
             self.fields[Field::Server as usize] = None;
         } else if name == "unit" {
             self.unit = Unit::named(value.text());
@@ -148,7 +153,7 @@ impl<'a> Values<'a> {
             self.unit = Some(Unit::Milliseconds);
             self.is_simulated = true;
         } else if name == "elasticsearch.node.name" {
-            self.put(Field::Server, 0, value);
+            self.put(Field::Server, BEST_RANK, value);
         } else if let Some((key, rank)) = Key::named(name) {
             match key {
                 Key::Field(Field::Time) => self.take_time(name, rank, value),
@@ -164,7 +169,7 @@ impl<'a> Values<'a> {
         } else if is_one_of(name, &NEW_ROLES)
             && crate::text::field::role_word(value.text()).is_some()
         {
-            self.put(Field::Role, 0, value);
+            self.put(Field::Role, BEST_RANK, value);
         }
     }
 
@@ -180,7 +185,7 @@ impl<'a> Values<'a> {
 
         // The first state after a start: a compacted log says term 0 there.
         if event == "InitState" {
-            self.put(Field::Start, 0, Value("true"));
+            self.put(Field::Start, BEST_RANK, Value("true"));
         }
     }
 
@@ -208,7 +213,7 @@ impl<'a> Values<'a> {
 
     /// Sets a field, whatever was there.
     pub(crate) fn set(&mut self, field: Field, value: Option<Value<'a>>) {
-        self.fields[field as usize] = value.map(|value| (0, value));
+        self.fields[field as usize] = value.map(|value| (BEST_RANK, value));
     }
 
     pub(crate) fn get(&self, field: Field) -> Option<Value<'a>> {

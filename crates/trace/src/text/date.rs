@@ -92,27 +92,30 @@ impl Date {
         Some(Self::with_day(words, index, day, time.with_am_pm(next)))
     }
 
-    /// Completes the time of day at this position with a day from the same word (`own`), or from those before it.
-    fn with_day(words: &[&str], index: usize, own: &str, time: Stamp) -> Self {
+    /// Completes the time of day at this position with a day from the same word (`day_text`), or from those before it.
+    fn with_day(words: &[&str], index: usize, day_text: &str, time: Stamp) -> Self {
         let previous = index.checked_sub(1).map_or("", |index| words[index]);
         let second_previous = index.checked_sub(2).map_or("", |index| words[index]);
 
-        let (earlier_words, day, is_of_glog) = if let Some(day) = day_in_word(own) {
-            (0, Some(day), false)
+        let mut is_of_glog = false;
+        let (earlier_words, day) = if let Some(day) = day_in_word(day_text) {
+            (0, Some(day))
         } else if let Some(day) = day_in_word(previous) {
-            (1, Some(day), false)
+            (1, Some(day))
         } else if let Some(day) = day_of_glog(previous) {
-            (1, Some(day), true)
+            is_of_glog = true;
+            (1, Some(day))
         } else if let Some(day) = day_in_two_words(second_previous, previous) {
-            (2, Some(day), false)
+            (2, Some(day))
         } else {
-            (0, None, false)
+            (0, None)
         };
 
         let dated = day.and_then(|day| on_day(time, day));
         Self {
             words: index - earlier_words..index + 1,
             time: dated.unwrap_or(Timestamp::Cyclic(time, Cycle::Day)),
+            // This is also true without a day, so that no year is sought after a bare time.
             has_year: day.is_none_or(|(_, _, year)| year.is_some()),
             is_of_glog,
         }

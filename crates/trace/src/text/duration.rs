@@ -13,6 +13,7 @@ pub(crate) fn stated_milliseconds(line: &str) -> Option<u32> {
     })
 }
 
+/// Parses a duration in Go's syntax, such as `1m2.5s`, at the start of a text.
 fn milliseconds(mut text: &str) -> Option<u32> {
     let mut sum = None;
     while text.starts_with(|character: char| character.is_ascii_digit()) {

@@ -239,7 +239,7 @@ fn is_last_part(identifier: &str, name: &str) -> bool {
     let Some(prefix) = without_suffix(identifier, name) else { return false };
     let previous = identifier.as_bytes()[prefix.len() - 1];
     let first = identifier.as_bytes()[prefix.len()];
-    previous == b'_' || first.is_ascii_uppercase() && !previous.is_ascii_uppercase()
+    previous == b'_' || (first.is_ascii_uppercase() && !previous.is_ascii_uppercase())
 }
 
 /// The role that a value or a word of a pattern names.

@@ -87,6 +87,8 @@ impl Prefix {
         for line in lines {
             // A line of context has hyphens for the colons, so only a match can show where its path ends.
             let found = self.split(line, path, ':').or_else(|| self.split(line, path, '-'));
+
+            // If the current path does not fit, the line may be the first match in another file.
             let found = found.or_else(|| self.split(line, leading_path(line)?, ':'));
 
             if let Some(found) = found
@@ -94,8 +96,9 @@ impl Prefix {
             {
                 path = found.path;
                 // The lines of context before this match are of the same file.
-                for (earlier, line) in matches.iter_mut().zip(lines).rev().take(MAX_CONTEXT) {
-                    let Some(context) = self.split(line, path, '-') else { break };
+                for (earlier, earlier_line) in matches.iter_mut().zip(lines).rev().take(MAX_CONTEXT)
+                {
+                    let Some(context) = self.split(earlier_line, path, '-') else { break };
                     *earlier = Some(context);
                 }
             }
@@ -106,7 +109,8 @@ impl Prefix {
 
     /// The parts of a line, if it has this prefix with this path and separator.
     fn split<'a>(self, line: &'a str, path: &'a str, separator: char) -> Option<Match<'a>> {
-        if self.has_path == path.is_empty() {
+        let is_path_given = !path.is_empty();
+        if self.has_path != is_path_given {
             return None;
         }
 
@@ -119,6 +123,8 @@ impl Prefix {
         }
 
         let (digits, rest) = text.split_once(separator)?;
+
+        // In `2026-01-02 `, the year would otherwise be taken for the number of a line of context.
         let is_date =
             separator == '-' && matches!(rest.as_bytes(), [b'0'..=b'3', _, b'-' | b' ', ..]);
         if digits.starts_with(['0', '+']) || digits.len() > MAX_DIGITS || is_date {
@@ -134,7 +140,7 @@ fn is_remark(line: &str) -> bool {
     matches!(line.trim(), "" | "--")
         || line.starts_with("grep: ")
         || line.starts_with("Binary file ")
-        || is_command && line.contains("grep ")
+        || (is_command && line.contains("grep "))
 }
 
 /// The text before the first colon, if that can be the path of a log.
@@ -155,6 +161,7 @@ fn is_plain_file_name(text: &str) -> bool {
     is_one_word && is_log(text) && (has_digit(text) || text.contains(char::is_lowercase))
 }
 
+/// True if these prefixes come from `grep`, and are not the start of a time or the number of a server.
 fn is_output_of_grep(matches: &[Match<'_>], has_patterns: bool) -> bool {
     /// The number of lines whose increasing numbers are too many for those of servers.
     const MANY: usize = 10;
@@ -204,5 +211,5 @@ fn has_time_or_server(text: &str) -> bool {
 fn starts_record(text: &str) -> bool {
     let time = Date::range(text);
     let has_time = time.start == 0 && text[time].matches(':').count() >= 2;
-    text.starts_with('{') || has_time && Date::of_line(text).is_some()
+    text.starts_with('{') || (has_time && Date::of_line(text).is_some())
 }

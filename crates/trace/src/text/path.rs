@@ -36,10 +36,10 @@ impl<'a> Parts<'a> {
 
     /// The sort key within a stream. Dates ascend, counters descend, and the current file is last.
     fn age(self) -> (u8, u32, &'a str) {
-        match self.rotation.get(1..).map(|digits| (digits.len(), digits.parse::<u32>())) {
-            Some((..6, Ok(counter))) => (1, u32::MAX - counter, ""),
-            Some(_) => (0, 0, self.rotation),
-            None => (2, 0, ""),
+        let Some(digits) = self.rotation.get(1..) else { return (2, 0, "") };
+        match digits.parse::<u32>() {
+            Ok(counter) if digits.len() < 6 => (1, u32::MAX - counter, ""),
+            Ok(_) | Err(_) => (0, 0, self.rotation),
         }
     }
 }
@@ -94,7 +94,9 @@ pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
     let mut first = Sorted::new();
     let mut keys = Vec::new();
     for (position, parts) in parts.iter().enumerate() {
-        keys.push((*first.entry(parts.stream, || position), parts.age(), position));
+        // The logs stay in the order in which their first files were given.
+        let first_of_stream = *first.entry(parts.stream, || position);
+        keys.push((first_of_stream, parts.age(), position));
     }
 
     ascend(&mut keys, |key| *key);

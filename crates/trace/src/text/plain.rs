@@ -67,6 +67,7 @@ impl Decoder {
 }
 
 impl Wrapper {
+    /// Recognizes the wrapper by the first lines of a file.
     fn of(text: &str) -> Self {
         let mut sample = text.lines().filter(|line| !line.trim().is_empty()).take(SAMPLE_LINES);
         if starts_with_multiline_object(text) {
@@ -91,6 +92,7 @@ fn cri(line: &str) -> Option<(&str, bool, &str)> {
     Some((time, partial.is_some(), partial.or(rest.strip_prefix("F "))?))
 }
 
+/// The text of a CRI line with its time. A partial line is kept in `pieces`, and gives an empty one.
 fn joined_cri(line: &str, pieces: &mut String) -> String {
     let Some((time, is_partial, text)) = cri(line) else { return line.into() };
     *pieces += text;
@@ -98,12 +100,13 @@ fn joined_cri(line: &str, pieces: &mut String) -> String {
 }
 
 /// The size at which Docker splits a line, less a margin.
-const PIECE: usize = 16_000;
+const DOCKER_SPLIT_BYTES: usize = 16_000;
 /// The number of first lines that decide which kind of file it is.
 const SAMPLE_LINES: usize = 20;
 /// The most lines that one object may have.
 const MAX_LINES: usize = 400;
 
+/// Rewrites each line of a text, and keeps the number of lines.
 fn each_line(text: &str, mut change: impl FnMut(&str) -> String) -> String {
     let mut changed = String::with_capacity(text.len());
     for (number, line) in text.split('\n').enumerate() {
@@ -171,7 +174,8 @@ fn join_objects(text: &str) -> String {
     whole
 }
 
-/// Extracts the program's line from a collector's JSON object. Returns `None` for any other line.
+/// Extracts the program's line from a collector's JSON object. Returns `None` for any other line. An unfinished
+/// piece of a split line is appended to `pieces`, and gives an empty string.
 fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
     let object = line.trim_start_matches([' ', '[', ',']);
     let members = Value(object).members()?;
@@ -179,7 +183,7 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
     let mut text = None;
     let mut time = None;
     let mut source = None;
-    let mut is_known = false;
+    let mut has_collector_field = false;
     for (name, value) in members {
         match name {
             // Docker, journald, Loki and `go test -json`.
@@ -188,16 +192,16 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
             "time" | "timestamp" | "ts" | "Time" | "__REALTIME_TIMESTAMP" => time = Some(value),
             "_HOSTNAME" | "container_name" | "CONTAINER_NAME" => source = Some(value.text()),
             "labels" | "stream" | "fields" | "attrs" => {
-                is_known = true;
+                has_collector_field = true;
                 let label = SOURCES.into_iter().find_map(|name| value.member(name));
                 source = source.or(label.map(Value::text));
             }
-            "Action" | "_PID" | "PRIORITY" | "id" | "date" | "tsNs" => is_known = true,
+            "Action" | "_PID" | "PRIORITY" | "id" | "date" | "tsNs" => has_collector_field = true,
             _ => {}
         }
     }
 
-    if !is_known && source.is_none() {
+    if !has_collector_field && source.is_none() {
         return None;
     }
     let text = text?;
@@ -214,7 +218,8 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
 
     // Docker splits a long line into several objects.
     *pieces += &piece;
-    if piece.len() >= PIECE && !piece.ends_with('\n') && object.starts_with("{\"log\"") {
+    if piece.len() >= DOCKER_SPLIT_BYTES && !piece.ends_with('\n') && object.starts_with("{\"log\"")
+    {
         return Some(String::new());
     }
 

@@ -58,35 +58,41 @@ impl<'a> Value<'a> {
     }
 }
 
-/// Returns the text of a JSON string with its escape sequences resolved.
+/// Returns the text of a JSON string with its escape sequences resolved. Carriage returns and lone surrogates are
+/// dropped, and any other escaped character stands for itself.
 #[must_use]
 pub fn unescaped(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some((before, after)) = rest.split_once('\\') {
-        plain += before;
-        rest = &rest[before.len()..];
-
-        // A surrogate pair takes two escapes.
-        let mut units = Vec::new();
-        while let Some(unit) = utf16_escape(rest) {
-            units.push(unit);
-            rest = &rest[6..];
-        }
-
-        if units.is_empty() {
-            let mut letters = after.chars();
-            plain.extend(match letters.next() {
-                Some('n') => Some('\n'),
-                Some('t') => Some('\t'),
-                Some('r') => None,
-                other => other.or(Some('\\')),
-            });
-            rest = letters.as_str();
-        }
-        plain.extend(char::decode_utf16(units).flatten());
+    while let Some(backslash) = rest.find('\\') {
+        plain += &rest[..backslash];
+        rest = append_escape(&mut plain, &rest[backslash..]);
     }
     plain + rest
+}
+
+/// Appends the meaning of the escape with which `text` starts, and returns the text after it.
+fn append_escape<'a>(plain: &mut String, mut text: &'a str) -> &'a str {
+    // A surrogate pair takes two escapes.
+    let mut units = Vec::new();
+    while let Some(unit) = utf16_escape(text) {
+        units.push(unit);
+        text = &text[6..];
+    }
+    if !units.is_empty() {
+        plain.extend(char::decode_utf16(units).flatten());
+        return text;
+    }
+
+    let mut letters = text[1..].chars();
+    match letters.next() {
+        Some('n') => plain.push('\n'),
+        Some('t') => plain.push('\t'),
+        Some('r') => {}
+        Some(letter) => plain.push(letter),
+        None => plain.push('\\'),
+    }
+    letters.as_str()
 }
 
 /// The code unit of the escape at the start of a text, such as `\u00e9`.
@@ -113,7 +119,7 @@ pub(crate) struct Members<'a> {
 
 impl<'a> Members<'a> {
     /// The text behind the object, once all of its members were read; none if it is cut off.
-    pub(crate) fn behind(&self) -> Option<&'a str> {
+    pub(crate) fn rest_after_object(&self) -> Option<&'a str> {
         let skipped = self.rest.bytes().take_while(|byte| matches!(byte, b' ' | b',' | b'\t'));
         self.rest[skipped.count()..].strip_prefix('}')
     }
@@ -262,22 +268,7 @@ pub(crate) fn end_of(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     match bytes.first()? {
         quote @ (b'"' | b'\'') => end_of_string(bytes, 0, *quote),
-        b'{' | b'[' => {
-            let mut depth = 0_u32;
-            let mut at = 0;
-            loop {
-                match bytes.get(at)? {
-                    b'{' | b'[' => depth += 1,
-                    b'}' | b']' => depth -= 1,
-                    quote @ (b'"' | b'\'') => at = end_of_string(bytes, at, *quote)? - 1,
-                    _ => {}
-                }
-                at += 1;
-                if depth == 0 {
-                    return Some(at);
-                }
-            }
-        }
+        b'{' | b'[' => end_of_brackets(bytes),
         _ => {
             let end =
                 bytes.iter().position(|byte| matches!(byte, b',' | b'}' | b']' | b' ' | b'\t'));
@@ -286,6 +277,27 @@ pub(crate) fn end_of(text: &str) -> Option<usize> {
     }
 }
 
+/// The offset after the bracket that closes the first one; none if the text is cut off.
+#[inline]
+fn end_of_brackets(bytes: &[u8]) -> Option<usize> {
+    let mut depth = 0_u32;
+    let mut at = 0;
+    loop {
+        match bytes.get(at)? {
+            b'{' | b'[' => depth += 1,
+            b'}' | b']' => depth -= 1,
+            quote @ (b'"' | b'\'') => at = end_of_string(bytes, at, *quote)? - 1,
+            _ => {}
+        }
+
+        at += 1;
+        if depth == 0 {
+            return Some(at);
+        }
+    }
+}
+
+/// The offset after the quote that closes the string which opens at `begins`; none if it is cut off.
 fn end_of_string(bytes: &[u8], begins: usize, quote: u8) -> Option<usize> {
     let mut at = begins + 1;
     loop {

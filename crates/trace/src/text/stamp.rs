@@ -99,19 +99,22 @@ impl Unit {
             (100_000_000_000_000, Unit::Microseconds),
             (100_000_000_000, Unit::Milliseconds),
         ];
-        if let Some((_, unit)) = SINCE_1970.into_iter().find(|(from, _)| *from <= min.whole) {
+        if let Some((_, unit)) = SINCE_1970.into_iter().find(|(from, _)| min.whole >= *from) {
             return unit;
         }
 
+        // These are Unix seconds, unless they span so much that they are a counter in a finer unit.
         let length = max.whole - min.whole;
         if min.whole >= 1_000_000_000 && length < min.whole / 100 {
             return Self::Seconds;
         }
 
+        // As milliseconds, the lines would average less than 0.2 ms apart.
         if has_fractions && length * 5 < count {
             return Self::Seconds;
         }
 
+        // The unit is the coarsest in which the lines average less than 20 seconds apart.
         let mean_interval = length / count.max(1);
         match mean_interval {
             ..20_000 => Self::Milliseconds,

@@ -44,13 +44,15 @@ impl<'a> Sentence<'a> {
         self.commit_mention()
     }
 
+    /// The event of a sentence that gives its server this role.
     fn role_event(&self, mention: RoleMention, is_pre_vote: bool) -> Event<'a> {
         let event = self.subject_and_term(mention.from, mention.to);
         let asks = mention.is_tag && !is_pre_vote && self.campaign_verb().is_some();
 
         // `I am leader in term 2` cannot be about another server.
         let is_first_person = self.is(mention.from, "am") && event.term.is_some();
-        // Anything may follow a tag, such as the term of a message.
+        // The text after a label such as `[LEADER]` may state a message's term. So only the line's prefix counts,
+        // unless the server is campaigning.
         let term = if mention.is_tag && !asks { self.tagged_term() } else { event.term };
 
         Event {
@@ -94,6 +96,7 @@ impl<'a> Sentence<'a> {
             .find_map(|verb| Some((verb, self.candidate_after(verb)?)))
     }
 
+    /// The index of the server that gets the vote whose verb is at this index.
     fn candidate_after(&self, verb: usize) -> Option<usize> {
         // `A` is a server, and `a` is an article.
         let object = (verb + 1..self.words.len())
@@ -109,7 +112,7 @@ impl<'a> Sentence<'a> {
         let has_preposition = self.is(object - 1, "for to");
         let has_voter = (0..verb).any(|index| self.is_name(index) || self.is_person(index));
         let is_numeric = is_number(self.text(object));
-        if self.is_name(object) || is_numeric && self.is(object - 1, SERVERS) {
+        if self.is_name(object) || (is_numeric && self.is(object - 1, SERVERS)) {
             return if has_preposition || has_voter { Some(object) } else { None };
         }
 
@@ -134,7 +137,7 @@ impl<'a> Sentence<'a> {
         }
 
         let is_name =
-            self.is_name(name) || is_number(self.text(name)) && self.is(name - 1, SERVERS);
+            self.is_name(name) || (is_number(self.text(name)) && self.is(name - 1, SERVERS));
         let is_same_clause =
             !(noun + 1..=name).any(|index| self.gap(index).contains([',', ';', ')', '{']));
         if is_name && is_same_clause { Some(noun..name) } else { None }
@@ -148,7 +151,7 @@ impl<'a> Sentence<'a> {
 
         let noun = self.find("vote votes")?;
         let verb = (noun.saturating_sub(6)..noun).find(|&index| {
-            self.is(index, ASKS) || self.is(index, HAS) && is_number(self.text(index + 1))
+            self.is(index, ASKS) || (self.is(index, HAS) && is_number(self.text(index + 1)))
         })?;
         if self.is_negated(verb) { None } else { Some(verb) }
     }
@@ -159,6 +162,7 @@ impl<'a> Sentence<'a> {
         if self.is_negated(verb) { None } else { Some(verb) }
     }
 
+    /// True if the words from this index on say that an election timer has fired.
     fn is_timeout(&self, verb: usize) -> bool {
         if self.is(verb, "timeout starts starting started") {
             return self.has(verb + 1..verb + 4, "election");

@@ -54,7 +54,7 @@ pub(crate) struct PeerSymptom<'a> {
 
 impl<'a> Event<'a> {
     /// Turns `alice is leader` into the writer's claim about another server, unless nothing else names a server.
-    pub(crate) fn as_hearsay(self, has_files: bool) -> Self {
+    pub(crate) fn as_third_party_claim(self, has_files: bool) -> Self {
         let Some(word) = self.described else { return self };
         if !has_files && self.subject == Some(word) {
             return self;

@@ -32,10 +32,10 @@ impl Pattern {
             return None;
         }
 
-        // Without a word for it, the event may be anywhere in the sentence.
+        // If the placeholders alone do not identify the event, the pattern includes the rest of the sentence.
         let runs_to_end = !constants.is_empty() || event.subject.is_none() || is_hearsay;
         let draft = Draft { line, sentence, event, role_word };
-        let text = draft.text(draft.words(runs_to_end)?) + &constants;
+        let text = draft.text(draft.word_range(runs_to_end)?) + &constants;
 
         let pattern = Self::read(&text).ok()?;
         if pattern.captures(line).is_some() { Some(pattern) } else { None }
@@ -53,7 +53,7 @@ struct Draft<'a> {
 
 impl Draft<'_> {
     /// The indexes of the words that the pattern covers: from the first value to the last, or to the end.
-    fn words(&self, runs_to_end: bool) -> Option<RangeInclusive<usize>> {
+    fn word_range(&self, runs_to_end: bool) -> Option<RangeInclusive<usize>> {
         let indexes = 0..self.sentence.words.len();
         let mut first = indexes.clone().find(|index| self.has_value(*index)).unwrap_or(0);
         if self.event.subject.is_none() {

@@ -66,7 +66,7 @@ fn is_word_start(bytes: &[u8], at: usize) -> bool {
     }
 
     let previous = if at == 0 { b' ' } else { bytes[at - 1] };
-    !previous.is_ascii_alphabetic() || previous.is_ascii_lowercase() && first.is_ascii_uppercase()
+    !previous.is_ascii_alphabetic() || (previous.is_ascii_lowercase() && first.is_ascii_uppercase())
 }
 
 /// True if a text, which is not empty, starts with one of these stems in any case.
@@ -194,7 +194,7 @@ impl<'a> Sentence<'a> {
     fn may_be_error_text(&self, event: &Event<'_>) -> bool {
         let is_bare_timeout = event.begins && self.find("election").is_none();
         let has_state = event.term.is_some() || event.role.is_some();
-        is_bare_timeout || (event.begins || event.asks) && !has_state
+        is_bare_timeout || ((event.begins || event.asks) && !has_state)
     }
 
     /// The index of the first word that is in the list.

@@ -78,12 +78,13 @@ impl Sentence<'_> {
         self.gap(index).contains(" - ")
     }
 
-    /// True if the verb at this index follows its subject, a term or the start of a clause, apart from
-    /// auxiliary words.
+    /// True if the verb at this index follows its subject, a term, a conjunction, a log level, a noun such as `node`,
+    /// or punctuation. Auxiliary words may stand between them.
     pub(super) fn is_direct(&self, verb: usize, subject: Option<usize>) -> bool {
         const AUXILIARY: &str =
             "has have had is am was been just now successfully finally i we from state role";
-        const BEFORE: &str = "and so then info warn warning debug trace notice error";
+        const CONJUNCTIONS_AND_LEVELS: &str =
+            "and so then info warn warning debug trace notice error";
 
         let mut first = verb;
         while !self.starts_phrase(first)
@@ -98,7 +99,10 @@ impl Sentence<'_> {
         let before = first - 1;
         let is_term =
             before > 0 && is_number(self.text(before)) && self.is(before - 1, "term epoch");
-        subject == Some(before) || is_term || self.is(before, BEFORE) || self.is(before, SERVERS)
+        subject == Some(before)
+            || is_term
+            || self.is(before, CONJUNCTIONS_AND_LEVELS)
+            || self.is(before, SERVERS)
     }
 
     /// True if the number before a verb is a server's: `1 became leader`, `[1] became leader`.

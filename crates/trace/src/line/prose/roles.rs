@@ -89,7 +89,7 @@ impl<'a> Sentence<'a> {
             && !gap.contains(['(', '{', ',', '/'])
         {
             let has_preposition = self.has(verb + 1..role, "to into back as");
-            if self.is(verb, BECOMES) || self.is(verb, CHANGES) && has_preposition {
+            if self.is(verb, BECOMES) || (self.is(verb, CHANGES) && has_preposition) {
                 return Some((verb, Phrase::Change));
             }
             if self.is(verb, IS) {
@@ -179,6 +179,7 @@ impl<'a> Sentence<'a> {
         })
     }
 
+    /// True if the word at this index, with those near it, says that an election was won.
     fn is_winning_verb(&self, index: usize) -> bool {
         let nearby = index.saturating_sub(2)..index + 5;
         if self.is(index, "won wins win winning") {
@@ -191,6 +192,6 @@ impl<'a> Sentence<'a> {
         let has_majority = self.is(index, "achieved achieves got gets has reached")
             && self.has(nearby, "majority quorum")
             && self.has(0..self.words.len(), "vote votes elected leader election");
-        has_majority || self.is(index, "got gets") && self.is(index + 1, "elected")
+        has_majority || (self.is(index, "got gets") && self.is(index + 1, "elected"))
     }
 }

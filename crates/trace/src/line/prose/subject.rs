@@ -9,11 +9,12 @@ impl<'a> Sentence<'a> {
     /// An event with only the server and the term of the phrase from word `from` to word `to`.
     pub(super) fn subject_and_term(&self, from: usize, to: usize) -> Event<'a> {
         let first_name = (0..from).find(|index| self.is_name(*index) || self.is_column(*index));
-        let named = self.named_subject(from, to, first_name);
-        let subject = named.or_else(|| self.plain_subject(from));
+        let certain_subject = self.named_subject(from, to, first_name);
+        let subject = certain_subject.or_else(|| self.plain_subject(from));
         let speaker = if first_name == subject { None } else { first_name };
 
-        // A term before the phrase is the subject's if no other server stands between them.
+        // A term after the phrase is preferred. One before it counts only if no other server stands between the
+        // subject and the phrase.
         let between = subject.map_or(0, |index| index + 1)..from;
         let mut term = self.term(to + 1..self.words.len());
         if term.is_none() && !between.clone().any(|index| self.is_name(index)) {
@@ -22,7 +23,7 @@ impl<'a> Sentence<'a> {
 
         Event {
             subject: subject.map(|index| self.text(index)),
-            is_word: named.is_none(),
+            is_word: certain_subject.is_none(),
             is_loose: !self.is_direct(from, subject),
             speaker: speaker.map(|index| self.text(index)),
             term: term.or_else(|| self.tagged_term()),
@@ -37,7 +38,7 @@ impl<'a> Sentence<'a> {
             let follows_speaker = first_name.is_some_and(|first| first < word);
             if self.is_name(word)
                 || self.is_server_number(word)
-                || follows_speaker && self.is_bare_id(word)
+                || (follows_speaker && self.is_bare_id(word))
             {
                 return previous;
             }
@@ -69,6 +70,7 @@ impl<'a> Sentence<'a> {
         is_id && self.is(index + 1, IS) && self.gap(index) == " " && self.gap(index + 1) == " "
     }
 
+    /// The index of the word before this one, unless punctuation ends a clause between them.
     fn previous_in_clause(&self, index: usize) -> Option<usize> {
         if self.gap(index).contains([',', ')', ';', '.']) { None } else { index.checked_sub(1) }
     }

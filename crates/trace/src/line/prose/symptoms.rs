@@ -59,7 +59,7 @@ impl<'a> Sentence<'a> {
     fn name_after(&self, word: usize) -> Option<usize> {
         let index = word + 1 + usize::from(self.is(word + 1, SERVERS));
         let is_alone = self.follows_punctuation(index + 1) || self.text(index + 1).is_empty();
-        let is_named = self.is_name(index) || is_number(self.text(index)) && is_alone;
+        let is_named = self.is_name(index) || (is_number(self.text(index)) && is_alone);
         if is_named { Some(index) } else { None }
     }
 

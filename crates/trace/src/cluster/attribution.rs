@@ -68,7 +68,8 @@ fn distinct_usages<'a>(reports: impl Iterator<Item = &'a Report>) -> Result<Vec<
             continue;
         }
 
-        if seen.insert(usage, ()).is_none() {
+        let is_new = seen.insert(usage, ()).is_none();
+        if is_new {
             usages.push(usage);
         }
         if usages.len() > MAX_USAGES {
@@ -130,6 +131,16 @@ impl Subjects {
     }
 }
 
+/// The servers of one line.
+struct Resolved {
+    /// The server that the line is about.
+    subject: Option<Slot>,
+    /// The server that wrote it.
+    author: Option<Slot>,
+    /// The source of the author's name.
+    naming: Naming,
+}
+
 /// The relation of a writer to the servers that it names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Writer {
@@ -139,9 +150,9 @@ enum Writer {
     HasMany,
 }
 
-/// The writers of a cluster.
+/// The rules by which each line of a cluster gets its server.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Speakers {
+pub(crate) struct Attribution {
     usages: Sorted<Usage, ()>,
     /// The relation of each writer, and true if it is a file.
     writers: Sorted<Slot, (Writer, bool)>,
@@ -150,7 +161,7 @@ pub(crate) struct Speakers {
     /// The files whose names would be those of other servers than their own, as `3.log` with the lines of server 2.
     misnamed: Vec<Slot>,
     /// The other hosts and files, which report only symptoms.
-    witnesses: Vec<Slot>,
+    symptom_writers: Vec<Slot>,
     words_are_names: bool,
     /// True if a line names its server with certainty.
     has_names: bool,
@@ -160,7 +171,7 @@ pub(crate) struct Speakers {
     pub(crate) has_file_names: bool,
 }
 
-impl Speakers {
+impl Attribution {
     /// Infers from all reports of a cluster which server each writer is, and which names belong to one server.
     pub(crate) fn of<'a>(
         reports: impl Iterator<Item = &'a Report>,
@@ -168,18 +179,18 @@ impl Speakers {
     ) -> Result<Self, Limit> {
         let usages = distinct_usages(reports)?;
         let has_names = usages.iter().any(|usage| usage.server.is_some() && !usage.is_word);
-        let mut speakers = Self {
+        let mut attribution = Self {
             usages: usages.iter().map(|usage| (*usage, ())).collect(),
             has_names,
             words_are_names: words_are_names(&usages, has_names || reader.parts.has_several()),
             ..Self::default()
         };
 
-        let subjects_by_writer = speakers.subjects_by_writer(&usages);
-        speakers.relate(&subjects_by_writer, reader);
-        speakers.find_witnesses(reader);
-        speakers.link_addresses(reader);
-        Ok(speakers)
+        let subjects_by_writer = attribution.subjects_by_writer(&usages);
+        attribution.relate(&subjects_by_writer, reader);
+        attribution.find_symptom_writers(reader);
+        attribution.link_addresses(reader);
+        Ok(attribution)
     }
 
     /// The servers that each writer's lines are about.
@@ -204,7 +215,7 @@ impl Speakers {
     /// Decides for each writer whether it is one server or holds the lines of several.
     fn relate(&mut self, subjects_by_writer: &Sorted<Slot, Subjects>, reader: &Reader) {
         let names = &reader.names;
-        let is_only_writer = subjects_by_writer.values().count() == 1;
+        let is_only_writer = subjects_by_writer.len() == 1;
 
         for (&writer, subjects) in subjects_by_writer.iter() {
             let relation = if subjects.are_names_of_one_server(names) {
@@ -222,10 +233,12 @@ impl Speakers {
 
             if is_file && let Writer::Is(server) = relation {
                 self.files += 1;
-                let is_named =
+                let is_named_in_lines =
                     subjects.acting.contains(&writer) || subjects.described.contains(&writer);
-                self.has_file_names |= server == writer && !is_named;
-                if is_same(names.get(writer), names.get(server)) == Some(false) {
+                self.has_file_names |= server == writer && !is_named_in_lines;
+
+                let has_other_number = is_same(names.get(writer), names.get(server)) == Some(false);
+                if has_other_number {
                     self.misnamed.push(writer);
                 }
             }
@@ -233,7 +246,7 @@ impl Speakers {
     }
 
     /// If only one writer states roles, lists the similar writers that report symptoms alone.
-    fn find_witnesses(&mut self, reader: &Reader) {
+    fn find_symptom_writers(&mut self, reader: &Reader) {
         let mut writers = self.writers.iter();
         let (Some((&only, &(_, is_file))), None) = (writers.next(), writers.next()) else { return };
 
@@ -241,7 +254,7 @@ impl Speakers {
             let is_same_sort = reader.parts.is_file(writer) == is_file;
             let is_similar = is_file || are_alike(reader.names.get(writer), reader.names.get(only));
             if writer != only && is_same_sort && is_similar {
-                self.witnesses.push(writer);
+                self.symptom_writers.push(writer);
             }
         }
     }
@@ -284,51 +297,59 @@ impl Speakers {
         }
     }
 
-    /// Returns the server that a line is about, the server that wrote it, and the source of the writer's name.
-    fn resolve(&self, report: &Report) -> (Option<Slot>, Option<Slot>, Naming) {
+    /// The servers of a line.
+    fn resolve(&self, report: &Report) -> Resolved {
         if self.writers.is_empty() && !report.is_word {
-            return (report.server, report.server, Naming::Stated);
+            return Resolved {
+                subject: report.server,
+                author: report.server,
+                naming: Naming::Stated,
+            };
         }
 
         let usage = self.without_word(Usage::of(report));
         let subject =
             usage.server.map(|server| self.aliases.get(&server).copied().unwrap_or(server));
-        let named = if usage.is_word { Naming::Word } else { Naming::Stated };
+        let subject_naming = if usage.is_word { Naming::Word } else { Naming::Stated };
+
         let mut writer = usage.writer.and_then(|writer| self.writers.get(&writer));
-        // The transport layer of a single server may name itself differently.
+        // The transport layer may log under another name. So a symptom that names no server belongs to the only known
+        // writer, unless it comes from a similar host or file.
         if writer.is_none()
             && usage.is_only_symptom
             && subject.is_none()
-            && self.writers.values().count() == 1
-            && usage.writer.is_none_or(|writer| !self.witnesses.contains(&writer))
+            && self.writers.len() == 1
+            && usage.writer.is_none_or(|writer| !self.symptom_writers.contains(&writer))
         {
             writer = self.writers.values().next();
         }
 
         match writer {
-            Some((Writer::Is(own), _)) if subject == Some(*own) => (subject, subject, named),
-            Some((Writer::Is(own), true)) => (subject, Some(*own), Naming::File),
-            Some((Writer::Is(own), false)) => (subject, Some(*own), Naming::Stated),
-            Some((Writer::HasMany, _)) | None => (subject, subject, named),
+            Some(&(Writer::Is(author), is_file)) if subject != Some(author) => {
+                let naming = if is_file { Naming::File } else { Naming::Stated };
+                Resolved { subject, author: Some(author), naming }
+            }
+            Some(_) | None => Resolved { subject, author: subject, naming: subject_naming },
         }
     }
 
     /// The server that wrote a line, unless the line only describes another one.
     pub(crate) fn owner(&self, report: &Report) -> Option<Slot> {
-        let (subject, own, _) = self.resolve(report);
-        own.filter(|own| subject.is_none_or(|subject| subject == *own))
+        let Resolved { subject, author, .. } = self.resolve(report);
+        if subject.is_none() || subject == author { author } else { None }
     }
 
     /// Sets the server of a report, and turns a sentence about another server into what its writer knows.
     /// The report has no server if nobody knows whose it is.
-    pub(crate) fn settle(&self, report: &Report) -> (Report, Naming) {
-        let (subject, own, naming) = self.resolve(report);
-        let mut report = Report { server: own, ..report.clone() };
+    pub(crate) fn attribute(&self, report: &Report) -> (Report, Naming) {
+        let Resolved { subject, author, naming } = self.resolve(report);
+        let mut report = Report { server: author, ..report.clone() };
         report.leader = report.leader.map(|leader| self.server(leader));
         report.peer = report.peer.map(|peer| self.server(peer));
         report.vote = report.vote.map(|vote| vote.map(|vote| self.server(vote)));
 
-        if subject.is_some() && subject != own {
+        // A line about another server must not change its author's role, vote, log or indexes.
+        if subject.is_some() && subject != author {
             if report.role == Some(RoleKind::Leader) {
                 report.leader = subject.or(report.leader);
             }
@@ -340,14 +361,16 @@ impl Speakers {
             report.basis = Basis::Mention;
 
             // The writer has not stopped or refused a vote if it says that another server has.
-            let is_general = report.origin == Origin::General && report.peer.is_some();
-            if is_general || report.symptom == Some(Symptom::Stop) {
+            let is_free_form_with_peer = report.origin == Origin::General && report.peer.is_some();
+            if is_free_form_with_peer || report.symptom == Some(Symptom::Stop) {
                 report.symptom = None;
             }
         }
 
         // A server that refuses a vote because it is the leader itself states its role.
-        if report.symptom == Some(Symptom::RejectedLeader) && own.is_some() && report.leader == own
+        if report.symptom == Some(Symptom::RejectedLeader)
+            && author.is_some()
+            && report.leader == author
         {
             // The term in such a line may be the candidate's.
             report.role = Some(RoleKind::Leader);
@@ -386,12 +409,12 @@ impl Speakers {
         Ok(Roster::of(&reader.names, &servers))
     }
 
-    /// The servers that these events name, each with true if it has a line of its own.
+    /// The servers that these events name, each with true if it has a line of its own. Those without one are limited.
     fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> Sorted<Slot, bool> {
         let mut servers = Sorted::new();
         for event in events {
             let report = event.report(&reader.reports);
-            if let Some(server) = event.server.or_else(|| self.resolve(report).1) {
+            if let Some(server) = event.server.or_else(|| self.resolve(report).author) {
                 servers.insert(server, true);
             }
 
@@ -399,9 +422,9 @@ impl Speakers {
             let message_ends =
                 reader.messages_of(event.report_index).iter().flat_map(Message::ends);
             for other in candidate.into_iter().chain(message_ends) {
-                let is_full = servers.values().nth(MAX_USAGES).is_some();
-                if !is_full {
-                    servers.entry(other, || false);
+                let is_full = servers.len() > MAX_USAGES;
+                if !is_full && servers.get(&other).is_none() {
+                    servers.insert(other, false);
                 }
             }
         }
@@ -422,6 +445,7 @@ fn resembles_any(server: Slot, is_file: bool, others: &[Slot], reader: &Reader) 
 
 /// Chooses the server that a writer is. `is_alone` is true if the cluster has no other writer.
 fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) -> Writer {
+    // None means that the names cannot be compared, so the writer may still be that server.
     let compare = |server: Slot| {
         if server == writer { Some(true) } else { is_same(names.get(writer), names.get(server)) }
     };
@@ -438,11 +462,13 @@ fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) ->
         };
     }
 
+    // The only acting server is the writer, unless their numbers show otherwise in a log with several writers.
     if let [server] = subjects.acting[..] {
         let is_that_server = is_alone || subjects.is_product || compare(server) != Some(false);
         return Writer::Is(if is_that_server { server } else { writer });
     }
 
+    // Of several acting servers, the writer is the one with its name. Otherwise it holds them all.
     match subjects.acting.iter().find(|server| compare(**server) == Some(true)) {
         Some(namesake) if !is_alone => Writer::Is(*namesake),
         Some(_) | None => Writer::HasMany,
@@ -464,8 +490,8 @@ mod tests {
             let role = Some(RoleKind::Leader);
             reports.push(Report { writer, server, basis, role, ..Report::default() });
         }
-        let speakers = Speakers::of(reports.iter(), &reader).expect("few servers");
-        reports.iter_mut().for_each(|report| *report = speakers.settle(report).0);
+        let attribution = Attribution::of(reports.iter(), &reader).expect("few servers");
+        reports.iter_mut().for_each(|report| *report = attribution.attribute(report).0);
         let name = |slot: Option<Slot>| slot.map_or("?", |slot| reader.names.get(slot));
         let one = |it: &Report| alloc::format!("{} {}", name(it.server), name(it.leader));
         reports.iter().map(one).collect()
