@@ -20,27 +20,7 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
     // A slash after an operand divides; elsewhere it begins a regular expression.
     let mut follows_operand = false;
     std::iter::from_fn(move || {
-        let first = text.chars().next()?;
-        let is_letter =
-            |character: char| character.is_alphanumeric() || character == '_' || character == '$';
-
-        let (token, end) = match first {
-            '/' if text.starts_with("//") => (Token::Comment, text.find('\n')),
-            '/' if text.starts_with("/*") => {
-                (Token::Comment, text[2..].find("*/").map(|at| at + 4))
-            }
-            '/' if !follows_operand && end_of_pattern(text).is_some() => {
-                (Token::Value, end_of_pattern(text))
-            }
-            '"' | '\'' | '`' => (Token::Value, end_of_string(text, &[first])),
-            '“' | '”' => (Token::Value, end_of_string(text, &['“', '”', '"'])),
-            '‘' | '’' => (Token::Value, end_of_string(text, &['‘', '’', '\''])),
-            '0'..='9' => (Token::Value, text.find(|character| !is_letter(character))),
-            _ if is_letter(first) => (Token::Word, text.find(|character| !is_letter(character))),
-            _ if first.is_whitespace() => (Token::Space, Some(first.len_utf8())),
-            _ => (Token::Sign, Some(first.len_utf8())),
-        };
-
+        let (token, end) = first_token(text, follows_operand)?;
         let (piece, rest) = text.split_at(end.unwrap_or(text.len()));
         text = rest;
         follows_operand = match token {
@@ -49,6 +29,28 @@ pub fn tokens(mut text: &str) -> impl Iterator<Item = (Token, &str)> {
             Token::Sign => ")]}+-".contains(piece),
         };
         Some((token, piece))
+    })
+}
+
+/// The kind of the first token of a text, and its length unless it runs to the end. None for an empty text.
+fn first_token(text: &str, follows_operand: bool) -> Option<(Token, Option<usize>)> {
+    let first = text.chars().next()?;
+    let is_letter =
+        |character: char| character.is_alphanumeric() || character == '_' || character == '$';
+
+    Some(match first {
+        '/' if text.starts_with("//") => (Token::Comment, text.find('\n')),
+        '/' if text.starts_with("/*") => (Token::Comment, text[2..].find("*/").map(|at| at + 4)),
+        '/' if !follows_operand && end_of_pattern(text).is_some() => {
+            (Token::Value, end_of_pattern(text))
+        }
+        '"' | '\'' | '`' => (Token::Value, end_of_string(text, &[first])),
+        '“' | '”' => (Token::Value, end_of_string(text, &['“', '”', '"'])),
+        '‘' | '’' => (Token::Value, end_of_string(text, &['‘', '’', '\''])),
+        '0'..='9' => (Token::Value, text.find(|character| !is_letter(character))),
+        _ if is_letter(first) => (Token::Word, text.find(|character| !is_letter(character))),
+        _ if first.is_whitespace() => (Token::Space, Some(first.len_utf8())),
+        _ => (Token::Sign, Some(first.len_utf8())),
     })
 }
 
@@ -72,7 +74,7 @@ fn end_of_string(text: &str, quotes: &[char]) -> Option<usize> {
             _ => {}
         }
         let is_closed = depth == 0 && quotes.contains(&character);
-        if is_closed || character == '\n' && !is_template {
+        if is_closed || (character == '\n' && !is_template) {
             return Some(at + character.len_utf8());
         }
         previous = character;

@@ -1,11 +1,11 @@
 //! Compares one event of a user server with Figure 2.
 //!
-//! Requests are given to our own algorithm in the same state. Elections and commits are compared with
+//! Requests are given to the built-in Raft in the same state. Elections and commits are compared with
 //! the replies that the server really received, because users count them in many ways.
 
 use super::difference::{Difference, Part};
 use super::received::Received;
-use crate::js::engine::PERSISTENT;
+use crate::js::engine::OnDisk;
 use crate::js::report::{self, Report};
 use raft::{
     Body, Effect, Fired, Index, Input, LocalTime, Message, Node, Output, Progress, Role, Rule,
@@ -48,7 +48,7 @@ pub(crate) struct Comparison<'a> {
     pub(crate) after: &'a Node,
     pub(crate) report: &'a Report,
     pub(crate) received: &'a Received,
-    pub(crate) on_disk: [bool; 3],
+    pub(crate) on_disk: OnDisk,
     /// True if the server has just read fields from its disk that `before` does not show.
     pub(crate) is_restored: bool,
 }
@@ -83,7 +83,7 @@ impl Comparison<'_> {
     }
 
     fn is_granted(&self) -> bool {
-        self.report.reply.as_ref().is_some_and(|(is_granted, _)| *is_granted)
+        self.report.reply.as_ref().is_some_and(|reply| reply.is_granted)
     }
 
     /// A difference in which the server did something that Raft forbids.
@@ -98,7 +98,8 @@ impl Comparison<'_> {
             leads: self.is_leader(),
             term: self.report.term,
             peer: self.message().map(|message| message.from),
-            entries: (Index::ZERO, Index::ZERO),
+            affects_after: Index::ZERO,
+            affects_through: Index::ZERO,
         }
     }
 
@@ -107,7 +108,8 @@ impl Comparison<'_> {
         Difference { is_unsafe: false, ..self.forbidden(part, rule) }
     }
 
-    /// Checks that the term never falls, rises for an election, and follows a higher one.
+    /// Checks that the term never falls, rises for an election, and follows a higher one. Also checks that an
+    /// election timeout restarts the timer, and that a higher term resets the role and the vote.
     fn check_term(&self) -> Option<Difference> {
         let before = self.before.current_term();
         let after = self.report.term;
@@ -166,7 +168,7 @@ impl Comparison<'_> {
             Rule::Acknowledges,
         ];
 
-        let (is_granted, _) = *self.report.reply.as_ref()?;
+        let is_granted = self.report.reply.as_ref()?.is_granted;
         let (reference, output) = reference_step(self.before, self.input);
         let rule = ANSWERS
             .into_iter()
@@ -214,18 +216,22 @@ impl Comparison<'_> {
         let last_unchanged =
             self.report.log.as_ref().map_or(previous.index, |(kept, _)| previous.index.min(*kept));
         let end = actual.last_index().max(expected.last_index());
-        let first = (last_unchanged.0 + 1..=end.0)
+        let first_difference = (last_unchanged.0 + 1..=end.0)
             .map(Index)
             .find(|index| actual.entry(*index) != expected.entry(*index))?;
 
         let last_sent = Index(previous.index.0 + entries.len() as u64);
-        let kept_old_entry =
-            actual.entry(first).is_some() && actual.entry(first) == before.entry(first);
-        let should_have_stayed = expected.entry(first) == before.entry(first) || first > last_sent;
+        let kept_old_entry = actual.entry(first_difference).is_some()
+            && actual.entry(first_difference) == before.entry(first_difference);
+        let should_have_stayed = expected.entry(first_difference) == before.entry(first_difference)
+            || first_difference > last_sent;
 
+        // After a refusal, the refusing rule is blamed. Otherwise the server has kept a conflicting entry, changed
+        // one that should stay, or not appended what was sent.
         let rule = if reply_rule != Rule::Acknowledges {
             // Deleting the entry that failed the consistency check is allowed (§5.3).
-            let deletes_only_mismatch = first >= previous.index && first > actual.last_index();
+            let deletes_only_mismatch =
+                first_difference >= previous.index && first_difference > actual.last_index();
             if reply_rule == Rule::RefusesEntries && deletes_only_mismatch {
                 return None;
             }
@@ -238,7 +244,7 @@ impl Comparison<'_> {
             Rule::AppendsEntries
         };
 
-        Some(self.forbidden(Part::Log, rule).affecting(first.previous(), end))
+        Some(self.forbidden(Part::Log, rule).affecting(first_difference.previous(), end))
     }
 
     /// Checks a follower's commit index after AppendEntries.
@@ -380,23 +386,24 @@ impl Comparison<'_> {
             return None;
         }
         let voters = self.after.config().voters;
-        let on_majority = self.received.replicated(self.after, voters.majority());
-        let is_current = self.after.log().term_at(on_majority) == Some(self.report.term);
+        let majority_index = self.received.replicated(self.after, voters.majority());
+        let is_of_current_term = self.after.log().term_at(majority_index) == Some(self.report.term);
 
         if before == after {
-            let is_due = is_current && after < on_majority && self.handler == "appendEntriesReply";
+            let is_due = is_of_current_term
+                && majority_index > after
+                && self.handler == "appendEntriesReply";
             return if is_due { Some(self.omitted(Part::Commit, Rule::Commits)) } else { None };
         }
 
         // An entry on every server is safe in any term (§5.4.2).
-        let is_safe = is_current || after <= self.received.replicated(self.after, voters.len());
-        let rule = if after > on_majority {
-            Rule::Commits
-        } else if is_safe {
+        let is_safe =
+            is_of_current_term || after <= self.received.replicated(self.after, voters.len());
+        if after <= majority_index && is_safe {
             return None;
-        } else {
-            Rule::OldTermNotCounted
-        };
+        }
+
+        let rule = if after > majority_index { Rule::Commits } else { Rule::OldTermNotCounted };
         Some(self.forbidden(Part::Commit, rule).affecting(before, after))
     }
 
@@ -411,8 +418,8 @@ impl Comparison<'_> {
 
     /// True if the server leads this term before or after the event.
     fn leads_term(&self, term: Term) -> bool {
-        self.was_leader() && term == self.before.current_term()
-            || self.is_leader() && term == self.report.term
+        (self.was_leader() && term == self.before.current_term())
+            || (self.is_leader() && term == self.report.term)
     }
 
     /// Checks that a command is appended, and that requests describe the sender's state truthfully.
@@ -425,23 +432,32 @@ impl Comparison<'_> {
             return None;
         }
 
+        // The report does not say which request misleads, so the first stands for all. The rule is the receiver's
+        // check that relies on the false field.
         let request = self.report.requests.first()?;
         let rule = match request.append {
             None => Rule::LogNotUpToDate,
-            Some((_, commit)) if commit > self.report.commit_index => Rule::LearnsCommit,
+            Some(append) if append.leader_commit > self.report.commit_index => Rule::LearnsCommit,
             Some(_) => Rule::RefusesEntries,
         };
         Some(self.forbidden(Part::Request, rule))
     }
 
-    /// Checks that each changed field of [`PERSISTENT`] is stored on disk.
+    /// Checks that a changed log, vote and term are each declared in `disk`.
     fn check_disk(&self) -> Option<Difference> {
         let Report { term, voted_for, log, .. } = self.report;
         let is_new_term = self.before.current_term() != *term;
         let votes = voted_for.is_some() && (is_new_term || self.before.voted_for() != *voted_for);
-        let changes = [is_new_term, votes, log.is_some()];
 
-        let lost = (0..3).rfind(|field| changes[*field] && !self.on_disk[*field])?;
-        Some(self.forbidden(Part::Disk(PERSISTENT[lost]), Rule::WaitsForDisk))
+        let volatile_field = if log.is_some() && !self.on_disk.log {
+            "log"
+        } else if votes && !self.on_disk.vote {
+            "votedFor"
+        } else if is_new_term && !self.on_disk.term {
+            "currentTerm"
+        } else {
+            return None;
+        };
+        Some(self.forbidden(Part::Disk(volatile_field), Rule::WaitsForDisk))
     }
 }

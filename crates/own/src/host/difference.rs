@@ -77,12 +77,15 @@ pub struct Difference {
     pub(crate) term: Term,
     /// The sender of the message, if the event was one.
     pub(crate) peer: Option<NodeId>,
-    /// The entries that it affects: those after the first index, up to the second.
-    pub(crate) entries: (Index, Index),
+    /// The index before the entries that it affects.
+    pub(crate) affects_after: Index,
+    /// The last index that it affects; 0 if it is not about entries.
+    pub(crate) affects_through: Index,
 }
 
 impl Difference {
+    /// The same difference, about the entries after one index and up to another.
     pub(super) const fn affecting(self, after: Index, last: Index) -> Self {
-        Self { entries: (after, last), ..self }
+        Self { affects_after: after, affects_through: last, ..self }
     }
 }

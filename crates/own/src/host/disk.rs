@@ -21,10 +21,12 @@ pub(crate) struct Extras {
 }
 
 impl Extras {
+    /// Records new values of the fields, which are durable once so many writes are.
     pub(crate) fn write(&mut self, fields: Note, after: u64) {
         self.pending.push_back((after, fields));
     }
 
+    /// Records the JSON of the entry at this index and term.
     pub(crate) fn write_entry(&mut self, at: (Index, Term), entry: &str) {
         let entries = Arc::make_mut(&mut self.entries);
         match entries.binary_search_by_key(&at, |(key, _)| *key) {
@@ -51,12 +53,12 @@ impl Extras {
     pub(crate) fn image(&self, node: &Node, commands: &Commands) -> String {
         let mut entries = Vec::new();
         for (index, entry) in node.log().iter_from(Index(1)) {
-            entries.push(
-                match self.entries.binary_search_by_key(&(index, entry.term), |(key, _)| *key) {
-                    Ok(position) => self.entries[position].1.to_string(),
-                    Err(_) => commands.entry(entry),
-                },
-            );
+            let stored = self.entries.binary_search_by_key(&(index, entry.term), |(key, _)| *key);
+            let json = match stored {
+                Ok(position) => self.entries[position].1.to_string(),
+                Err(_) => commands.entry(entry),
+            };
+            entries.push(json);
         }
         let log = entries.join(",");
 

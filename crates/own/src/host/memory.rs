@@ -4,6 +4,7 @@ use super::disk::Extras;
 use super::event::{Event, IncomingRequest, REQUEST_SEPARATOR};
 use super::received::Received;
 use super::wire::{Commands, quoted};
+use crate::js::engine::OnDisk;
 use crate::js::process::{Process, Step};
 use crate::js::report::{self, NewEntry, Report};
 use raft::{
@@ -57,13 +58,13 @@ impl Memory {
     pub(crate) fn persist(
         &mut self,
         report: &Report,
-        [has_term, has_vote, has_log]: [bool; 3],
+        on_disk: OnDisk,
         commands: &Commands,
         out: &mut dyn ProgramOut,
     ) -> Option<(Index, Entries)> {
         // Only the fields that the user has declared in `disk` are written.
-        let term = if has_term { report.term } else { Term(0) };
-        let voted_for = if has_vote { report.voted_for } else { None };
+        let term = if on_disk.term { report.term } else { Term(0) };
+        let voted_for = if on_disk.vote { report.voted_for } else { None };
         if self.vote != Some((term, voted_for)) {
             self.vote = Some((term, voted_for));
             self.writes_requested += 1;
@@ -74,7 +75,9 @@ impl Memory {
         }
 
         let log = self.changed_suffix(report, commands);
-        if has_log && let Some((previous, entries)) = log.clone() {
+        if on_disk.log
+            && let Some((previous, entries)) = log.clone()
+        {
             self.writes_requested += 1;
             let id =
                 WriteId::Log { term: report.term, index: Index(previous.0 + entries.len() as u64) };
@@ -125,29 +128,30 @@ impl Memory {
         log: Option<(Index, Entries)>,
         out: &mut dyn ProgramOut,
     ) {
-        let last = match &log {
+        let last_index = match &log {
             Some((previous, entries)) => Index(previous.0 + entries.len() as u64),
             None => node.log().last_index(),
         };
-        let led = matches!(node.role(), Role::Leader(_));
-        let leads = report.role == report::Role::Leader;
-        let acting = self.acting(node, report, last);
+        let was_leader = matches!(node.role(), Role::Leader(_));
+        let is_leader = report.role == report::Role::Leader;
+        let acting = self.acting(node, report, last_index);
 
         let Report { term, voted_for, mut commit_index, .. } = *report;
-        // A handler may assume that its writes are durable. Without followers, no message waits for them.
+        // A handler may assume that its writes are durable. A single server sends no message that waits for them, so
+        // its commit index waits instead.
         if node.config().voters.len() == 1 && self.writes_completed < self.writes_requested {
             commit_index = commit_index.min(self.durable);
         }
 
-        let applied = node.last_applied();
+        let applied_before = node.last_applied();
         let durable = self.durable;
-        let last_applied = applied.max(commit_index.min(last));
+        let last_applied = applied_before.max(commit_index.min(last_index));
         node.mirror(Mirror { term, voted_for, log, acting, commit_index, last_applied, durable });
 
-        if leads && !led {
+        if is_leader && !was_leader {
             out.effect(Effect::Stop(Timer::Election));
             out.effect(Effect::Reset(Timer::Heartbeat));
-        } else if led && !leads {
+        } else if was_leader && !is_leader {
             out.effect(Effect::Stop(Timer::Heartbeat));
             out.effect(Effect::Reset(Timer::Election));
             for (.., id) in self.waiting.drain(..) {
@@ -155,8 +159,8 @@ impl Memory {
             }
         }
 
-        if last_applied > applied {
-            out.effect(Effect::Apply { first: applied.next(), last: last_applied });
+        if last_applied > applied_before {
+            out.effect(Effect::Apply { first: applied_before.next(), last: last_applied });
             self.answer_clients(node, last_applied, out);
         }
     }
@@ -225,10 +229,11 @@ impl Memory {
 
         let from = node.id();
         for &report::Request { to, term, position, append, ref json } in &report.requests {
+            // A request without `append` asks for a vote. `position` is then the candidate's last entry.
             let body = match append {
                 None => Body::RequestVoteRequest { last: position, disrupt: false },
-                Some((count, leader_commit)) => {
-                    let entries = node.log().entries_from(position.index.next(), count);
+                Some(report::Append { entry_count, leader_commit }) => {
+                    let entries = node.log().entries_from(position.index.next(), entry_count);
                     Body::AppendEntriesRequest {
                         previous: position,
                         entries,
@@ -240,20 +245,20 @@ impl Memory {
             self.send(Message { from, to, term, body }, Arc::clone(json), out);
         }
 
-        let (Some((is_granted, json)), Some(request)) = (&report.reply, &event.request) else {
+        let (Some(reply), Some(request)) = (&report.reply, &event.request) else {
             return;
         };
         let body = if event.handler == "requestVote" {
-            Body::RequestVoteResponse { granted: *is_granted }
+            Body::RequestVoteResponse { granted: reply.is_granted }
         } else {
             Body::AppendEntriesResponse {
-                verdict: verdict(request, *is_granted),
+                verdict: verdict(request, reply.is_granted),
                 round: request.round,
             }
         };
 
         // The handler of a reply also gets the request, as the caller of an RPC would.
-        let note = [json, REQUEST_SEPARATOR, &request.text].concat().into();
+        let note = [&reply.json, REQUEST_SEPARATOR, &request.text].concat().into();
         self.send(Message { from, to: request.from, term: report.term, body }, note, out);
     }
 

@@ -5,7 +5,7 @@
 
 use super::compare::Comparison;
 use super::difference::{Difference, Part};
-use crate::js::report::{Request, Role};
+use crate::js::report::{Append, Request, Role};
 use raft::{NodeId, Rule};
 
 impl Comparison<'_> {
@@ -38,7 +38,7 @@ impl Comparison<'_> {
 
     /// The rule that a peer cannot follow because a heartbeat withholds entries or the commit index.
     fn missing_from_heartbeat(&self, request: &Request) -> Option<Rule> {
-        let (entry_count, leader_commit) = request.append?;
+        let Append { entry_count, leader_commit } = request.append?;
         let matched = self.received.matched(request.to);
 
         let lacks_entries =

@@ -68,6 +68,7 @@ impl OwnServer {
         Self::read(code, Mode::Plain).map_err(|mistake| mistake.error)
     }
 
+    /// Loads a server, and keeps its engine for this thread.
     pub(crate) fn read(code: &str, mode: Mode) -> Result<&'static Self, Mistake> {
         let code = normalized(code);
         let machine = Machine::load(&code)?;
@@ -233,9 +234,10 @@ impl OwnServer {
         memory.waiting.push_back((before.next(), node.current_term(), id));
         self.handle(memory, node, &Input::Client(request), Event::of("command", arguments), out);
 
-        // A command that the handler did not append will never be answered otherwise.
-        let is_last = memory.waiting.back().is_some_and(|(.., last)| *last == id);
-        if node.log().last_index() <= before && is_last {
+        // A command that the handler did not append would never be answered, unless the server has stepped down and
+        // answered all requests.
+        let is_still_waiting = memory.waiting.back().is_some_and(|(.., last)| *last == id);
+        if node.log().last_index() <= before && is_still_waiting {
             memory.waiting.pop_back();
             out.effect(Effect::Reply(id, Answer::Refused));
         }
@@ -252,6 +254,8 @@ impl OwnServer {
     ) {
         let handler = event.handler;
         let on_disk = self.definition.on_disk;
+
+        // The comparison needs the state before the event.
         let before = match self.mode {
             Mode::Plain => None,
             Mode::Compared | Mode::Judged => Some((node.clone(), event.request_term())),
@@ -275,7 +279,8 @@ impl OwnServer {
             Err((mistake, _)) => return self.stop(memory, handler, mistake, out),
         };
 
-        let is_first = memory.last.replace(Arc::clone(&step)).is_none();
+        let is_first = memory.last.is_none();
+        memory.last = Some(Arc::clone(&step));
         memory.record_leader(input, node.current_term(), report.term);
         let log = memory.persist(report, on_disk, &self.commands, out);
         memory.mirror(node, report, log, out);

@@ -1,5 +1,6 @@
 //! The votes and acknowledgements that a user server has really received.
 
+use raft::internal::quorum_index;
 use raft::{Body, Index, Input, Message, Node, NodeId, NodeSet, Term, Verdict};
 use sim::Sorted;
 
@@ -46,15 +47,7 @@ impl Received {
 
     /// The last index that at least so many servers are known to have, the leader included.
     pub(super) fn replicated(&self, leader: &Node, copies: usize) -> Index {
-        let mut last_indexes: Vec<Index> = self.acknowledged.values().copied().collect();
-        last_indexes.push(leader.log().last_index());
-
-        let mut highest = Index::ZERO;
-        for &index in &last_indexes {
-            if last_indexes.iter().filter(|last| **last >= index).count() >= copies {
-                highest = highest.max(index);
-            }
-        }
-        highest
+        let followers = self.acknowledged.values().copied();
+        quorum_index(copies, followers.chain([leader.log().last_index()]))
     }
 }

@@ -40,6 +40,7 @@ impl Commands {
         quoted(&self.text(bytes))
     }
 
+    /// An entry as JSON. One without a command has only its term.
     pub(crate) fn entry(&self, entry: &Entry) -> String {
         let term = entry.term.0;
         match &entry.payload {
@@ -74,6 +75,8 @@ impl Commands {
                     r#"{{"term":{term},"prevLogIndex":{index},"prevLogTerm":{entry_term},"entries":[{entries}],"leaderCommit":{commit}}}"#
                 )
             }
+            // A handler takes a reply and then its request. The built-in Raft does not return the request, so it is
+            // rebuilt from the reply.
             Body::RequestVoteResponse { granted } => {
                 format!(r#"{{"term":{term},"voteGranted":{granted}}},{{"term":{term}}}"#)
             }
@@ -99,6 +102,7 @@ impl Commands {
     }
 }
 
+/// The text of a command. A put is written as `x = 1`.
 fn describe(command: &Command) -> String {
     if let Command::Put { key, value } = command {
         return format!("{key} = {value}");
@@ -106,7 +110,7 @@ fn describe(command: &Command) -> String {
     command.to_string()
 }
 
-/// `S3`.
+/// The name of a server in JavaScript: `S3`.
 pub(crate) fn name(id: NodeId) -> String {
     format!("S{}", id.number())
 }

@@ -24,15 +24,22 @@ const RUNTIME: [&str; 7] = [
 ];
 
 /// The fields that Figure 2 keeps on stable storage.
-pub(crate) const PERSISTENT: [&str; 3] = ["currentTerm", "votedFor", "log"];
+const PERSISTENT: [&str; 3] = ["currentTerm", "votedFor", "log"];
+
+/// True for each of those fields that the user has declared in `disk`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct OnDisk {
+    pub(crate) term: bool,
+    pub(crate) vote: bool,
+    pub(crate) log: bool,
+}
 
 /// The parts that a file defines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Definition {
     /// True for each of [`HANDLERS`] that the user wrote.
     handlers: [bool; HANDLERS.len()],
-    /// True for each of [`PERSISTENT`] that is in `disk`.
-    pub(crate) on_disk: [bool; 3],
+    pub(crate) on_disk: OnDisk,
     /// True if `disk` has further fields.
     pub(crate) has_extras: bool,
 }
@@ -41,7 +48,7 @@ impl Definition {
     /// True if `votedFor` is in `disk`.
     #[must_use]
     pub const fn keeps_vote(&self) -> bool {
-        self.on_disk[1]
+        self.on_disk.vote
     }
 
     /// True if the user wrote this handler; otherwise that of the reference server runs.
@@ -61,6 +68,7 @@ pub(crate) struct Engine {
 }
 
 impl Engine {
+    /// Runs the user's file in a new interpreter, and notes what it defines.
     pub(crate) fn load(code: &str) -> Result<Self, Mistake> {
         let script = script(code)?;
         let (interpreter, description) =
@@ -71,9 +79,11 @@ impl Engine {
             let line = description.lines().nth(number).unwrap_or_default();
             Vec::from_iter(line.split_whitespace())
         });
+        let [term, vote, log] = PERSISTENT.map(|name| on_disk.contains(&name));
         let definition = Definition {
             handlers: HANDLERS.map(|name| handlers.contains(&name)),
-            on_disk: PERSISTENT.map(|name| on_disk.contains(&name)),
+            on_disk: OnDisk { term, vote, log },
+            // A server always starts as a follower, so `role` is never stored.
             has_extras: on_disk.iter().any(|name| *name != "role" && !PERSISTENT.contains(name)),
         };
 

@@ -46,7 +46,7 @@ impl Mistake {
 
 /// Finds the line of an exception in the user's file.
 ///
-/// The kind and the line are part of the digest, so the judge refines the line separately.
+/// The line may be approximate. It is part of the run's digest, so the judge finds the exact one separately.
 fn located(thrown: Thrown, code: &str, handler: &str) -> Refused {
     let Thrown { message, stack, near, kind, .. } = thrown;
     let handler_line =

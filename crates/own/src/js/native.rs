@@ -80,6 +80,7 @@ impl QuickJs {
         self.context.with(|ctx| work(&ctx).catch(&ctx).map_err(|error| self.describe(&error)))
     }
 
+    /// Converts anything that JavaScript can throw.
     fn describe(&self, error: &CaughtError<'_>) -> Thrown {
         let plain = |message: String| Thrown { message, ..Thrown::default() };
 

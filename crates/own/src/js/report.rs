@@ -29,8 +29,8 @@ pub(crate) struct Report {
     pub(crate) requests: Vec<Request>,
     /// True if a request misdescribes the sender's log or commit index.
     pub(crate) is_misleading: bool,
-    /// The answer to a request, and the whole reply as JSON.
-    pub(crate) reply: Option<(bool, String)>,
+    /// The reply, if the event was a request.
+    pub(crate) reply: Option<Reply>,
     pub(crate) restarts_timer: bool,
     /// The user's own fields on disk, if they changed.
     pub(crate) extras: Option<Note>,
@@ -53,13 +53,30 @@ pub(crate) struct Request {
     /// The last entry of a candidate, or the entry before those that a leader sends.
     pub(crate) position: LogPosition,
     pub(crate) json: Note,
-    /// The number of entries and `leaderCommit`; none in a RequestVote.
-    pub(crate) append: Option<(usize, Index)>,
+    /// None in a RequestVote.
+    pub(crate) append: Option<Append>,
 }
 
+/// The fields that only an AppendEntries request has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Append {
+    pub(crate) entry_count: usize,
+    pub(crate) leader_commit: Index,
+}
+
+/// The reply to a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Reply {
+    /// True if it grants the vote, or accepts the entries.
+    pub(crate) is_granted: bool,
+    pub(crate) json: String,
+}
+
+/// The lines of a report that are not read yet.
 struct Lines<'a>(&'a str);
 
 impl<'a> Lines<'a> {
+    /// Takes the next line.
     fn text(&mut self) -> &'a str {
         let end = self.0.bytes().position(|byte| byte == b'\n').unwrap_or(self.0.len());
         let (line, rest) = self.0.split_at(end);
@@ -75,22 +92,24 @@ impl<'a> Lines<'a> {
         NodeId::new(self.number()?.try_into().ok()?)
     }
 
+    /// Takes a length, and then so many elements.
     fn list<T, L: FromIterator<T>>(&mut self, part: impl Fn(&mut Self) -> Option<T>) -> Option<L> {
         (0..self.number()?).map(|_| part(self)).collect()
     }
 
+    /// Reads an AppendEntries request, or else a RequestVote.
     fn request(&mut self, is_append: bool) -> Option<Request> {
-        Some(Request {
-            to: self.server()?,
-            term: Term(self.number()?),
-            position: LogPosition { index: Index(self.number()?), term: Term(self.number()?) },
-            json: self.text().into(),
-            append: if is_append {
-                Some((self.number()? as usize, Index(self.number()?)))
-            } else {
-                None
-            },
-        })
+        let to = self.server()?;
+        let term = Term(self.number()?);
+        let position = LogPosition { index: Index(self.number()?), term: Term(self.number()?) };
+        let json = self.text().into();
+
+        let mut append = None;
+        if is_append {
+            let entry_count = self.number()? as usize;
+            append = Some(Append { entry_count, leader_commit: Index(self.number()?) });
+        }
+        Some(Request { to, term, position, json, append })
     }
 
     fn entry(&mut self) -> Option<NewEntry> {
@@ -108,22 +127,26 @@ pub(super) fn printable(line: &str) -> Note {
 }
 
 impl Report {
+    /// Parses a report; none if it is malformed. The optional parts come first, and the state is last.
     pub(super) fn read(text: &str) -> Option<Self> {
         let mut lines = Lines(text);
         let mut report = Self::default();
-        let index = |lines: &mut Lines<'_>| Some(lines.number().map(Index));
+        let optional_index = |lines: &mut Lines<'_>| Some(lines.number().map(Index));
 
         loop {
             match lines.text() {
                 "state" => break,
                 tag @ ("append" | "vote") => report.requests.push(lines.request(tag == "append")?),
-                "reply" => report.reply = Some((lines.text() == "true", lines.text().into())),
-                "nextIndex" => report.next_index = lines.list(index)?,
-                "matchIndex" => report.match_index = lines.list(index)?,
+                "reply" => {
+                    let is_granted = lines.text() == "true";
+                    report.reply = Some(Reply { is_granted, json: lines.text().into() });
+                }
+                "nextIndex" => report.next_index = lines.list(optional_index)?,
+                "matchIndex" => report.match_index = lines.list(optional_index)?,
                 "votes" => report.votes = lines.list(Lines::server)?,
                 "log" => {
-                    report.log =
-                        Some((Index(lines.number()?).previous(), lines.list(Lines::entry)?))
+                    let first_changed = Index(lines.number()?);
+                    report.log = Some((first_changed.previous(), lines.list(Lines::entry)?));
                 }
                 "disk" => report.extras = Some(lines.text().into()),
                 "misleading" => report.is_misleading = true,
@@ -135,6 +158,7 @@ impl Report {
         Some(Self {
             role: *[Role::Follower, Role::Candidate, Role::Leader].get(lines.number()? as usize)?,
             term: Term(lines.number()?),
+            // 0 means no vote, so `None` is no error here.
             voted_for: lines.server(),
             commit_index: Index(lines.number()?),
             restarts_timer: lines.text() == "true",

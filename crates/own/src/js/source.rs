@@ -71,6 +71,7 @@ struct Export<'a> {
 }
 
 impl<'a> Export<'a> {
+    /// The export with which these words start, if they do.
     fn at_start(words: &[&'a str]) -> Option<Self> {
         match *words {
             ["export", "default", "class" | "function", name, ..]

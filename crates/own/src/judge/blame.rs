@@ -41,6 +41,7 @@ impl Blame {
             // The handler is empty, or it is the reference server's.
             empty_function(code, handler)?
         } else if was_cleared(&suspect.difference, &trail.knew) {
+            // The handler saw no earlier vote, so the mistake is the line that cleared `votedFor`, and not the reply.
             suspect.difference = Difference {
                 part: Part::Vote,
                 rule: Rule::KeepsVote,
@@ -64,6 +65,9 @@ struct Path<'a> {
     changed: Option<u32>,
 }
 
+/// The distance from the update of the term within which an assignment belongs to stepping down.
+const MAX_LINES_FROM_TERM_UPDATE: u32 = 3;
+
 impl Path<'_> {
     /// The line that is responsible for a difference.
     fn blamed_line(&self, difference: &Difference) -> Option<u32> {
@@ -75,14 +79,17 @@ impl Path<'_> {
         }
         if is_step_down(difference) {
             let term_update = self.changed?;
-            let nearby = self.assignments(part).find(|line| line.abs_diff(term_update) <= 3);
+            let nearby = self
+                .assignments(part)
+                .find(|line| line.abs_diff(term_update) <= MAX_LINES_FROM_TERM_UPDATE);
             return Some(nearby.unwrap_or(term_update));
         }
         if rule == Rule::AppendsCommand {
             return self.lines.first().copied();
         }
 
-        // Becoming leader is right in itself; the last condition before it counted the votes.
+        // The line that changed the field is blamed. For a wrong role it is the last `if` before it, which allowed
+        // the change.
         if let Some(changed) = self.changed {
             return Some(if part == Part::Role {
                 self.last_condition_up_to(changed).unwrap_or(changed)
@@ -91,12 +98,14 @@ impl Path<'_> {
             });
         }
 
+        // The field has not changed, so the last line that could have assigned it is blamed.
         let skipped_assignment = self.assignments(part).next_back();
         if !matches!(part, Part::Commit | Part::NextIndex) {
             return skipped_assignment.or(last_line);
         }
 
-        // Code that never mentions the field leaves it to another handler. No other handler gets `leaderCommit`.
+        // If no line mentions the field, another handler may update it, so none is blamed. Only this handler gets
+        // `leaderCommit`, so it is always blamed for ignoring that.
         let mention = skipped_assignment.or(self.last_containing(part.name()));
         if rule == Rule::LearnsCommit { mention.or(last_line) } else { mention }
     }
@@ -109,6 +118,7 @@ impl Path<'_> {
             .filter(move |line| assigns(line_text(self.code, *line), part.name()))
     }
 
+    /// The last line that ran and has this text.
     fn last_containing(&self, text: &str) -> Option<u32> {
         self.lines.iter().copied().rfind(|line| line_text(self.code, *line).contains(text))
     }
@@ -141,7 +151,7 @@ fn watched_field(difference: &Difference) -> String {
         Part::Term.name().to_owned()
     } else if difference.rule == Rule::HasEntries {
         // The line that deleted the entry, and not a later one that appended others.
-        difference.entries.0.next().to_string()
+        difference.affects_after.next().to_string()
     } else {
         difference.part.name().to_owned()
     }
@@ -202,13 +212,15 @@ pub(super) fn exception_line(
     script: &Script,
     record: u64,
 ) -> Option<u32> {
-    let is_state = ["type", "field"].contains(&mistake.error.kind);
-    let field = if is_state && mistake.subject != "command" { &mistake.subject } else { "log" };
+    // The replay watches the invalid field. An invalid `command` is a part of the log.
+    let is_invalid_state = ["type", "field"].contains(&mistake.error.kind);
+    let field =
+        if is_invalid_state && mistake.subject != "command" { &mistake.subject } else { "log" };
     let (trail, thrown_at) = trail(code, script, record, field)?;
 
     // The runtime checks the state and the reply after the handler, so its stack has no line of the user's.
     let last_line = trail.lines.last().copied();
-    if is_state && trail.changed.is_some() {
+    if is_invalid_state && trail.changed.is_some() {
         return trail.changed;
     }
     if mistake.error.kind == "reply" && last_line.is_some() {

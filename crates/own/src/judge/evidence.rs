@@ -213,6 +213,9 @@ impl Evidence {
                     && difference.term == term
             };
             let found = self.forbidden(is_wrong_vote).next()?.difference;
+
+            // The mistake may be an earlier vote that was not recorded. It is reported as the second one, where it
+            // shows.
             let fired = found.fired.filter(|fired| fired.rule() == Rule::VotedForAnother);
             Difference { part: Part::Answer, rule: Rule::VotedForAnother, fired, ..found }
         };
@@ -221,9 +224,8 @@ impl Evidence {
 
     /// A mistake in the election that the violation is about.
     fn election_mistake(&self, violation: &Violation) -> Option<Suspect> {
-        if let Some(cause) =
-            self.forbidden(|difference| spoils_election(difference, violation)).next()
-        {
+        let mut mistakes = self.forbidden(|difference| spoils_election(difference, violation));
+        if let Some(cause) = mistakes.next() {
             return Some(self.origin(cause, Index::ZERO));
         }
         if violation.property == Property::LeaderCompleteness {
@@ -259,8 +261,7 @@ impl Evidence {
 
 /// True if a difference concerns the entry at this index.
 fn affects(difference: &Difference, index: Index) -> bool {
-    let (after, last) = difference.entries;
-    index > after && index <= last
+    index > difference.affects_after && index <= difference.affects_through
 }
 
 /// The server that violates a property, and the first leader if there are two.
@@ -277,14 +278,16 @@ fn spoils_election(difference: &Difference, violation: &Violation) -> bool {
     }
 
     let is_by_involved = involved_servers(violation).any(|server| server == difference.server);
-    let answers_involved = difference.handler == "requestVote"
+    let is_reply_to_involved = difference.handler == "requestVote"
         && involved_servers(violation).any(|server| Some(server) == difference.peer);
     let changes_vote_or_term = matches!(part, Part::Vote | Part::Term);
 
     if violation.property == Property::OneVotePerTerm {
         let is_wrong_grant =
             part == Part::Answer && matches!(rule, Rule::VotedForAnother | Rule::StaleRequest);
-        let is_about_entries = difference.entries.1 != Index::ZERO;
+
+        // Accepting a stale AppendEntries also breaks `StaleRequest`, but is no vote.
+        let is_about_entries = difference.affects_through != Index::ZERO;
         return is_by_involved && (changes_vote_or_term || is_wrong_grant) && !is_about_entries;
     }
 
@@ -297,11 +300,14 @@ fn spoils_election(difference: &Difference, violation: &Violation) -> bool {
     }
 
     if violation.property == Property::LeaderCompleteness {
-        let concerns_winner =
-            part == Part::Answer && answers_involved || part == Part::Request && is_by_involved;
+        let concerns_winner = (part == Part::Answer && is_reply_to_involved)
+            || (part == Part::Request && is_by_involved);
         return concerns_winner && rule == Rule::LogNotUpToDate;
     }
-    (changes_vote_or_term || rule == Rule::VotedForAnother) && (is_by_involved || answers_involved)
+
+    // Election Safety remains: a wrong term or vote, by one of the two leaders or in a reply to one.
+    (changes_vote_or_term || rule == Rule::VotedForAnother)
+        && (is_by_involved || is_reply_to_involved)
 }
 
 /// True if a difference can have damaged the entry of a violation.
@@ -320,7 +326,7 @@ fn harms_entry(difference: &Difference, violation: &Violation) -> bool {
 /// True for an AppendEntries whose sender does not lead, or that misdescribes its log.
 fn is_wrong_append_request(difference: &Difference) -> bool {
     difference.part == Part::Sender
-        || difference.part == Part::Request && difference.rule != Rule::LogNotUpToDate
+        || (difference.part == Part::Request && difference.rule != Rule::LogNotUpToDate)
 }
 
 /// True if one mistake can have caused another. `index` is that of the violation.
@@ -336,7 +342,9 @@ fn leads_to(cause: &Difference, effect: &Difference, index: Index) -> bool {
             is_same_server && effect.rule == Rule::Commits && affects(cause, index)
         }
         (Part::Votes, Part::Role) => is_same_server && effect.rule != Rule::RevertsToFollower,
+        // The request has misdescribed the sender's log, which can corrupt the receiver's.
         (Part::Request, Part::Log) => is_by_sender && cause.rule == Rule::RefusesEntries,
+        // The receiver has handled AppendEntries from a server that does not lead the term.
         (Part::Sender, Part::Log | Part::Commit | Part::Answer) => {
             is_by_sender && effect.handler == "appendEntries"
         }

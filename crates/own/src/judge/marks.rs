@@ -32,7 +32,8 @@ pub(super) fn marked(code: &str) -> String {
     for (token, piece) in tokens(code) {
         if !matches!(token, Token::Space | Token::Comment) {
             if token == Token::Word && syntax.begins_statement(piece, line > line_of_previous) {
-                // The body of an `if` without braces must remain one statement.
+                // A body without braces must remain one statement. `__at` returns nothing, so the `else` branch
+                // always runs.
                 let mark = format!("__at({line},{})", piece == "return");
                 text += &if syntax.place == Place::Body {
                     format!("if({mark});else ")
@@ -95,12 +96,13 @@ impl<'a> Syntax<'a> {
                 Place::First
             }
             ")" | "]" | "}" => self.close_bracket(),
-            // No body follows the condition of a `do`.
+            // No body follows the condition of a `do`, so this `while` is hidden from `close_bracket`.
             "while" if self.awaits_do_condition => {
                 self.awaits_do_condition = false;
                 self.previous = "";
                 Place::Inside
             }
+            // After a label, a brace opens a block and not an object.
             ":" if self.is_in_case_label => {
                 self.is_in_case_label = false;
                 self.previous = "case";
@@ -108,6 +110,7 @@ impl<'a> Syntax<'a> {
             }
             "else" => Place::Body,
             ";" => Place::Statement,
+            // `++` and `--` can end a statement.
             "+" | "-" if previous == piece => Place::Statement,
             _ if token == Token::Sign || INCOMPLETE.contains(&piece) => Place::Inside,
             _ => Place::Statement,

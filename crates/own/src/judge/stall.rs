@@ -5,9 +5,9 @@ use crate::host::difference::{Difference, Part};
 use explore::internal::Stall;
 use raft::{NodeSet, Rule, Timer};
 
-/// The evidence that makes a difference the cause of a stall. A mere delay is harmless.
+/// The frequency that makes a difference the cause of a stall. A mere delay is harmless.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Proof {
+enum Frequency {
     /// A difference at any time: a timer that was not restarted never fires again.
     Ever,
     /// A difference while the stall was watched.
@@ -18,9 +18,10 @@ enum Proof {
     Constant(Timer),
 }
 
-/// The differences that can cause a stall, the most direct first.
-const fn causes(stall: Stall) -> &'static [(Part, Rule, Proof)] {
-    use Proof::{Constant, Ever, Once, Persistent};
+/// The differences that can cause a stall, the most direct first. Each row has a part, the rule that governs it,
+/// and how often the difference must occur. Most are omitted steps; `is_cause` names the exceptions.
+const fn causes(stall: Stall) -> &'static [(Part, Rule, Frequency)] {
+    use Frequency::{Constant, Ever, Once, Persistent};
     match stall {
         Stall::NoLeader => &[
             (Part::Vote, Rule::NewerTerm, Persistent),
@@ -52,7 +53,7 @@ const fn causes(stall: Stall) -> &'static [(Part, Rule, Proof)] {
 }
 
 /// True if the difference is this cause. An omitted message counts only if its receiver runs.
-fn is_cause(difference: &Difference, (part, rule): (Part, Rule), running: NodeSet) -> bool {
+fn is_cause(difference: &Difference, part: Part, rule: Rule, running: NodeSet) -> bool {
     // These two causes are steps that Raft forbids. The others are steps that the server leaves out.
     let is_forbidden = part == Part::Request || (part, rule) == (Part::Term, Rule::ElectionTimeout);
     if difference.part != part || difference.rule != rule || difference.is_unsafe != is_forbidden {
@@ -67,33 +68,39 @@ impl Evidence {
     pub(super) fn of_stall(
         &self,
         stall: Stall,
-        (first, last): (u64, u64),
+        first_watched: u64,
+        last_watched: u64,
         running: NodeSet,
     ) -> Option<Suspect> {
-        for &(part, rule, proof) in causes(stall) {
-            let from = match proof {
-                Proof::Ever => 0,
-                Proof::Once => first,
-                Proof::Persistent | Proof::Constant(_) => first.midpoint(last),
+        for &(part, rule, frequency) in causes(stall) {
+            let counted_from = match frequency {
+                Frequency::Ever => 0,
+                Frequency::Once => first_watched,
+                Frequency::Persistent | Frequency::Constant(_) => {
+                    first_watched.midpoint(last_watched)
+                }
             };
             let occurrences: Vec<Suspect> = self
                 .suspects
                 .iter()
-                .filter(|suspect| is_cause(&suspect.difference, (part, rule), running))
+                .filter(|suspect| is_cause(&suspect.difference, part, rule, running))
                 .copied()
                 .collect();
             let recent: Vec<&Suspect> =
-                occurrences.iter().filter(|suspect| suspect.record >= from).collect();
+                occurrences.iter().filter(|suspect| suspect.record >= counted_from).collect();
 
-            let lasting = recent.iter().copied().find(|suspect| match proof {
-                Proof::Constant(timer) => self.recurs_at_each(timer, suspect, &recent, from),
-                Proof::Ever | Proof::Once | Proof::Persistent => true,
+            let lasting = recent.iter().copied().find(|suspect| match frequency {
+                Frequency::Constant(timer) => {
+                    self.recurs_at_each(timer, suspect, &recent, counted_from)
+                }
+                Frequency::Ever | Frequency::Once | Frequency::Persistent => true,
             });
             let Some(lasting) = lasting else { continue };
 
             // The first occurrence is the one that the reader sees in the run.
             let earliest = occurrences.iter().find(|suspect| {
-                suspect.record >= first && suspect.difference.server == lasting.difference.server
+                suspect.record >= first_watched
+                    && suspect.difference.server == lasting.difference.server
             });
             return Some(*earliest.unwrap_or(lasting));
         }

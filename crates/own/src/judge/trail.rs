@@ -33,9 +33,9 @@ impl Trail {
         field: &str,
     ) -> Option<(Self, u32)> {
         let session = Session::new(&marked(&normalized(code))).ok()?;
-        let watched = session.script(script);
-        let mut run = Run::new(&watched);
-        let mut plain = Run::new(script);
+        let marked_script = session.script(script);
+        let mut marked_run = Run::new(&marked_script);
+        let mut plain_run = Run::new(script);
         let mut thrown_at = 0;
 
         for number in 1..=record {
@@ -43,11 +43,14 @@ impl Trail {
                 call_runtime(&session, "__watch", field)?;
             }
 
-            // The two exceptions of one record differ in their lines, and so do the digests.
-            let records = [run.step(&watched, Time::NEVER)?, plain.step(script, Time::NEVER)?];
+            // The marks must not change the run. If both runs throw, their lines and so their digests may differ.
+            let records = [
+                marked_run.step(&marked_script, Time::NEVER)?,
+                plain_run.step(script, Time::NEVER)?,
+            ];
             if let [Some(fault), Some(_)] = records.map(|record| record.followed.fault.as_ref()) {
                 thrown_at = fault.line;
-            } else if run.world().digest() != plain.world().digest() {
+            } else if marked_run.world().digest() != plain_run.world().digest() {
                 return None;
             }
         }

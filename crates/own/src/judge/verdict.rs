@@ -13,7 +13,7 @@ use sim::internal::ActKind;
 use sim::{Act, Fault, Property, Run, Script, ServerAct, Span, Time, Violation};
 
 /// The time for which a run continues after a second vote, because two leaders show the consequence better.
-const GRACE: Span = Span::ms(60);
+const AFTER_SECOND_VOTE: Span = Span::ms(60);
 
 /// The result of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -139,7 +139,7 @@ impl Trial<'_> {
     fn play(&mut self, end: Time, max_records: u64) -> (Outcome, (Time, u64)) {
         self.observe();
         while self.step(end) {
-            let at @ (_, record) = self.moment();
+            let at = self.moment();
             if let Some(failure) = self.failure() {
                 if let Outcome::Violation(violation) = failure
                     && violation.property == Property::OneVotePerTerm
@@ -149,7 +149,7 @@ impl Trial<'_> {
                 }
                 return (failure, at);
             }
-            if record > max_records {
+            if self.record_number() > max_records {
                 return (Outcome::TooLong, at);
             }
         }
@@ -180,7 +180,8 @@ impl Trial<'_> {
 
                 let suspect = self.evidence.of_stall(
                     *stall,
-                    (first_watched, world.record().number),
+                    first_watched,
+                    world.record().number,
                     running,
                 )?;
                 Some((suspect, Vec::new()))
@@ -198,10 +199,10 @@ impl Trial<'_> {
         term: raft::Term,
         max_records: u64,
     ) -> Option<(Outcome, (Time, u64))> {
-        let until = self.moment().0 + GRACE;
+        let until = self.run.world().now() + AFTER_SECOND_VOTE;
         let evidence = self.evidence.clone();
 
-        while self.moment().1 < max_records && self.step(until) {
+        while self.record_number() < max_records && self.step(until) {
             match self.failure() {
                 Some(Outcome::Violation(violation))
                     if (violation.property, violation.term) == (Property::ElectionSafety, term) =>
@@ -215,6 +216,7 @@ impl Trial<'_> {
             }
         }
 
+        // The failure stays the second vote, which later events cannot explain.
         self.evidence = evidence;
         None
     }
@@ -255,7 +257,12 @@ impl Trial<'_> {
             .map(Outcome::Violation)
     }
 
+    /// The current time, and the number of the last record.
     fn moment(&self) -> (Time, u64) {
-        (self.run.world().now(), self.run.world().record().number)
+        (self.run.world().now(), self.record_number())
+    }
+
+    fn record_number(&self) -> u64 {
+        self.run.world().record().number
     }
 }
