@@ -79,7 +79,7 @@ struct Listener {
     function: Function,
 }
 
-/// The listeners.
+/// The listeners, shared with the functions that remove them.
 #[derive(Clone, Default)]
 struct Listeners(Rc<RefCell<Vec<Listener>>>);
 
@@ -128,18 +128,20 @@ fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     value.serialize(&serializer).map_err(|why| js_error(why.to_string()))
 }
 
+fn field(object: &JsValue, name: &str) -> Result<JsValue, JsError> {
+    Reflect::get(object, &name.into()).map_err(|_| js_error(format!("expected a field {name}")))
+}
+
 /// Defines the key `__proto__` in each store that has it. An ordinary assignment would change the object's
 /// prototype instead.
 fn define_proto_keys(state: &ClusterState, value: &JsValue) -> Result<(), JsError> {
     const NAME: &str = "__proto__";
-    let get = |of: &JsValue, name: &str| {
-        Reflect::get(of, &name.into()).map_err(|_| js_error(format!("expected a field {name}")))
-    };
 
     for (server, position) in state.servers.iter().zip(0..) {
         let Some(text) = server.store.get(NAME) else { continue };
-        let servers = get(value, "servers")?;
-        let store = get(&get(&servers, &i32::to_string(&position))?, "store")?;
+        let servers = field(value, "servers")?;
+        let server = field(&servers, &i32::to_string(&position))?;
+        let store = field(&server, "store")?;
 
         let descriptor = Object::new();
         for (name, setting) in [
@@ -242,10 +244,11 @@ impl JsPlayground {
                     let Some(fact) = &fact else { return Ok(false) };
                     return Ok(self.holds(fact)?);
                 }
+                // The batch has ended before any condition held.
                 Reached::Most if batch < remaining => remaining -= batch,
                 Reached::Most => {
-                    let most = Playground::MAX_RECORDS;
-                    return Err(js_error(format!("given up after {most} records")).into());
+                    let max = Playground::MAX_RECORDS;
+                    return Err(js_error(format!("given up after {max} records")).into());
                 }
             }
         }
@@ -352,10 +355,12 @@ impl JsPlayground {
 }
 
 impl JsPlayground {
+    /// The id of the current branch.
     fn branch(&self) -> usize {
         self.playground.borrow().current()
     }
 
+    /// Notifies the listeners of the last record, and of its violations.
     fn emit_record(&self) -> Result<(), JsValue> {
         if self.listeners.has(Event::Record) {
             let record = self.playground.borrow().last();
@@ -371,9 +376,11 @@ impl JsPlayground {
         Ok(())
     }
 
+    /// Notifies the listeners of the current branch.
     fn emit_branch(&self) -> Result<(), JsValue> {
         let branches = self.playground.borrow().branches();
         let current = branches.into_iter().find(|branch| branch.current);
-        current.map_or(Ok(()), |branch| self.listeners.emit(Event::Branch, &branch))
+        let Some(current) = current else { return Ok(()) };
+        self.listeners.emit(Event::Branch, &current)
     }
 }

@@ -50,6 +50,7 @@ impl Options {
         })
     }
 
+    /// The run that the options describe. It is an error if they describe several.
     pub(crate) fn initial_run(&self) -> Result<InitialRun, String> {
         let sources = [&self.scenario, &self.link, &self.lesson];
         let is_fresh = self.servers.is_some()
@@ -57,38 +58,20 @@ impl Options {
             || self.profile.is_some()
             || self.settings.is_some();
         let given = sources.iter().filter(|source| source.is_some()).count();
-        if given > 1 || given == 1 && is_fresh {
+        if given > 1 || (given == 1 && is_fresh) {
             let fields = "servers, seed, profile and settings";
             return Err(format!("expected one of scenario, link and lesson, or {fields}"));
         }
 
         if let Some(link) = &self.link {
-            let opened = scenario::internal::open_built_in(link.as_bytes());
-            return Ok(match opened.map_err(|error| error.say(Language::ENGLISH))?.run {
-                Run::Greeting => return Err(format!("expected a link, found \"{link}\"")),
-                Run::Lesson(lesson) => parse_scenario(lesson.text)?,
-                Run::Fresh(fresh) => {
-                    let scenario = Scenario { script: fresh.script, ..Scenario::default() };
-                    InitialRun::Scenario(Box::new(scenario))
-                }
-                Run::Link(link) => InitialRun::Link(link),
-                Run::Scenario(scenario) => InitialRun::Scenario(scenario),
-            });
+            open_link(link)
+        } else if let Some(text) = &self.scenario {
+            parse_scenario(text)
+        } else if let Some(name) = &self.lesson {
+            open_lesson(name)
+        } else {
+            self.fresh()
         }
-
-        let text = match (&self.scenario, &self.lesson) {
-            (Some(text), _) => text.clone(),
-            (None, Some(name)) => {
-                let found = scenario::lessons::find(name).ok_or_else(|| {
-                    let all = scenario::lessons::ALL.iter().map(|lesson| lesson.name);
-                    let all = all.collect::<Vec<_>>().join(", ");
-                    format!("expected a lesson of {all}, found \"{name}\"")
-                })?;
-                found.text.to_owned()
-            }
-            (None, None) => return self.fresh(),
-        };
-        parse_scenario(&text)
     }
 
     /// A fresh cluster.
@@ -109,9 +92,33 @@ impl Options {
         }
 
         let fresh = scenario::fresh(&pairs).map_err(|error| error.say(Language::ENGLISH))?;
-        let scenario = Scenario { script: fresh.script, ..Scenario::default() };
-        Ok(InitialRun::Scenario(Box::new(scenario)))
+        Ok(run_of_script(fresh.script))
     }
+}
+
+fn open_link(link: &str) -> Result<InitialRun, String> {
+    let opened = scenario::internal::open_built_in(link.as_bytes());
+    let opened = opened.map_err(|error| error.say(Language::ENGLISH))?;
+
+    match opened.run {
+        Run::Greeting => Err(format!("expected a link, found \"{link}\"")),
+        Run::Lesson(lesson) => parse_scenario(lesson.text),
+        Run::Fresh(fresh) => Ok(run_of_script(fresh.script)),
+        Run::Link(link) => Ok(InitialRun::Link(link)),
+        Run::Scenario(scenario) => Ok(InitialRun::Scenario(scenario)),
+    }
+}
+
+fn open_lesson(name: &str) -> Result<InitialRun, String> {
+    let Some(lesson) = scenario::lessons::find(name) else {
+        let names: Vec<&str> = scenario::lessons::ALL.iter().map(|lesson| lesson.name).collect();
+        return Err(format!("expected a lesson of {}, found \"{name}\"", names.join(", ")));
+    };
+    parse_scenario(lesson.text)
+}
+
+fn run_of_script(script: sim::Script) -> InitialRun {
+    InitialRun::Scenario(Box::new(Scenario { script, ..Scenario::default() }))
 }
 
 /// A scenario's text, at its beginning.

@@ -79,29 +79,30 @@ impl Playground {
     pub fn new(options: &Options) -> Result<Self, String> {
         let language = options.language()?;
         Ok(match options.initial_run()? {
-            InitialRun::Scenario(scenario) => {
-                let mut playback = Playback::new(scenario.script.clone());
-                // This performs the actions at time 0.
-                playback.leap_to(Time::ZERO);
-                Self {
-                    timeline: playback.into_timeline(),
-                    scenario: *scenario,
-                    language,
-                    differs: false,
-                }
-            }
-            InitialRun::Link(link) => {
-                let scenario = Scenario { script: link.script.clone(), ..Scenario::default() };
-                // The package shows no lessons, so it opens only the run.
-                let link = ShareLink { lesson: None, ..*link };
-                let Opened { mut playback, remark, .. } = Playback::open(Run::Link(Box::new(link)));
-
-                // Opening replays only a part of a long run, and the digest is compared at the link's moment.
-                let remark = if remark.is_some() { remark } else { playback.arrive() };
-                let differs = matches!(remark, Some(Remark::RunDiffers { .. }));
-                Self { timeline: playback.into_timeline(), scenario, language, differs }
-            }
+            InitialRun::Scenario(scenario) => Self::of_scenario(*scenario, language),
+            InitialRun::Link(link) => Self::of_link(*link, language),
         })
+    }
+
+    /// A scenario at its beginning.
+    fn of_scenario(scenario: Scenario, language: Language) -> Self {
+        let mut playback = Playback::new(scenario.script.clone());
+        // This performs the actions at time 0.
+        playback.leap_to(Time::ZERO);
+        Self { timeline: playback.into_timeline(), scenario, language, differs: false }
+    }
+
+    /// The run of a link, at the link's moment.
+    fn of_link(link: ShareLink, language: Language) -> Self {
+        let scenario = Scenario { script: link.script.clone(), ..Scenario::default() };
+        // The package shows no lessons, so it opens only the run.
+        let link = ShareLink { lesson: None, ..link };
+        let Opened { mut playback, remark, .. } = Playback::open(Run::Link(Box::new(link)));
+
+        // Opening replays only a part of a long run, and the digest is compared at the link's moment.
+        let remark = if remark.is_some() { remark } else { playback.arrive() };
+        let differs = matches!(remark, Some(Remark::RunDiffers { .. }));
+        Self { timeline: playback.into_timeline(), scenario, language, differs }
     }
 
     /// True if the opened link was made by another engine version, and replays differently here.
@@ -141,7 +142,8 @@ impl Playground {
 
     /// Runs the next event and returns its record; none if no event is pending.
     pub fn step(&mut self) -> Option<RunRecord> {
-        if self.advance(Time::NEVER) { Some(self.last()) } else { None }
+        let has_advanced = self.advance(Time::NEVER);
+        if has_advanced { Some(self.last()) } else { None }
     }
 
     /// Plays the next record, unless it is later than `until`. True if there was one.
@@ -201,7 +203,9 @@ impl Playground {
             {
                 return Ok(Reached::Fact);
             }
-            if !self.advance(until) {
+
+            let has_advanced = self.advance(until);
+            if !has_advanced {
                 return Ok(Reached::Time);
             }
             if self.broke() {
@@ -306,6 +310,7 @@ impl Playground {
         scenario::print(&self.as_scenario())
     }
 
+    /// The source scenario with the actions of the current branch, long enough to include them all.
     fn as_scenario(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
         scenario.script = self.timeline.branch().script().clone();

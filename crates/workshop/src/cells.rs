@@ -19,38 +19,42 @@ pub(crate) struct Cells(Vec<Cell>);
 
 impl Cells {
     /// Splits new code into cells, or with `is_whole` keeps it in one. Open cells stay open.
-    pub(crate) fn follow(&mut self, code: &str, is_whole: bool) {
+    pub(crate) fn set_code(&mut self, code: &str, is_whole: bool) {
         if !self.0.is_empty() && self.code() == code {
             return;
         }
 
         let old = core::mem::take(&mut self.0);
-        for text in code.split(SEPARATOR) {
-            let name = NAMES.into_iter().find(|name| !is_whole && defines(text, name));
-            match (self.0.last_mut(), name) {
-                (Some(last), None) => last.text.extend([SEPARATOR, text]),
-                (last, name) => {
-                    let name = last.and(name).unwrap_or_default();
-                    let is_open = old.iter().any(|cell| cell.name == name && cell.is_open);
-                    self.0.push(Cell { name, text: text.to_owned(), is_open });
-                }
+        for paragraph in code.split(SEPARATOR) {
+            let defined = if is_whole { None } else { defined_name(paragraph) };
+            if defined.is_none()
+                && let Some(last) = self.0.last_mut()
+            {
+                last.text.extend([SEPARATOR, paragraph]);
+                continue;
             }
+
+            let name = if self.0.is_empty() { "" } else { defined.unwrap_or_default() };
+            let is_open = old.iter().any(|cell| cell.name == name && cell.is_open);
+            self.0.push(Cell { name, text: paragraph.to_owned(), is_open });
         }
 
         if !self.0.iter().any(|cell| cell.is_open) {
-            self.open(1, true);
+            // Line 1 is in the first cell.
+            self.open(1);
         }
     }
 
-    /// Like [`Self::follow`], after typing. Every changed cell opens.
+    /// Like [`Self::set_code`], after typing. Every changed cell opens.
     pub(crate) fn retype(&mut self, code: &str, is_whole: bool) {
         let old = self.0.clone();
-        self.follow(code, is_whole);
+        self.set_code(code, is_whole);
         for cell in &mut self.0 {
             cell.is_open |= old.iter().all(|previous| previous.text != cell.text);
         }
     }
 
+    /// The whole file.
     pub(crate) fn code(&self) -> String {
         self.0.iter().map(|cell| cell.text.as_str()).collect::<Vec<_>>().join(SEPARATOR)
     }
@@ -70,17 +74,30 @@ impl Cells {
 
     /// True if this text for a cell is a whole file, which the user has pasted into it.
     pub(crate) fn is_file(&self, text: &str) -> bool {
-        let ends = text.trim_end().trim_end_matches(';').ends_with("\n})");
-        self.0.len() > 1 && ends && text.lines().any(|line| line.starts_with("server("))
+        let ends_like_file = text.trim_end().trim_end_matches(';').ends_with("\n})");
+        self.0.len() > 1 && ends_like_file && text.lines().any(|line| line.starts_with("server("))
     }
 
-    /// Opens the cell of a line; with `is_alone` it closes the others.
-    pub(crate) fn open(&mut self, line: u32, is_alone: bool) {
+    /// Opens the cell that contains a line.
+    pub(crate) fn open(&mut self, line: u32) {
         let position = self.numbered().skip(1).filter(|(first, _)| *first <= line).count();
-        for (other, cell) in self.0.iter_mut().enumerate() {
-            cell.is_open = other == position || cell.is_open && !is_alone;
+        if let Some(cell) = self.0.get_mut(position) {
+            cell.is_open = true;
         }
     }
+
+    /// Opens the cell that contains a line, and closes the others.
+    pub(crate) fn open_only(&mut self, line: u32) {
+        for cell in &mut self.0 {
+            cell.is_open = false;
+        }
+        self.open(line);
+    }
+}
+
+/// The one of [`NAMES`] that this paragraph defines, and with which a cell therefore begins.
+fn defined_name(paragraph: &str) -> Option<&'static str> {
+    NAMES.into_iter().find(|name| defines(paragraph, name))
 }
 
 /// True if the text begins with the function or the field of this name.

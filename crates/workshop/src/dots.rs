@@ -27,21 +27,32 @@ impl Dots {
     /// The number of clusters after which the next exercise is offered.
     pub const ENOUGH: usize = 1_000;
 
+    /// Adds the dot of a cluster that has passed, unless the grid is full.
     pub(crate) fn add(&mut self, elections: u8, run: String) {
-        // The shade is the cluster's percentile so far, so that about half of all dots go into the crown.
         let elections = usize::from(elections).min(self.histogram.len() - 1);
         self.histogram[elections] += 1;
-        let fewer = self.histogram[..elections].iter().sum::<usize>()
-            + self.histogram[elections] * (self.count % 8) / 8;
-        let percent = 100 * fewer / (self.count + 1);
-        let shade = [27, 54, 70, 85].into_iter().filter(|least| *least <= percent).count();
+        let shade = self.shade(elections);
 
-        let is_many = shade >= 2;
-        let Some((x, y)) = self.place(is_many).or_else(|| self.place(!is_many)) else { return };
+        // Once the crown or the background is full, its dots go into the other.
+        let is_in_crown = shade >= 2;
+        let position = self.take_position(is_in_crown).or_else(|| self.take_position(!is_in_crown));
+        let Some((x, y)) = position else { return };
+
         self.count += 1;
         self.runs.push(((x, y), run));
         // Writing to a `String` cannot fail.
         let _ = write!(self.paths[shade], "M{x} {y}h0");
+    }
+
+    /// The index into `paths` for a cluster with this many elections. It follows the cluster's percentile so far, so
+    /// that about half of all dots go into the crown.
+    fn shade(&self, elections: usize) -> usize {
+        let fewer: usize = self.histogram[..elections].iter().sum();
+        // Ties are spread evenly over their range of ranks.
+        let share_of_ties = self.histogram[elections] * (self.count % 8) / 8;
+
+        let percentile = 100 * (fewer + share_of_ties) / (self.count + 1);
+        [27, 54, 70, 85].into_iter().filter(|threshold| percentile >= *threshold).count()
     }
 
     /// The cluster whose dot is nearest to a point: its number from 1, and its run.
@@ -52,28 +63,30 @@ impl Dots {
         Some((number, run.clone()))
     }
 
-    /// The next free grid position, in an order that looks random.
-    fn place(&mut self, is_in_crown: bool) -> Option<(usize, usize)> {
+    /// Takes the next free column and row of the crown or of the background, in an order that looks random.
+    fn take_position(&mut self, is_in_crown: bool) -> Option<(usize, usize)> {
         let cursor = &mut self.cursors[usize::from(is_in_crown)];
         while *cursor < Self::ALL {
             // A permutation: 10 has both prime factors of 10,000, and 3,571 has neither.
             let position = (*cursor * *cursor % Self::ALL * 1_370 + *cursor * 3_571) % Self::ALL;
             *cursor += 1;
+
             let x = position % Self::WIDTH;
             let y = position / Self::WIDTH;
-
-            // The crown's outline has a peak in the centre and one at each side, and narrows towards its base.
-            let from_centre = x.abs_diff(Self::WIDTH / 2);
-            let top = if from_centre < 26 {
-                6 + from_centre * 13 / 10
-            } else {
-                63 - from_centre * 9 / 10
-            };
-            if is_in_crown == ((top..72).contains(&y) && from_centre + y / 6 < 60) {
+            if Self::crown_contains(x, y) == is_in_crown {
                 return Some((x, y));
             }
         }
         None
+    }
+
+    /// True if a grid position is inside the crown. Its outline has a peak in the centre and one at each side, and
+    /// narrows towards its base.
+    fn crown_contains(x: usize, y: usize) -> bool {
+        let from_centre = x.abs_diff(Self::WIDTH / 2);
+        let top =
+            if from_centre < 26 { 6 + from_centre * 13 / 10 } else { 63 - from_centre * 9 / 10 };
+        (top..72).contains(&y) && from_centre + y / 6 < 60
     }
 }
 

@@ -17,7 +17,9 @@ pub fn archive(workshop: &mut Workshop, code: &str) {
     if !code.trim().is_empty() && code != workshop.exercise.template {
         workshop.earlier.retain(|version| version != code);
         workshop.earlier.push(code.to_owned());
-        workshop.earlier.drain(..workshop.earlier.len().saturating_sub(MAX_EARLIER));
+
+        let excess = workshop.earlier.len().saturating_sub(MAX_EARLIER);
+        workshop.earlier.drain(..excess);
     }
 }
 
@@ -30,7 +32,8 @@ pub fn earlier(workshop: &Workshop) -> &[String] {
 /// Takes over the code that another tab has stored. The code of a link stays in view.
 pub fn follow(workshop: &mut Workshop, code: String) -> Vec<Request> {
     let mut requests = Vec::new();
-    let is_new = workshop.kept.code.replace(code.clone()).as_ref() != Some(&code);
+    let is_new = workshop.kept.code.as_ref() != Some(&code);
+    workshop.kept.code = Some(code.clone());
 
     if is_new && !workshop.is_from_link {
         // The other tab archives what it replaces, unless it never saw this tab's code.
@@ -51,20 +54,22 @@ pub const fn set_saved(workshop: &mut Workshop, is_saved: bool) {
 }
 
 /// The length of the part of `old` that an edit has replaced.
-fn replaced(old: &str, new: &str) -> usize {
+fn replaced_length(old: &str, new: &str) -> usize {
     let head = old.bytes().zip(new.bytes()).take_while(|(a, b)| a == b).count();
     let tail = old.bytes().rev().zip(new.bytes().rev()).take_while(|(a, b)| a == b).count();
     old.len().saturating_sub(head + tail)
 }
 
 impl Workshop {
+    /// Sets the text of the cell at this position, or of the [`WHOLE_FILE`].
     pub(crate) fn type_into(&mut self, position: usize, text: &str, out: &mut Vec<Request>) {
         if position == WHOLE_FILE {
             // Indenting a block is a large edit too, but loses no line.
-            let lost = self.code.lines().filter(|line| !text.contains(line.trim()));
-            if replaced(&self.code, text) >= LARGE_EDIT && lost.count() > 0 {
+            let is_large = replaced_length(&self.code, text) >= LARGE_EDIT;
+            if is_large && self.code.lines().any(|line| !text.contains(line.trim())) {
                 archive(self, &self.code.clone());
             }
+
             self.cells.retype(text, self.exercise.is_whole());
             return self.edit(text, out);
         }
@@ -72,8 +77,10 @@ impl Workshop {
         let text = normalized(text);
         if self.cells.is_file(&text) {
             self.replace(&text, out);
+
+            // Pasted code is the user's own, so the next replacement must archive it.
             self.written.clear();
-            self.cells.open(1, false);
+            self.cells.open(1);
             out.push(Request::Caret(1));
         } else if let Some(cell) = self.cells.get_mut(position) {
             cell.text = text;
@@ -84,17 +91,20 @@ impl Workshop {
     /// Puts an empty line before this one, and the caret into it.
     pub(crate) fn insert(&mut self, line: u32, out: &mut Vec<Request>) {
         let mut lines: Vec<&str> = self.code.split('\n').collect();
-        lines.insert((line.saturating_sub(1) as usize).min(lines.len()), "");
+        let index = (line.saturating_sub(1) as usize).min(lines.len());
+        lines.insert(index, "");
+
         self.edit(&lines.join("\n"), out);
         self.edition += 1;
-        self.cells.open(line, false);
+        self.cells.open(line);
         out.push(Request::Caret(line));
     }
 
+    /// Sets the code, discards the results of the previous code, and saves it.
     pub(crate) fn edit(&mut self, code: &str, out: &mut Vec<Request>) {
         self.code = code.to_owned();
         self.keeps_vote = false;
-        self.cells.follow(&self.code, self.exercise.is_whole());
+        self.cells.set_code(&self.code, self.exercise.is_whole());
 
         // These results describe the previous code.
         self.syntax_error = None;
@@ -105,8 +115,10 @@ impl Workshop {
             self.rewind();
         }
 
+        // An empty list of jobs terminates the workers.
         out.push(Request::Work(Vec::new()));
-        // Code from a link never replaces the user's saved code.
+
+        // Code from a link never replaces the user's saved code. If nothing is saved yet, it becomes the user's own.
         self.is_from_link &= self.kept.code.is_some();
         if self.is_from_link {
             out.extend(self.fragment().map(Request::Address));
@@ -119,6 +131,7 @@ impl Workshop {
         }
     }
 
+    /// Replaces the code by that of a button or a file. Undo brings the old code back.
     pub(crate) fn replace(&mut self, code: &str, out: &mut Vec<Request>) {
         // Only code that the user wrote is archived, so that generated versions cannot push it out.
         if code != self.code && self.code != self.written {
@@ -146,7 +159,7 @@ impl Workshop {
     pub(crate) fn corrected(&self) -> Option<String> {
         let (misspelt, intended) = self.failure()?.correction()?;
         let blamed_line = self.blamed_line()? as usize;
-        // `this.server` is misspelt, and `server({` is not.
+        // If the word occurs after a dot, only those occurrences are corrected: `this.server`, but not `server({`.
         let is_field = self.code.contains(&format!(".{misspelt}"));
 
         let mut corrected = String::new();

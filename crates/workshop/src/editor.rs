@@ -57,42 +57,41 @@ pub enum Tone {
 #[must_use]
 pub fn cells(workshop: &Workshop, language: Language) -> Vec<CellView<'_>> {
     let exercise = workshop.exercise;
-    let is_given =
-        |line: &str| !exercise.is_whole() && exercise.template.lines().any(|given| given == line);
 
-    let cells = workshop.cells.numbered().map(|(first, cell)| {
+    let mut views = Vec::new();
+    for (first, cell) in workshop.cells.numbered() {
         let name = if cell.name.is_empty() { exercise.name } else { cell.name };
-        let is_saved = name == "disk" && workshop.keeps_vote;
-        CellView {
+        let is_vote_saved = name == "disk" && workshop.keeps_vote;
+        let note = if is_vote_saved { say!(language, "exercise.on-disk") } else { "" };
+
+        let mut lines = Vec::new();
+        for line in cell.text.split('\n') {
+            let is_given =
+                !exercise.is_whole() && exercise.template.lines().any(|given| given == line);
+            lines.push((vec![("", line.to_owned())], is_given));
+        }
+
+        views.push(CellView {
             title: row(language, &format!("cell-{name}")),
-            note: if is_saved {
-                say!(language, "exercise.on-disk").to_owned()
-            } else {
-                String::new()
-            },
+            note: note.to_owned(),
             text: &cell.text,
             first,
-            lines: cell
-                .text
-                .split('\n')
-                .map(|line| (vec![("", line.to_owned())], is_given(line)))
-                .collect(),
+            lines,
             edition: workshop.edition,
             is_open: cell.is_open,
-        }
-    });
-    cells.collect()
+        });
+    }
+    views
 }
 
 /// The last lines of console output up to the moment that is shown, each with its time and server.
 #[must_use]
 pub fn console(workshop: &Workshop) -> String {
-    const MAX: usize = 200;
-    let lines = workshop
-        .replay
-        .as_ref()
-        .map_or(&[][..], |replay| sim::internal::console(replay.play.timeline().world()));
-    let recent = lines.iter().skip(lines.len().saturating_sub(MAX));
+    const MAX_LINES: usize = 200;
+    let Some(replay) = &workshop.replay else { return String::new() };
+
+    let lines = sim::internal::console(replay.play.timeline().world());
+    let recent = lines.iter().skip(lines.len().saturating_sub(MAX_LINES));
     recent.map(|line| format!("{} {} › {}\n", line.time, line.server, line.value)).collect()
 }
 
@@ -103,21 +102,21 @@ pub fn marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
         return vec![Mark { line: *line, says: text.clone(), tone: Tone::Wrong }];
     }
     match &workshop.phase {
-        Phase::Editing => will_answer(workshop, language).into_iter().collect(),
+        Phase::Editing => template_mark(workshop, language).into_iter().collect(),
         Phase::Showing(_) if workshop.code != workshop.tried => Vec::new(),
         Phase::Showing(report) if workshop.failure().is_some() => {
-            blamed(report, language).into_iter().collect()
+            blame_mark(report, language).into_iter().collect()
         }
-        Phase::Showing(report) => answered(workshop, report, language),
+        Phase::Showing(report) => reply_marks(workshop, report, language),
         Phase::Passed if workshop.search.dots.count >= Dots::ENOUGH => {
-            corrections(workshop, language)
+            proven_marks(workshop, language)
         }
         Phase::Passed | Phase::Running | Phase::Searching => Vec::new(),
     }
 }
 
 /// The wrong line of the template, before the first run.
-fn will_answer(workshop: &Workshop, language: Language) -> Option<Mark> {
+fn template_mark(workshop: &Workshop, language: Language) -> Option<Mark> {
     let exercise = workshop.exercise;
     if workshop.code != exercise.template {
         return None;
@@ -128,31 +127,31 @@ fn will_answer(workshop: &Workshop, language: Language) -> Option<Mark> {
     Some(Mark { line: before.lines().count() as u32 + 1, says, tone: Tone::Answers })
 }
 
-fn blamed(Report { blame, answers, .. }: &Report, language: Language) -> Option<Mark> {
+/// The line that made the mistake, labelled with the votes that it granted.
+fn blame_mark(Report { blame, answers, .. }: &Report, language: Language) -> Option<Mark> {
     if blame.line == 0 {
         return None;
     }
 
     let answers = if blame.key == "forgot" { &[] } else { &answers[..] };
     let votes: Vec<String> =
-        answers.iter().map(|answer| vote(answer.candidate, true, language)).collect();
+        answers.iter().map(|answer| vote_label(answer.candidate, true, language)).collect();
     let says = votes.join(scenario::internal::typography::comma(language));
     Some(Mark { line: blame.line, says, tone: Tone::Wrong })
 }
 
 /// The lines that have answered the two candidates so far.
-fn answered(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mark> {
-    let record = workshop
-        .replay
-        .as_ref()
-        .filter(|replay| replay.is_first)
-        .map_or(0, |replay| replay.play.record());
-    let has_held = report.outcome == Outcome::Passed && !workshop.is_moving();
-    let tone = if has_held { Tone::Right } else { Tone::Answers };
+fn reply_marks(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mark> {
+    let shown_record = match &workshop.replay {
+        Some(replay) if replay.is_first => replay.play.record(),
+        Some(_) | None => 0,
+    };
+    let has_passed = report.outcome == Outcome::Passed && !workshop.is_moving();
+    let tone = if has_passed { Tone::Right } else { Tone::Answers };
 
     let mut marks: Vec<Mark> = Vec::new();
-    for reply in report.replies.iter().filter(|reply| reply.record <= record) {
-        let says = vote(reply.candidate, reply.is_yes, language);
+    for reply in report.replies.iter().filter(|reply| reply.record <= shown_record) {
+        let says = vote_label(reply.candidate, reply.is_yes, language);
         match marks.iter_mut().find(|mark| mark.line == reply.line) {
             Some(mark) => mark.says.extend([", ", &says]),
             None => marks.push(Mark { line: reply.line, says, tone }),
@@ -161,14 +160,14 @@ fn answered(workshop: &Workshop, report: &Report, language: Language) -> Vec<Mar
     marks
 }
 
-fn corrections(workshop: &Workshop, language: Language) -> Vec<Mark> {
+/// The lines that were seen to enforce a rule.
+fn proven_marks(workshop: &Workshop, language: Language) -> Vec<Mark> {
     let mark = |&(line, key)| Mark { line, says: language.say(key).to_owned(), tone: Tone::Right };
     workshop.search.proven.iter().map(mark).collect()
 }
 
-fn vote(candidate: u8, is_yes: bool, language: Language) -> String {
-    language.say_of(
-        if is_yes { key!("exercise.yes-to") } else { key!("exercise.no-to") },
-        &[("server", &format!("S{candidate}"))],
-    )
+/// The label for a granted or denied vote for this candidate.
+fn vote_label(candidate: u8, is_yes: bool, language: Language) -> String {
+    let key = if is_yes { key!("exercise.yes-to") } else { key!("exercise.no-to") };
+    language.say_of(key, &[("server", &format!("S{candidate}"))])
 }

@@ -48,6 +48,7 @@ pub(crate) struct Step {
 }
 
 impl Exercise {
+    /// The exercise of this row of `COURSE`.
     pub(crate) const fn at(position: usize) -> Self {
         let task = &COURSE[position];
         let (ms, asked) = OPENINGS[position];
@@ -72,6 +73,7 @@ impl Exercise {
         format!("{}/{}", view::user_code::ADDRESS, self.name)
     }
 
+    /// The exercise after this one.
     pub(crate) fn next(&self) -> Option<&'static Self> {
         ALL.iter().skip_while(|exercise| exercise.name != self.name).nth(1)
     }
@@ -88,6 +90,7 @@ impl Exercise {
         crate::cells::given(self.template)
     }
 
+    /// The staged runs, parsed.
     pub(crate) fn runs(&self) -> impl Iterator<Item = Scenario> {
         self.runs.iter().filter_map(|text| scenario::parse(text).ok())
     }
@@ -98,35 +101,39 @@ impl Exercise {
         self.steps.trim_end().split("\n= ").skip(1).filter_map(move |text| {
             let (key, rest) = text.split_once("\n<\n")?;
             let mut parts = rest.split("\n>\n");
-            let step =
-                Step { key, old: parts.next()?, choices: parts.collect(), before: code.clone() };
-            code = step.with(0);
+            let old = parts.next()?;
+            let step = Step { key, old, choices: parts.collect(), before: code.clone() };
+
+            // The next step starts from the solution of this one.
+            code = step.code_with(Step::CORRECT);
             Some(step)
         })
     }
 }
 
 impl Step {
+    /// The position of the correct lines in `choices`.
+    pub(crate) const CORRECT: usize = 0;
+
     /// The code with this choice.
-    pub(crate) fn with(&self, choice: usize) -> String {
+    pub(crate) fn code_with(&self, choice: usize) -> String {
         self.before.replacen(self.old, self.choices.get(choice).unwrap_or(&self.old), 1)
     }
 
     /// The user's code with the correct lines. If they do not fit into it, the exercise's own code after this step.
     pub(crate) fn written_into(&self, code: &str) -> String {
-        match self.choices.first() {
-            Some(right)
-                if code.contains(self.old)
-                    && !self.added(0).lines().any(|line| code.contains(line)) =>
-            {
-                code.replacen(self.old, right, 1)
-            }
-            _ => self.with(0),
+        let has_some_already =
+            self.added_lines(Self::CORRECT).lines().any(|line| code.contains(line));
+        let fits = code.contains(self.old) && !has_some_already;
+
+        match self.choices.get(Self::CORRECT) {
+            Some(correct) if fits => code.replacen(self.old, correct, 1),
+            Some(_) | None => self.code_with(Self::CORRECT),
         }
     }
 
     /// The lines that this choice adds, without their common indentation.
-    pub(crate) fn added(&self, choice: usize) -> String {
+    pub(crate) fn added_lines(&self, choice: usize) -> String {
         let indent = &self.old[..self.old.len() - self.old.trim_start().len()];
         let lines = self.choices.get(choice).unwrap_or(&"").lines();
         let new = lines.filter(|line| !self.old.lines().any(|old| old == *line));

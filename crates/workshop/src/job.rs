@@ -43,6 +43,8 @@ pub enum News {
 
 /// The number of clusters in one message.
 const BATCH: usize = 20;
+/// The time for which the run of a cluster that has passed goes on after its last action.
+const AFTER_LAST_ACTION: Span = Span::ms(300);
 /// The maximum number of records for shrinking a run: a few seconds in a browser.
 const MAX_SHRINK_RECORDS: u64 = 60_000;
 
@@ -64,39 +66,50 @@ impl Job {
 
     /// The report; none if `notify` has cancelled the search.
     fn result(&self, notify: &mut dyn FnMut(News) -> bool) -> Result<Option<Report>, Mistake> {
-        let code = &self.code;
-        Ok(Some(match &self.work {
-            Work::Read => Session::new(code).map(|_| Report::default())?,
-            Work::Play(run) | Work::PlayAll(run) => match scenario::parse(run) {
-                Ok(run) if matches!(self.work, Work::Play(_)) => trial(code, &run)?,
-                Ok(run) => play_to_end(code, run)?,
-                Err(why) => Report::error("error", why.to_string(), 0),
-            },
-            Work::Search(seed) => match first_failure(code)? {
-                Some(failure) => {
-                    Report { lengths: failure.lengths, ..report(&failure.run, failure.judgement) }
-                }
-                None => {
-                    let Some((run, lengths)) = search(&Session::new(code)?, *seed, notify) else {
-                        return Ok(None);
-                    };
-                    repeated(Report { lengths, ..trial(code, &run)? })
-                }
-            },
-        }))
+        match &self.work {
+            Work::Read => {
+                Session::new(&self.code)?;
+                Ok(Some(Report::default()))
+            }
+            Work::Play(text) | Work::PlayAll(text) => self.play(text).map(Some),
+            Work::Search(seed) => self.find_failure(*seed, notify),
+        }
+    }
+
+    /// Plays the scenario with this text.
+    fn play(&self, text: &str) -> Result<Report, Mistake> {
+        match scenario::parse(text) {
+            Ok(run) if matches!(self.work, Work::Play(_)) => trial(&self.code, &run),
+            Ok(run) => play_to_end(&self.code, run),
+            Err(why) => Ok(Report::error("error", why.to_string(), 0)),
+        }
+    }
+
+    /// The first failure in the prepared runs, or else in random ones; none if `notify` has cancelled the search.
+    fn find_failure(
+        &self,
+        seed: u32,
+        notify: &mut dyn FnMut(News) -> bool,
+    ) -> Result<Option<Report>, Mistake> {
+        if let Some(failure) = first_failure(&self.code)? {
+            let report = report(&failure.run, failure.judgement);
+            return Ok(Some(Report { lengths: failure.lengths, ..report }));
+        }
+
+        let session = Session::new(&self.code)?;
+        let Some((run, lengths)) = search(&session, seed, notify) else { return Ok(None) };
+
+        // The run has failed in the search. If it passes now, the code is not deterministic.
+        let report = trial(&self.code, &run)?;
+        if report.outcome == Outcome::Passed {
+            return Ok(Some(Report::error("unsteady", String::new(), 0)));
+        }
+        Ok(Some(Report { lengths, ..report }))
     }
 }
 
-/// The report of a run that failed in the search. If it passes now, the code is not deterministic.
-fn repeated(report: Report) -> Report {
-    if report.outcome == Outcome::Passed {
-        Report::error("unsteady", String::new(), 0)
-    } else {
-        report
-    }
-}
-
-/// The first failing run, shrunk, and the number of actions after each step of shrinking.
+/// The first failing run, shrunk, and the number of actions after each step of shrinking. The clusters that pass
+/// go to `notify` in batches. Returns none if `notify` cancels the search.
 fn search(
     session: &Session,
     seed: u32,
@@ -112,9 +125,16 @@ fn search(
         if let Some((script, term)) = search.take_last()
             && progress.phase == Phase::Searches
         {
-            let end = script.acts.last().map(|timed| timed.at).unwrap_or_default() + Span::ms(300);
-            passed.push((u8::try_from(term.0).unwrap_or(u8::MAX), printed(script, end)));
-            if passed.len() == BATCH && !notify(News::Held(core::mem::take(&mut passed))) {
+            let end =
+                script.acts.last().map(|timed| timed.at).unwrap_or_default() + AFTER_LAST_ACTION;
+            // Each election has a term of its own.
+            let elections = u8::try_from(term.0).unwrap_or(u8::MAX);
+            passed.push((elections, printed(script, end)));
+        }
+
+        if passed.len() == BATCH {
+            let goes_on = notify(News::Held(core::mem::take(&mut passed)));
+            if !goes_on {
                 return None;
             }
         }
@@ -123,6 +143,9 @@ fn search(
 
     let found = search.shortest()?.clone();
     notify(News::Shortens(found.script.acts.len() as u32));
-    let (found, lengths) = shrink(found, if is_at_limit(&search) { 0 } else { MAX_SHRINK_RECORDS });
+
+    // A run that has reached a limit of time or memory is too slow to repeat.
+    let max_records = if is_at_limit(&search) { 0 } else { MAX_SHRINK_RECORDS };
+    let (found, lengths) = shrink(found, max_records);
     Some((Scenario { script: found.script, end: found.at, ..Scenario::default() }, lengths))
 }

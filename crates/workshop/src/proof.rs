@@ -110,12 +110,15 @@ fn relevant_names(mistake: &str) -> Option<&'static [&'static str]> {
 /// The name, value and meaning of each relevant variable. An unknown mistake has all defined ones, without meanings.
 fn values(blame: &Blame, language: Language) -> Vec<[String; 3]> {
     let relevant = relevant_names(&blame.key);
-    let is_vote = blame.knew.iter().any(|(name, _)| name == "lastLogTerm");
+    let is_vote_request = blame.knew.iter().any(|(name, _)| name == "lastLogTerm");
 
     let mut rows = Vec::new();
     for (name, value) in &blame.knew {
-        let name = if name == "from" && is_vote { "candidate" } else { name };
-        let is_shown = relevant.map_or(value != "undefined", |names| names.contains(&name));
+        let name = if name == "from" && is_vote_request { "candidate" } else { name };
+        let is_shown = match relevant {
+            Some(names) => names.contains(&name),
+            None => value != "undefined",
+        };
         if !is_shown {
             continue;
         }

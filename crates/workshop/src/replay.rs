@@ -19,8 +19,10 @@ pub(crate) struct Replay {
     pub(crate) server: Option<&'static OwnServer>,
     /// The time at which the animation starts. Everything before it plays at full speed.
     from: Time,
-    /// The time and the record at which it stops.
-    stop: (Time, u64),
+    /// The time at which it stops.
+    stop_time: Time,
+    /// The last record that it plays.
+    stop_record: u64,
     pub(crate) is_playing: bool,
     /// True if it is the first run of its exercise.
     pub(crate) is_first: bool,
@@ -38,10 +40,11 @@ impl Replay {
     /// The maximum number of records in one frame.
     const MAX_PER_TICK: u64 = 200;
 
-    /// The run at its beginning; none if the code does not load.
+    /// The run at its beginning; none if the code does not load. `stop` is a time and a record number.
     pub(crate) fn new(code: &str, run: &Scenario, from: Time, stop: (Time, u64)) -> Option<Self> {
         let server = OwnServer::load(code).ok()?;
 
+        let (stop_time, stop_record) = stop;
         let play = Playback::new(with_server(&run.script, server));
         let mut replay = Self {
             play,
@@ -49,7 +52,8 @@ impl Replay {
             end: run.end,
             server: Some(server),
             from,
-            stop,
+            stop_time,
+            stop_record,
             is_playing: true,
             is_first: false,
             leader: None,
@@ -59,52 +63,71 @@ impl Replay {
         Some(replay)
     }
 
+    /// Advances by this many milliseconds of real time.
     pub(crate) fn tick(&mut self, ms: f64) {
         if !self.is_playing {
             return;
         }
 
-        let (time, record) = self.stop;
-        let pace =
-            (time.since(self.from).0 as f64 / Self::MIN_DURATION_MS).clamp(1.0, Self::MAX_SPEED);
-        let until = (self.play.now() + Span((ms * pace) as u64)).max(self.from).min(time);
+        let until = self.time_after(ms);
+        let record_before = self.play.record();
+        self.play_records(until);
 
-        let first = self.play.record();
+        let has_advanced = self.play.record() != record_before;
+        let may_have_more_records = has_advanced || self.play.now() < self.stop_time;
+        if self.play.record() < self.stop_record && may_have_more_records {
+            return;
+        }
+
+        // Only the clock still moves. The next record is not earlier than the stop, and must not be played.
+        let before_stop = Time(self.stop_time.0.saturating_sub(1));
+        let idle_until = until.min(before_stop);
+        if self.play.now() < idle_until {
+            self.play.play_to(idle_until, 1);
+        }
+
+        self.is_playing = until < self.stop_time;
+        let world = self.play.timeline().world();
+        self.leader = world.leader();
+        self.violation = world.record().followed.violations.first().copied();
+    }
+
+    /// The simulated time that the animation reaches after this many more milliseconds of real time.
+    fn time_after(&self, ms: f64) -> Time {
+        let length = self.stop_time.since(self.from);
+        let speed = (length.0 as f64 / Self::MIN_DURATION_MS).clamp(1.0, Self::MAX_SPEED);
+        let next = self.play.now() + Span((ms * speed) as u64);
+        next.max(self.from).min(self.stop_time)
+    }
+
+    /// Plays one frame's records up to a time, but not beyond the stop.
+    fn play_records(&mut self, until: Time) {
         for _ in 0..Self::MAX_PER_TICK {
             let before = self.play.record();
-            if before >= record {
+            if before >= self.stop_record {
                 break;
             }
+
             self.play.play_to(until, 1);
             if self.play.record() == before {
                 break;
             }
-        }
-
-        let has_no_more_records = self.play.now() >= time && self.play.record() == first;
-        if self.play.record() >= record || has_no_more_records {
-            // The next record is not earlier than the stop, and must not be played.
-            let last = Time(time.0.saturating_sub(1));
-            if self.play.now() < until.min(last) {
-                self.play.play_to(until.min(last), 1);
-            }
-            self.is_playing = until < time;
-            let world = self.play.timeline().world();
-            self.leader = world.leader();
-            self.violation = world.record().followed.violations.first().copied();
         }
     }
 
     /// Goes one record forward or back, but not beyond the stop.
     pub(crate) fn step(&mut self, is_forward: bool) {
         self.is_playing = false;
-        if !(is_forward && self.is_at_stop()) {
-            self.play.go(if is_forward { Destination::Next } else { Destination::Previous });
+        if !is_forward {
+            self.play.go(Destination::Previous);
+        } else if !self.is_at_stop() {
+            self.play.go(Destination::Next);
         }
     }
 
+    /// True if it rests at its last record.
     pub(crate) fn is_at_stop(&self) -> bool {
-        !self.is_playing && self.stop.1 <= self.play.record()
+        !self.is_playing && self.play.record() >= self.stop_record
     }
 }
 

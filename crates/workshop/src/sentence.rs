@@ -14,10 +14,11 @@ use std::cmp::Ordering;
 /// The headline, what happened, why it matters, and the words of the button, between ` | `.
 pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
     let name = workshop.exercise.name;
-    let count = workshop.search.dots.count;
+    let passed_clusters = workshop.search.dots.count;
+    let is_shrinking = workshop.search.faults.is_some();
     let counted = |key| {
-        language
-            .say_of(key, &[("n", &grouped(count)), ("number", &grouped(workshop.search.watched))])
+        let watched_cluster = grouped(workshop.search.watched);
+        language.say_of(key, &[("n", &grouped(passed_clusters)), ("number", &watched_cluster)])
     };
 
     match &workshop.phase {
@@ -25,13 +26,11 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
             row(language, &format!("write-{name}"))
         }
         Phase::Editing => say!(language, "exercise.changed").to_owned(),
-        Phase::Searching if workshop.search.faults.is_some() => {
-            say!(language, "exercise.shortens").to_owned()
-        }
+        Phase::Searching if is_shrinking => say!(language, "exercise.shortens").to_owned(),
         Phase::Searching => counted(key!("exercise.search")),
-        Phase::Passed if count < Dots::ENOUGH => counted(key!("exercise.stopped")),
+        Phase::Passed if passed_clusters < Dots::ENOUGH => counted(key!("exercise.stopped")),
         Phase::Passed => counted(key!("exercise.holds")),
-        Phase::Showing(report) if report.outcome == Outcome::Passed && count > 0 => {
+        Phase::Showing(report) if report.outcome == Outcome::Passed && passed_clusters > 0 => {
             counted(key!("exercise.watch"))
         }
         Phase::Showing(report) if !workshop.is_moving() => result_text(workshop, report, language),
@@ -41,9 +40,9 @@ pub(crate) fn sentence(workshop: &Workshop, language: Language) -> String {
 
 /// The text for a finished run, with its placeholders filled in.
 fn result_text(workshop: &Workshop, report: &Report, language: Language) -> String {
-    let (syntax_error, bracket) =
+    let (load_error_key, bracket) =
         unmatched_bracket(&workshop.tried).unwrap_or((key!("exercise.error"), ""));
-    let template = outcome_template(workshop, report, syntax_error, language);
+    let template = outcome_template(workshop, report, load_error_key, language);
 
     // A template uses only the placeholders that its outcome has, so the others may get any value.
     let replay = workshop.replay.as_ref();
@@ -110,16 +109,17 @@ fn difference_location(blame: &Blame) -> Line {
     }
 }
 
-/// The text for the outcome of a run, with its placeholders. `syntax_error` is the text for code that does not load.
+/// The text for the outcome of a run, with its placeholders. `load_error_key` is the text for code that does not load.
 fn outcome_template(
     workshop: &Workshop,
     report: &Report,
-    syntax_error: Line,
+    load_error_key: Line,
     language: Language,
 ) -> String {
     let blame = &report.blame;
     let replay = workshop.replay.as_ref();
     let leader = replay.and_then(|replay| replay.leader);
+    // The first exercise is about a voter that grants one candidate its vote, and denies the other.
     let has_elected_first = match report.answers[..] {
         [first, second] if first.is_granted && !second.is_granted => {
             leader == raft::NodeId::new(first.candidate)
@@ -144,7 +144,7 @@ fn outcome_template(
             row(language, kind)
         }
         Outcome::Error(..) if report.correction().is_some() => say(key!("exercise.misspelt")),
-        Outcome::Error(..) if blame.server == 0 => say(syntax_error),
+        Outcome::Error(..) if blame.server == 0 => say(load_error_key),
         Outcome::Error(..) => say(key!("exercise.error")),
         Outcome::Stuck(key) => row(language, key),
         Outcome::Violated if blame.key.is_empty() || blame.line == 0 => {

@@ -11,6 +11,7 @@ pub(crate) fn diff(template: &str, code: &str) -> String {
     let mut parts = Vec::new();
 
     while let Some(line) = rest.first() {
+        // The longest run of template lines with which the rest starts.
         let matches = (0..given.len()).map(|from| (common_length(&given[from..], rest), from));
         let (count, from) = matches.max().unwrap_or_default();
 
@@ -38,6 +39,7 @@ pub(crate) fn apply_diff(template: &str, changes: &str) -> Option<String> {
             let count: usize = count.parse().ok()?;
             code += &given.get(from..)?.get(..count)?.join("\n");
         }
+
         if code.len() > MAX_CODE_BYTES {
             return None;
         }

@@ -205,7 +205,7 @@ impl Workshop {
         if self.is_moving() { None } else { Some(report) }
     }
 
-    /// The same, if it is a failure.
+    /// The shown result, if it is a failure.
     pub(crate) fn failure(&self) -> Option<&Report> {
         self.report().filter(|report| report.outcome != Outcome::Passed)
     }
@@ -216,6 +216,7 @@ impl Workshop {
         let first = self.exercise.runs().next();
         self.replay =
             first.and_then(|run| Replay::new(template, &run, opens_at, (opens_at, u64::MAX)));
+
         if let Some(replay) = &mut self.replay {
             replay.play.leap_to(opens_at);
             replay.is_playing = false;
@@ -228,7 +229,9 @@ impl Workshop {
         let user_code = self.user_code(&self.code, replay);
         let timeline = replay.play.timeline();
         let has_run = replay.code == self.code && self.report().is_some();
-        let link = user_code.link(timeline.branch().script(), has_run.then(|| timeline.world()));
+        let moment = if has_run { Some(timeline.world()) } else { None };
+
+        let link = user_code.link(timeline.branch().script(), moment);
         if let Err(error) = &link {
             self.notice = Some(Notice::Link(*error));
         }

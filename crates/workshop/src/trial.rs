@@ -25,17 +25,24 @@ pub(crate) fn printed(mut script: Script, end: Time) -> String {
 pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
     let judgement = internal::judge(code, &run.script, run.end, explore::MAX_RECORDS)?;
 
-    let reply = |Ballot { record, candidate, answer, .. }| {
-        let line = *internal::trail(code, &run.script, record, "answer")?.0.lines.last()?;
-        Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
-    };
-    let replies = judgement.contest.into_iter().flatten().filter_map(reply).collect();
+    let ballots = judgement.contest.into_iter().flatten();
+    let replies = ballots.filter_map(|ballot| reply_to(ballot, code, &run.script)).collect();
     Ok(Report { replies, ..report(run, judgement) })
 }
 
+/// The answer to a vote request, with the line that sent it; none if the request was not answered.
+fn reply_to(ballot: Ballot, code: &str, script: &Script) -> Option<Reply> {
+    let Ballot { record, candidate, answer, .. } = ballot;
+    let (trail, _) = internal::trail(code, script, record, "answer")?;
+    let line = *trail.lines.last()?;
+    Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
+}
+
+/// Converts the judgement of a run into plain values.
 pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
     let Judgement { outcome, at: (time, record), blame, mut ballots, contest } = judgement;
     let run = printed(run.script.clone(), run.end.max(time));
+
     let outcome = match outcome {
         Judged::Passed => {
             ballots.extend(contest.into_iter().flatten());
@@ -49,10 +56,11 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
         Judged::Unsupported(_) => Outcome::Error("unsupported".into(), String::new()),
         Judged::Stopped { server, fault, correction } => {
             // The page must not play an event that reached a limit. Others show their console output.
-            let stop = (time.0, record - u64::from(explore::internal::is_limit(&fault)));
+            let last_record = if explore::internal::is_limit(&fault) { record - 1 } else { record };
+
             let mut report = Report::error(fault.kind, fault.says, fault.line);
             report.blame.server = server.number();
-            return Report { run, stop, correction, ..report };
+            return Report { run, stop: (time.0, last_record), correction, ..report };
         }
     };
 
@@ -124,7 +132,7 @@ pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
     lines
 }
 
-/// The lines that handle a candidate's first vote request in a scenario.
+/// The lines that handle a candidate's first vote request in a scenario, with the one that changes `votedFor`.
 fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<own::Trail> {
     let scenario = scenario::parse(scenario).ok()?;
     let session = Session::new(code).ok()?;
@@ -133,7 +141,8 @@ fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<own::Trail> {
     let mut run = Run::new(&script);
     loop {
         let record = run.step(&script, scenario.end)?;
-        if record.followed.server.is_some()
+        let is_handled = record.followed.server.is_some();
+        if is_handled
             && let Some(message) = &record.followed.message
             && message.from.number() == candidate
             && matches!(message.body, Body::RequestVoteRequest { .. })

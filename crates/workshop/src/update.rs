@@ -18,6 +18,17 @@ use view::stage::Plan;
 /// The part of a found run that plays before its failure.
 const BEFORE_FAILURE: Time = Time::ms(150);
 
+/// The name of the exercise and the link in `own/NAME/LINK`. Either may be empty.
+fn name_and_link(fragment: &str) -> (&str, &str) {
+    let path = fragment.split(['?', '&']).next().unwrap_or_default();
+    let mut parts = path.splitn(3, '/').skip(1);
+    let name = parts.next().unwrap_or_default();
+    let link = parts.next().unwrap_or_default();
+
+    // An address that is copied from a sentence may end with punctuation.
+    (name.trim_end_matches(|letter: char| !letter.is_alphanumeric()), link)
+}
+
 impl Workshop {
     /// Opens `own`, `own/2` or `own/2/LINK`. `kept` returns what the browser has stored for an exercise.
     pub fn open(
@@ -26,12 +37,7 @@ impl Workshop {
         kept: impl Fn(&Exercise) -> Kept,
     ) -> (Self, Vec<Request>) {
         let fragment = scenario::unescaped(fragment);
-        let mut parts =
-            fragment.split(['?', '&']).next().unwrap_or_default().splitn(3, '/').skip(1);
-        let name = parts
-            .next()
-            .unwrap_or_default()
-            .trim_end_matches(|letter: char| !letter.is_alphanumeric());
+        let (name, link) = name_and_link(&fragment);
 
         let exercise = Exercise::named(name).unwrap_or(&ALL[0]);
         let kept = kept(exercise);
@@ -61,14 +67,16 @@ impl Workshop {
         let mut requests = Vec::new();
         if !name.is_empty() && Exercise::named(name).is_none() {
             workshop.notice = Some(Notice::Text(scenario::key!("exercise.no-such-exercise")));
-        } else if let Some(link) = parts.next().filter(|link| !link.is_empty()) {
-            workshop.notice = workshop.open_link(link, &mut requests).err().map(Notice::Link);
+        } else if !link.is_empty() {
+            let opened = workshop.open_link(link, &mut requests);
+            workshop.notice = opened.err().map(Notice::Link);
         }
 
-        workshop.cells.follow(&workshop.code, exercise.is_whole());
+        workshop.cells.set_code(&workshop.code, exercise.is_whole());
         (workshop, requests)
     }
 
+    /// Takes over the code of a share link, and starts to play its run.
     fn open_link(&mut self, text: &str, out: &mut Vec<Request>) -> Result<(), LinkError> {
         let (link, shown) = match scenario::open(text.as_bytes()) {
             Ok(OpenedRun { run: Run::Link(link), shown }) => (link, shown),
@@ -76,14 +84,16 @@ impl Workshop {
             Ok(_) | Err(_) => return Err(LinkError::Typo),
         };
 
-        let reading = link.lesson.as_ref().ok_or(LinkError::Typo)?;
-        let code = apply_diff(self.exercise.template, &reading.text).ok_or(LinkError::Typo)?;
+        // An exercise's link reuses the fields of a lesson: `text` is the diff of the code, and `note` is the end of
+        // the run in milliseconds.
+        let lesson_fields = link.lesson.as_ref().ok_or(LinkError::Typo)?;
+        let code =
+            apply_diff(self.exercise.template, &lesson_fields.text).ok_or(LinkError::Typo)?;
         let code = code.replace("\r\n", "\n").replace('\r', "\n");
         self.is_from_link = code != self.code;
         self.code = code;
 
-        // An exercise's link has the end of its run in the field for a lesson's note.
-        let end = Time::ms(u64::from(reading.note)).max(link.moment.time);
+        let end = Time::ms(u64::from(lesson_fields.note)).max(link.moment.time);
         let is_for_lab =
             !shown.is_empty() || usize::from(link.script.settings.servers) > Plan::MAX_COLUMNS;
         let work = if is_for_lab { Work::PlayAll } else { Work::Play };
@@ -96,10 +106,14 @@ impl Workshop {
     pub fn update(&mut self, msg: Msg) -> Vec<Request> {
         let mut requests = Vec::new();
         let out = &mut requests;
-        let blamed = self.blamed_line();
+        let blamed_before = self.blamed_line();
 
         match msg {
-            Msg::Tick(ms) => self.replay.iter_mut().for_each(|replay| replay.tick(ms)),
+            Msg::Tick(ms) => {
+                if let Some(replay) = &mut self.replay {
+                    replay.tick(ms);
+                }
+            }
             Msg::Type(position, text) => self.type_into(position, &text, out),
             Msg::Fold(position) => {
                 if let Some(cell) = self.cells.get_mut(position) {
@@ -132,13 +146,13 @@ impl Workshop {
                 }
             }
             Msg::Edit(line) => {
-                self.cells.open(line, false);
+                self.cells.open(line);
                 out.push(Request::Caret(line));
             }
             Msg::Insert(line) => self.insert(line, out),
             Msg::Hint => self.hint(out),
             Msg::Choose(choice) => {
-                if let Some(code) = self.help.step.as_ref().map(|step| step.with(choice)) {
+                if let Some(code) = self.help.step.as_ref().map(|step| step.code_with(choice)) {
                     self.help.tried.push(choice);
                     self.replace_and_run(&code, out);
                 }
@@ -153,9 +167,11 @@ impl Workshop {
             Msg::Adopt => {
                 archive(self, &self.kept.code.clone().unwrap_or_default());
                 self.is_from_link = false;
+                // The code stays the same, and is now saved.
                 self.edit(&self.code.clone(), out);
             }
             Msg::NoThread => {
+                // The code stays the same, but the workers stop and their results are discarded.
                 self.edit(&self.code.clone(), out);
                 self.notice = Some(Notice::Text(scenario::key!("exercise.no-thread")));
             }
@@ -169,11 +185,12 @@ impl Workshop {
             Msg::Silence => self.show(Report::error("silence", String::new(), 0), out),
         }
 
+        // A new failure shows only the cell with the blamed line.
         if let Some(line) = self.blamed_line()
             && line > 0
-            && Some(line) != blamed
+            && Some(line) != blamed_before
         {
-            self.cells.open(line, true);
+            self.cells.open_only(line);
         }
         self.seek_to_link(out);
         requests
@@ -203,6 +220,7 @@ impl Workshop {
         out.push(Request::Work(work.into_iter().map(|work| self.job(work)).collect()));
     }
 
+    /// Tries the code in the exercise's first run, or in the run that has just failed. After a search, it searches again.
     fn run(&mut self, out: &mut Vec<Request>) {
         if self.search.has_begun {
             return self.search(out);
@@ -226,9 +244,10 @@ impl Workshop {
         // The lab can play the first run past its end. So does the progress check, which repeats anyway.
         let is_past_end = first_end.is_some_and(|end| Time(failure.stop.0) > end);
         let is_stall = matches!(failure.outcome, Outcome::Stuck(_));
-        !failure.run.is_empty() && (is_other_run || is_past_end && !is_stall)
+        !failure.run.is_empty() && (is_other_run || (is_past_end && !is_stall))
     }
 
+    /// Starts a search, with one seed for each thread.
     fn search(&mut self, out: &mut Vec<Request>) {
         self.search = SearchState { has_begun: true, ..SearchState::default() };
         self.rewind();
@@ -243,9 +262,10 @@ impl Workshop {
         }
     }
 
+    /// Restores the template, and forgets the search and the hints.
     fn start_over(&mut self, out: &mut Vec<Request>) {
         self.replace(self.exercise.template, out);
-        self.cells.open(1, true);
+        self.cells.open_only(1);
         self.phase = Phase::Editing;
         self.search = SearchState::default();
         self.help = Help::default();
@@ -257,6 +277,7 @@ impl Workshop {
         self.run(out);
     }
 
+    /// Shows the next hint. The third click writes the correct lines, and runs them.
     fn hint(&mut self, out: &mut Vec<Request>) {
         self.help.hints += 1;
         if let Some(step) = self.help.step.as_ref()
@@ -268,6 +289,7 @@ impl Workshop {
         }
     }
 
+    /// Handles a message from a worker.
     fn handle_news(&mut self, news: News, out: &mut Vec<Request>) {
         if let News::Done(report) = &news {
             self.keeps_vote = report.keeps_vote;
@@ -277,18 +299,21 @@ impl Workshop {
             News::Done(report) if matches!(self.phase, Phase::Running | Phase::Searching) => {
                 self.show(*report, out)
             }
+            // While the user edits, a worker only parses the code.
             News::Done(report) => {
                 if let Outcome::Error(_, text) = report.outcome {
-                    self.cells.open(report.blame.line, false);
+                    self.cells.open(report.blame.line);
                     self.syntax_error = Some((report.blame.line, text));
                 }
             }
             News::Shortens(faults) => self.search.faults = self.search.faults.max(Some(faults)),
+            // Another worker is shrinking a failure, so clusters that pass no longer count.
             News::Held(..) if self.search.faults.is_some() => {}
             News::Held(clusters) => self.add_passed_clusters(clusters, out),
         }
     }
 
+    /// Adds a dot for each cluster, given as its number of elections and its run.
     fn add_passed_clusters(&mut self, clusters: Vec<(u8, String)>, out: &mut Vec<Request>) {
         if self.search.dots.count == 0 {
             // The prepared runs have passed, and a voter crashes in one of them.
@@ -325,6 +350,7 @@ impl Workshop {
         self.phase = Phase::Showing(Box::new(report));
     }
 
+    /// The replay of a report's run; none if there is no run, or the code does not load.
     fn replay_of(&self, report: &Report) -> Option<Replay> {
         if report.run.is_empty() {
             return None;
@@ -334,6 +360,8 @@ impl Workshop {
 
         let (micros, record) = report.stop;
         let end = Time(micros);
+
+        // The animation skips what precedes the interesting part.
         let from = match report.outcome {
             _ if self.link.is_some() => end,
             Outcome::Error(..) => end,
@@ -362,17 +390,19 @@ impl Workshop {
     }
 
     /// The step of a wrong choice, else that of the mistake, else the one that is being worked on, else the first
-    /// whose lines the code lacks. The right choice of a step is number 0.
+    /// whose lines the code lacks.
     fn helpful_step(&self, report: &Report) -> Option<Step> {
         let steps: Vec<Step> = self.exercise.steps().collect();
 
         let of_wrong_choice = steps
             .iter()
-            .find(|step| (1..step.choices.len()).any(|wrong| step.with(wrong) == self.code));
+            .find(|step| (1..step.choices.len()).any(|wrong| step.code_with(wrong) == self.code));
         let of_mistake = steps.iter().find(|step| step.key == report.blame.key);
-        let in_progress = self.help.step.as_ref().filter(|step| step.with(0) != self.code);
-        let first_missing =
-            steps.iter().find(|step| !step.added(0).lines().all(|line| self.code.contains(line)));
+        let in_progress =
+            self.help.step.as_ref().filter(|step| step.code_with(Step::CORRECT) != self.code);
+        let first_missing = steps.iter().find(|step| {
+            !step.added_lines(Step::CORRECT).lines().all(|line| self.code.contains(line))
+        });
 
         of_wrong_choice.or(of_mistake).or(in_progress).or(first_missing).or(steps.last()).cloned()
     }
@@ -400,6 +430,7 @@ impl Workshop {
         }
     }
 
+    /// Hands the replay over to the lab.
     fn open_lab(&mut self, out: &mut Vec<Request>) {
         let Some(replay) = &self.replay else { return };
         let code = self.user_code(&replay.code, replay);

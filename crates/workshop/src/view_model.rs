@@ -73,7 +73,10 @@ impl<'a> ViewModel<'a> {
         let has_dots = matches!(workshop.phase, Phase::Searching | Phase::Passed);
         let mut scene = if has_dots { None } else { scene(workshop, language) };
         let mut buttons = buttons(workshop, label, language);
-        let act = scene.as_mut().and_then(|scene| offer(workshop, scene, &mut buttons));
+        let act = match &mut scene {
+            Some(scene) => add_stage_button(workshop, scene, &mut buttons),
+            None => None,
+        };
 
         Self {
             sentence: [head, happened, matters],
@@ -103,17 +106,18 @@ fn hint(step: &Step, clicks: u8, language: Language) -> Option<[String; 2]> {
     if clicks == 0 {
         return None;
     }
-    let code = if clicks > 1 { step.added(0) } else { String::new() };
+    let code = if clicks > 1 { step.added_lines(Step::CORRECT) } else { String::new() };
     Some([row(language, &format!("hint-{}", step.key)), code])
 }
 
+/// The choices of a step. `tried` has the positions of those that the user has chosen.
 fn choices(step: &Step, tried: &[usize], language: Language) -> Vec<Choice> {
     let meanings: [String; 3] = parts(&row(language, &format!("choose-{}", step.key)));
     let mut choices = Vec::new();
     for (position, means) in meanings.into_iter().enumerate() {
-        let has_failed = position > 0 && tried.contains(&position);
+        let has_failed = position != Step::CORRECT && tried.contains(&position);
         choices.push(Choice {
-            code: step.added(position),
+            code: step.added_lines(position),
             means,
             has_failed,
             msg: Msg::Choose(position),
@@ -135,24 +139,36 @@ fn notice(workshop: &Workshop, language: Language) -> String {
     }
 }
 
-/// Puts Run or Break it on the stage, and returns that button's message.
-fn offer(workshop: &Workshop, scene: &mut Scene, buttons: &mut Vec<(String, Msg)>) -> Option<Msg> {
+/// Puts a button on the stage, and returns its message. That is "Run" while editing, or else "Break it"
+/// (`Msg::Search`), which moves there from `buttons`.
+fn add_stage_button(
+    workshop: &Workshop,
+    scene: &mut Scene,
+    buttons: &mut Vec<(String, Msg)>,
+) -> Option<Msg> {
     if workshop.phase == Phase::Editing {
         scene.offer(say!(scene.language, "exercise.run").to_owned(), Kind::Mends);
         return Some(Msg::Run);
     }
 
     // The label has no room beside a leader in a middle column.
-    let has_room = [0, scene.stage.plan.columns - 1].contains(&scene.stage.leader()?.place());
-    let (label, msg) = buttons.pop_if(|(_, msg)| has_room && *msg == Msg::Search)?;
+    let column = scene.stage.leader()?.place();
+    if column != 0 && column != scene.stage.plan.columns - 1 {
+        return None;
+    }
+
+    let (label, msg) = buttons.pop_if(|(_, msg)| *msg == Msg::Search)?;
     scene.offer(label, Kind::Breaks);
     Some(msg)
 }
 
+/// The stage at the shown moment. At the end of a run, it marks the blamed server and the deciding votes.
 fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
     let replay = workshop.replay.as_ref()?;
-    let has_indexes = workshop.exercise.name != "1"
-        || matches!(&workshop.phase, Phase::Showing(report) if !report.lengths.is_empty());
+    let is_first_exercise = workshop.exercise.name == "1";
+    let is_shrunk_run =
+        matches!(&workshop.phase, Phase::Showing(report) if !report.lengths.is_empty());
+    let has_indexes = !is_first_exercise || is_shrunk_run;
     let rows = if has_indexes { 4 } else { 3 };
     let mut scene = Scene::of(&replay.play, Plan { has_indexes, rows, ..Plan::small(0) }, language);
 
@@ -169,6 +185,7 @@ fn scene(workshop: &Workshop, language: Language) -> Option<Scene> {
     Some(scene)
 }
 
+/// Draws a ring around the server whose code made the mistake.
 fn mark_blamed_server(scene: &mut Scene, blame: &Blame) {
     let mut servers = scene.stage.servers.iter_mut();
     let Some(server) = servers.find(|server| server.id.number() == blame.server) else { return };
@@ -184,9 +201,11 @@ fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight>
     let VoteReply { voter, candidate, term, is_granted } = report.answers[position];
     let id = MessageId { from: NodeId::new(voter)?, to: NodeId::new(candidate)?, number: 0 };
     let kind = if is_granted { MessageKind::Vote } else { MessageKind::VoteDenial };
-    let way = if is_granted { 0.45 + 0.2 * position as f32 } else { 0.7 };
-    let flight =
-        scene.stage.flight(&Moving { id, kind, term: Term(term), way, is_doomed: false })?;
+
+    // Granted votes are staggered along their paths, so that their labels do not overlap.
+    let progress = if is_granted { 0.45 + 0.2 * position as f32 } else { 0.7 };
+    let moving = Moving { id, kind, term: Term(term), way: progress, is_doomed: false };
+    let flight = scene.stage.flight(&moving)?;
 
     let is_wrong = report.outcome != Outcome::Passed && position + 1 == report.answers.len();
     let label = if is_wrong && position > 0 {
@@ -199,10 +218,11 @@ fn vote_reply(position: usize, report: &Report, scene: &Scene) -> Option<Flight>
     Some(Flight { label: scene.language.say(label).to_owned(), is_wrong, ..flight })
 }
 
+/// The buttons below the code. `label` is that of the main button after a failure.
 fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(String, Msg)> {
     let button = |key: Line, msg| Some((language.say(key).to_owned(), msg));
-    let count = workshop.search.dots.count;
-    let next = if count >= Dots::ENOUGH { workshop.exercise.next() } else { None };
+    let passed_clusters = workshop.search.dots.count;
+    let next = if passed_clusters >= Dots::ENOUGH { workshop.exercise.next() } else { None };
     let next = next.map(|next| {
         let name = row(language, &format!("name-{}", next.name));
         (say!(language, "exercise.next", name = name), Msg::Next)
@@ -215,12 +235,15 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
         Phase::Searching if workshop.search.faults.is_none() => {
             [next, button(key!("exercise.stop"), Msg::Stop)]
         }
-        Phase::Passed if count < Dots::ENOUGH => {
+        Phase::Passed if passed_clusters < Dots::ENOUGH => {
             [button(key!("exercise.resume"), Msg::Resume), None]
         }
-        Phase::Passed if count < Dots::ALL => [next, button(key!("exercise.resume"), Msg::Resume)],
+        Phase::Passed if passed_clusters < Dots::ALL => {
+            [next, button(key!("exercise.resume"), Msg::Resume)]
+        }
         Phase::Passed => [next, button(key!("exercise.share-code"), Msg::Share)],
-        Phase::Showing(report) if report.outcome == Outcome::Passed && count > 0 => {
+        // The user is watching one cluster of a search, and `Msg::Stop` returns to all of them.
+        Phase::Showing(report) if report.outcome == Outcome::Passed && passed_clusters > 0 => {
             [next, button(key!("exercise.dots"), Msg::Stop)]
         }
         Phase::Editing | Phase::Running | Phase::Searching => [None, None],
@@ -229,18 +252,28 @@ fn buttons(workshop: &Workshop, label: String, language: Language) -> Vec<(Strin
             [button(key!("exercise.break"), Msg::Search), None]
         }
         Phase::Showing(report) => {
-            let main = if workshop.code != workshop.tried {
-                button(key!("exercise.run"), Msg::Run)
-            } else if workshop.corrected().is_some() {
-                Some((label, Msg::Correct))
-            } else {
-                Some((label, place_to_fix(workshop, &report.blame)))
-            };
             let hint = Some((row(language, &format!("how-{}", workshop.help.hints)), Msg::Hint));
-            [main, if workshop.help.step.is_some() { hint } else { None }]
+            let hint = if workshop.help.step.is_some() { hint } else { None };
+            [Some(button_after_failure(workshop, &report.blame, label, language)), hint]
         }
     };
     buttons.into_iter().flatten().collect()
+}
+
+/// The main button after a failure. It runs edited code, corrects a misspelt word, or goes to the mistake.
+fn button_after_failure(
+    workshop: &Workshop,
+    blame: &Blame,
+    label: String,
+    language: Language,
+) -> (String, Msg) {
+    if workshop.code != workshop.tried {
+        (say!(language, "exercise.run").to_owned(), Msg::Run)
+    } else if workshop.corrected().is_some() {
+        (label, Msg::Correct)
+    } else {
+        (label, place_to_fix(workshop, blame))
+    }
 }
 
 /// The message that puts the caret where the correction belongs, which may be before the blamed line.
@@ -253,8 +286,9 @@ fn place_to_fix(workshop: &Workshop, blame: &Blame) -> Msg {
     let index = lines.iter().position(|line| line.starts_with(step.old.trim()));
     let line = index.map_or(blame.line.max(1), |index| index as u32 + 1);
 
-    let adds_lines = step.choices.first().is_some_and(|right| right.ends_with(step.old));
-    if !adds_lines {
+    let inserts_before_old =
+        step.choices.get(Step::CORRECT).is_some_and(|correct| correct.ends_with(step.old));
+    if !inserts_before_old {
         return Msg::Edit(line);
     }
 
@@ -263,6 +297,7 @@ fn place_to_fix(workshop: &Workshop, blame: &Blame) -> Msg {
     if follows_empty_line { Msg::Edit(line - 1) } else { Msg::Insert(line) }
 }
 
+/// The small buttons in the footer.
 fn tools(workshop: &Workshop, language: Language) -> Vec<(String, Msg)> {
     let has_run = workshop.report().is_some_and(|report| !report.run.is_empty());
     let is_at_stop = workshop.replay.as_ref().is_some_and(|replay| replay.is_at_stop());
