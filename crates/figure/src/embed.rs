@@ -100,7 +100,8 @@ impl Figure {
     pub fn new(source: Source, context: Context) -> Result<Self, Vec<Error>> {
         let mut options = Options::of_attributes(source.attributes);
         let line = source.text.lines().find_map(embed_line).unwrap_or_default();
-        options.parse(source.info).and_then(|()| options.parse(line)).map_err(Error::of_block)?;
+        options.parse(source.info).map_err(Error::of_block)?;
+        options.parse(line).map_err(Error::of_block)?;
         let embed = options.embed().map_err(Error::of_block)?;
 
         let mut figure = Self {
@@ -114,10 +115,10 @@ impl Figure {
             warnings: Vec::new(),
         };
 
-        let text = match figure.scenario(source.text, context.read)? {
-            None if is_file(&figure.src) => return Ok(figure),
-            text => text,
-        };
+        let text = figure.scenario(source.text, context.read)?;
+        if text.is_none() && is_file(&figure.src) {
+            return Ok(figure);
+        }
         if let Some(text) = &text {
             figure.warnings = warnings(text, &figure.src);
             figure.src = format!("scenario/{}", percent_encode(text));
@@ -279,7 +280,7 @@ fn passage(run: &str, store: &Store, embed: &Embed) -> Result<(Store, Passage), 
     }
 
     let from = store.timeline().now();
-    let until = embed.end().filter(|end| from < *end);
+    let until = embed.end().filter(|end| *end > from);
     let example = format!("{}s", from.0 / 1_000_000 + 2);
     let until =
         until.ok_or(format!("{MOVING}: expected an end after {from}, such as end={example}"))?;

@@ -22,8 +22,10 @@ pub(crate) struct Flights {
 #[derive(Debug)]
 struct Track<T> {
     item: T,
-    /// The first and the last time at which it was present.
-    span: (Time, Time),
+    /// The first time at which it was present.
+    begin: Time,
+    /// The last such time.
+    end: Time,
     /// True if it was present at the last recorded moment.
     is_present: bool,
 }
@@ -34,9 +36,10 @@ struct Flight {
     id: MessageId,
     kind: MessageKind,
     look: Look,
-    ends: (Point, Point),
-    /// The times of sending and arriving.
-    sent: (Time, Time),
+    from: Point,
+    to: Point,
+    sent_at: Time,
+    arrives_at: Time,
 }
 
 /// A running election timeout.
@@ -45,8 +48,8 @@ struct Timeout {
     server: NodeId,
     ring: TimerRing,
     colour: &'static str,
-    /// The times at which it starts and expires.
-    runs: (Time, Time),
+    starts_at: Time,
+    expires_at: Time,
 }
 
 /// The circle on which a server's election timeout runs.
@@ -74,16 +77,16 @@ fn update_tracks<T: PartialEq>(
 ) {
     let old_count = tracks.len();
     for track in tracks.iter_mut().filter(|track| track.is_present) {
-        track.span.1 = now;
+        track.end = now;
         track.is_present = false;
     }
 
     for item in present {
         // Only a track that has just been extended can continue.
-        let is_same = |track: &&mut Track<T>| track.span.1 == now && track.item == item;
+        let is_same = |track: &&mut Track<T>| track.end == now && track.item == item;
         match tracks[..old_count].iter_mut().rev().find(is_same) {
             Some(track) => track.is_present = true,
-            None => tracks.push(Track { item, span: (now, now), is_present: true }),
+            None => tracks.push(Track { item, begin: now, end: now, is_present: true }),
         }
     }
 }
@@ -119,17 +122,25 @@ impl Flights {
                 id: flight.id,
                 kind: MessageKind::from(&flight.message.body),
                 look,
-                ends: (from.centre, to.centre),
-                sent: (flight.sent_at, flight.arrives_at),
+                from: from.centre,
+                to: to.centre,
+                sent_at: flight.sent_at,
+                arrives_at: flight.arrives_at,
             });
         }
         update_tracks(&mut self.messages, now, flights.into_iter());
 
         let timeouts = world.servers().iter().filter_map(|server| {
             let node = server.node();
-            let runs = election_timer(server)?;
+            let (starts_at, expires_at) = election_timer(server)?;
             let colour = self.palette.term(node.current_term()).line;
-            Some(Timeout { server: node.id(), ring: ring(node.id())?, colour, runs })
+            Some(Timeout {
+                server: node.id(),
+                ring: ring(node.id())?,
+                colour,
+                starts_at,
+                expires_at,
+            })
         });
         update_tracks(&mut self.timeouts, now, timeouts);
     }
@@ -137,8 +148,7 @@ impl Flights {
     /// The messages with their animations. Those in flight at the end stay visible.
     pub(crate) fn messages(&self, pace: Pace, radius: f64) -> String {
         let mut sprites: Vec<Sprite<'_>> = Vec::new();
-        let is_visible =
-            |track: &&Track<Flight>| pace.place(track.span.0) != pace.place(track.span.1);
+        let is_visible = |track: &&Track<Flight>| pace.place(track.begin) != pace.place(track.end);
         for track in self.messages.iter().filter(is_visible) {
             match sprites.iter_mut().find(|sprite| sprite.can_show(track)) {
                 Some(sprite) => sprite.0.push(track),
@@ -168,7 +178,7 @@ impl Timeout {
 
     /// The dash offset of its arc: the percentage that remains at this time.
     fn remaining(&self, at: Time) -> u32 {
-        100 - (100.0 * progress(self.runs, at)) as u32
+        100 - (100.0 * progress(self.starts_at, self.expires_at, at)) as u32
     }
 }
 
@@ -176,7 +186,7 @@ impl Timeout {
 fn draw_arc(tracks: &[&Track<Timeout>], pace: Pace) -> String {
     let mut values = "100".to_owned();
     let mut key_times = "0".to_owned();
-    for Track { item, span: (begin, end), is_present } in tracks {
+    for Track { item, begin, end, is_present } in tracks {
         let from = pace.place(*begin);
         let until = pace.place(*end);
         let last = item.remaining(*end);
@@ -216,16 +226,18 @@ impl Sprite<'_> {
     /// True if this message looks the same, takes the same path, and starts after the last one has ended.
     fn can_show(&self, next: &Track<Flight>) -> bool {
         let Some(last) = self.0.last() else { return false };
-        let has_ended = !last.is_present && last.span.1 <= next.span.0;
+        let has_ended = !last.is_present && last.end <= next.begin;
         has_ended
             && last.item.kind == next.item.kind
             && last.item.look == next.item.look
-            && last.item.ends == next.item.ends
+            && last.item.from == next.item.from
+            && last.item.to == next.item.to
     }
 
+    /// The element, which moves along its path once for each message, and is hidden between them.
     fn draw(&self, palette: Palette, pace: Pace, radius: f64) -> String {
         let Some(Track { item, .. }) = self.0.first() else { return String::new() };
-        let spot = |way| along(item.ends.0, item.ends.1, radius, way);
+        let spot = |fraction| along(item.from, item.to, radius, fraction);
         let first = spot(0.0);
         let last = spot(1.0);
 
@@ -233,15 +245,15 @@ impl Sprite<'_> {
         let mut key_times = "0".to_owned();
         let mut shown: Vec<Shown> = Vec::new();
         let mut crossed: Vec<Shown> = Vec::new();
-        for Track { item, span: (begin, end), is_present } in &self.0 {
-            let way = |at| progress(item.sent, at).fine();
-            key_points.push_str(&format!(";{};{}", way(*begin), way(*end)));
+        for Track { item, begin, end, is_present } in &self.0 {
+            let travelled = |at| progress(item.sent_at, item.arrives_at, at).fine();
+            key_points.push_str(&format!(";{};{}", travelled(*begin), travelled(*end)));
             key_times.push_str(&format!(";{};{}", pace.place(*begin), pace.place(*end)));
             shown.push((*begin, if *is_present { None } else { Some(*end) }));
 
             // A lost message is crossed out for the last part of its path.
-            let length = item.sent.1.since(item.sent.0).0 as f64 * f64::from(CROSSED_FROM);
-            let lost = (item.sent.0 + Span(length as u64)).max(*begin);
+            let length = item.arrives_at.since(item.sent_at).0 as f64 * f64::from(CROSSED_FROM);
+            let lost = (item.sent_at + Span(length as u64)).max(*begin);
             if item.look.is_lost && lost < *end {
                 crossed.push((lost, Some(*end)));
             }
@@ -256,9 +268,9 @@ impl Sprite<'_> {
         };
 
         let Look { colour, label, way, .. } = &item.look;
-        let way = if way.is_empty() { String::new() } else { shown_during(way, &shown, pace) };
+        let line = if way.is_empty() { String::new() } else { shown_during(way, &shown, pace) };
         format!(
-            "{way}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{key_points};{rest}\" keyTimes=\"{key_times};1\" calcMode=\"linear\" {}/></g>",
+            "{line}<g color=\"{colour}\" visibility=\"hidden\"><g transform=\"scale({})\">{}{cross}</g>{label}{}<animateMotion path=\"{}\" keyPoints=\"{key_points};{rest}\" keyTimes=\"{key_times};1\" calcMode=\"linear\" {}/></g>",
             first.size.fine(),
             cluster::message_icon(item.kind, first.heading, palette),
             pace.shows(&shown),
@@ -274,6 +286,6 @@ fn shown_during(content: &str, periods: &[Shown], pace: Pace) -> String {
 }
 
 /// The fraction of a period that has elapsed at this time.
-fn progress((begin, end): (Time, Time), at: Time) -> f64 {
+fn progress(begin: Time, end: Time, at: Time) -> f64 {
     (at.since(begin).0 as f64 / end.since(begin).0.max(1) as f64).clamp(0.0, 1.0)
 }
