@@ -180,5 +180,5 @@ impl Details for Trace {
 /// # Errors
 /// The reason why the text is no pattern.
 pub fn file_pattern(text: &str) -> Result<Pattern, NoPattern> {
-    Pattern::read_unchecked(text)
+    Pattern::read_with_optional_captures(text)
 }

@@ -40,7 +40,6 @@
 //! | stream | a file with all its rotations |
 //! | writer | the file, host or container that a line comes from; it may be one server or hold several |
 //! | subject | the server that a line's sentence is about |
-//! | slot | an interned name |
 //! | plain word | a name without a digit, such as `alice`, which may also be a module or a level |
 //! | product | a program whose log format is known, such as etcd |
 //! | symptom | an event that may explain an outage, such as a refused vote or a failed connection |

@@ -368,18 +368,26 @@ fn read_line(
         return true;
     }
 
-    let Err(why) = reader.read(file.count, line, above, file.next_offset()) else { return true };
-    let needs_pattern = matches!(why, Unread::Print | Unread::Nothing)
-        && heading.is_none()
-        && file.unread.len() < MAX_UNREAD
-        && reader.examines_all_lines()
-        && may_have_event(line)
-        && suggest::role(line).is_some();
+    let why = match reader.read(file.count, line, above, file.next_offset()) {
+        // A report refers to its line.
+        Ok(()) => return true,
+        Err(why) => why,
+    };
+
+    // A line that was not understood is kept as an example of its reason, or to suggest a pattern for it.
+    let is_example = leave_out(left_out, why, file.count);
+    let has_room = file.unread.len() < MAX_UNREAD && reader.examines_all_lines();
+    let needs_pattern = heading.is_none() && has_room && may_need_pattern(line, why);
     if needs_pattern {
         file.unread.push(file.count);
     }
-    let is_example = leave_out(left_out, why, file.count);
     is_example || needs_pattern || heading.is_some()
+}
+
+/// True if a line names a role, and was left out because its wording is unknown.
+fn may_need_pattern(line: &str, why: Unread) -> bool {
+    let is_unknown_wording = matches!(why, Unread::Print | Unread::Nothing);
+    is_unknown_wording && may_have_event(line) && suggest::role(line).is_some()
 }
 
 fn exceeded_limit(reader: &Reader, file: &File) -> Option<Limit> {

@@ -16,8 +16,10 @@ const FOLDER: &str = env!("CARGO_MANIFEST_DIR");
 /// Describes what the reader finds in a log, with all formats but the one that has these patterns.
 fn read(text: &str, without: &str) -> String {
     let is_kept = |format: &Format| !format.patterns().eq(crate::pattern_lines(without));
-    let patterns =
-        Format::all().filter(is_kept).flat_map(Format::patterns).flat_map(Pattern::read_unchecked);
+    let patterns = Format::all()
+        .filter(is_kept)
+        .flat_map(Format::patterns)
+        .flat_map(Pattern::read_with_optional_captures);
     let mut log = Log::new(&["sample.log"], Options::default());
     log.use_formats(Formats::of(patterns));
     log.push(0, text);

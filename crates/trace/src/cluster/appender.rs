@@ -7,7 +7,7 @@ use crate::cluster::trace::Trace;
 use crate::cluster::{clocks, runs};
 use crate::line::Reader;
 use crate::line::message::{Message, flights};
-use crate::line::names::{Roster, Slot};
+use crate::line::names::{NameId, Roster};
 use crate::line::report::Report;
 use crate::text::stamp::{Timestamp, Unit};
 use alloc::rc::Rc;
@@ -21,7 +21,7 @@ pub(super) struct Appender {
     builder: Builder,
     attribution: Rc<Attribution>,
     /// The offset of each server's clock.
-    clock_offsets: Sorted<Slot, i64>,
+    clock_offsets: Sorted<NameId, i64>,
     /// The time that is displayed as 0.
     start: i64,
 }
@@ -105,7 +105,7 @@ impl Appender {
 }
 
 /// The microseconds by which a server's clock is ahead of the others.
-fn clock_offset(offsets: &Sorted<Slot, i64>, server: Option<Slot>) -> i64 {
+fn clock_offset(offsets: &Sorted<NameId, i64>, server: Option<NameId>) -> i64 {
     server.and_then(|server| offsets.get(&server)).copied().unwrap_or(0)
 }
 

@@ -12,8 +12,8 @@ use crate::cluster::status::Status;
 use crate::cluster::times::Times;
 use crate::cluster::trace::Trace;
 use crate::file::{File, Limit, leave_out};
-use crate::line::names::Slot;
-use crate::line::report::{Basis, Report};
+use crate::line::names::NameId;
+use crate::line::report::{LineKind, Report};
 use crate::line::{Reader, Unread};
 use crate::text::stamp::Unit;
 use alloc::rc::Rc;
@@ -38,8 +38,8 @@ pub(crate) struct Assembly {
     reports_seen: usize,
     /// The numbers of reports, messages and addresses at the last full assembly.
     reports_at_rebuild: usize,
-    messages: usize,
-    addresses: usize,
+    messages_at_rebuild: usize,
+    addresses_at_rebuild: usize,
 }
 
 /// The destination of a new report.
@@ -145,8 +145,8 @@ impl Assembly {
     fn assemble(&mut self, context: Context<'_>, unit: Option<Unit>) -> Result<(), Limit> {
         let reader = context.reader;
         self.reports_at_rebuild = reader.reports.len();
-        self.messages = reader.messages.len();
-        self.addresses = reader.addresses.len();
+        self.messages_at_rebuild = reader.messages.len();
+        self.addresses_at_rebuild = reader.addresses.len();
 
         for report in &reader.reports {
             self.products.note(reader, report);
@@ -253,16 +253,17 @@ impl Assembly {
     }
 
     /// The last leader of the last trace, with its term.
-    fn last_leader(&self, reader: &Reader) -> Option<(Slot, Term)> {
+    fn last_leader(&self, reader: &Reader) -> Option<(NameId, Term)> {
         let leader = self.traces.last()?.leaders.last()?;
         reader.names.find(&leader.server).zip(leader.term)
     }
 
-    /// Appends the new reports to their traces. Returns false if one of them could change a guess.
+    /// Appends the new reports to their traces. Returns false if one of them could change a guess. Some may have been
+    /// appended by then, so the caller must assemble everything again.
     fn try_extend(&mut self, context: Context<'_>) -> bool {
         let reader = context.reader;
-        if self.messages != reader.messages.len()
-            || self.addresses != reader.addresses.len()
+        if self.messages_at_rebuild != reader.messages.len()
+            || self.addresses_at_rebuild != reader.addresses.len()
             || self.times.is_newest_first
         {
             return false;
@@ -336,6 +337,6 @@ fn may_be_leftovers(events: &[Event], reports: &[Report]) -> bool {
     events.len() <= MAX_LEFTOVERS
         && !events.iter().any(|event| {
             let report = event.report(reports);
-            report.role == Some(RoleKind::Leader) && report.basis == Basis::Event
+            report.role == Some(RoleKind::Leader) && report.line_kind == LineKind::Event
         })
 }

@@ -8,23 +8,23 @@ use crate::cluster::doubt::Naming;
 use crate::cluster::event::Event;
 use crate::file::Limit;
 use crate::format::symptom::Symptom;
-use crate::line::Reader;
 use crate::line::likeness::{NameKind, are_alike, is_same};
 use crate::line::message::Message;
-use crate::line::names::{Names, Roster, Slot};
-use crate::line::report::{Basis, Number, Origin, Report};
+use crate::line::names::{NameId, Names, Roster};
+use crate::line::report::{LineKind, Number, Origin, Report};
+use crate::line::{Reader, SilentWriter};
 use crate::text::words::has_digit;
 use alloc::vec::Vec;
 use sim::{RoleKind, Sorted};
 
 /// The names in a line, and how it uses them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Usage {
-    writer: Option<Slot>,
+struct LineNames {
+    writer: Option<NameId>,
     /// The server that the sentence is about.
-    server: Option<Slot>,
+    server: Option<NameId>,
     /// True if that name is a plain word, and so perhaps no name.
-    is_word: bool,
+    is_name_uncertain: bool,
     /// True if the line describes the server (`S1 is leader`), and reports no action of it.
     is_description: bool,
     /// True if the line reports a symptom, and no state.
@@ -33,14 +33,14 @@ struct Usage {
     is_product: bool,
 }
 
-impl Usage {
+impl LineNames {
     fn of(report: &Report) -> Self {
-        let Report { writer, server, is_word, .. } = *report;
-        let is_description = report.basis == Basis::Description;
+        let Report { writer, server, is_name_uncertain, .. } = *report;
+        let is_description = report.line_kind == LineKind::Description;
         Self {
             writer,
             server,
-            is_word,
+            is_name_uncertain,
             is_description,
             is_only_symptom: report.is_only_symptom(),
             is_product: report.origin == Origin::Product,
@@ -53,41 +53,47 @@ impl Usage {
     }
 }
 
-/// The most different usages in a cluster. More need more servers than are allowed.
-const MAX_USAGES: usize = 8_192;
+/// The most combinations of names in a cluster. More need more servers than are allowed.
+const MAX_COMBINATIONS: usize = 8_192;
 
-/// The different usages in these reports, in the order of their appearance.
-fn distinct_usages<'a>(reports: impl Iterator<Item = &'a Report>) -> Result<Vec<Usage>, Limit> {
-    /// The most usages for which comparing them all is faster than a search. A small cluster has no more.
+/// The most servers that are remembered although they have no line of their own.
+const MAX_MENTIONED_SERVERS: usize = 8_192;
+
+/// The different combinations of names in these reports, in the order of their appearance.
+fn distinct_line_names<'a>(
+    reports: impl Iterator<Item = &'a Report>,
+) -> Result<Vec<LineNames>, Limit> {
+    /// The most combinations for which comparing them all is faster than a search. A small cluster has no more.
     const MAX_SCANNED: usize = 8;
 
-    let mut usages = Vec::new();
+    let mut combinations = Vec::new();
     let mut seen = Sorted::new();
-    for usage in reports.map(Usage::of) {
-        if usages.len() <= MAX_SCANNED && usages.contains(&usage) {
+    for line in reports.map(LineNames::of) {
+        if combinations.len() <= MAX_SCANNED && combinations.contains(&line) {
             continue;
         }
 
-        let is_new = seen.insert(usage, ()).is_none();
+        let is_new = seen.insert(line, ()).is_none();
         if is_new {
-            usages.push(usage);
+            combinations.push(line);
         }
-        if usages.len() > MAX_USAGES {
+        if combinations.len() > MAX_COMBINATIONS {
             return Err(Limit::Servers);
         }
     }
-    Ok(usages)
+    Ok(combinations)
 }
 
 /// True if plain words are names: they differ within a file and between files, or nothing else can name a
 /// server, not even a file.
-fn words_are_names(usages: &[Usage], has_names: bool) -> bool {
+fn words_are_names(combinations: &[LineNames], has_names: bool) -> bool {
     /// The most plain words that are compared. A cluster has fewer servers.
     const MAX_WORDS: usize = 64;
-    let words: Vec<&Usage> = usages.iter().filter(|usage| usage.is_word).take(MAX_WORDS).collect();
+    let words: Vec<&LineNames> =
+        combinations.iter().filter(|line| line.is_name_uncertain).take(MAX_WORDS).collect();
     let Some(first) = words.first() else { return true };
 
-    let words_differ = words.iter().any(|usage| usage.server != first.server);
+    let words_differ = words.iter().any(|line| line.server != first.server);
     let writers_share_word = words.iter().any(|one| {
         words.iter().any(|other| other.server == one.server && other.writer != one.writer)
     });
@@ -98,19 +104,19 @@ fn words_are_names(usages: &[Usage], has_names: bool) -> bool {
 #[derive(Clone, Debug, Default)]
 struct Subjects {
     /// The servers whose actions it reports.
-    acting: Vec<Slot>,
+    acting: Vec<NameId>,
     /// The servers that it only describes.
-    described: Vec<Slot>,
+    described: Vec<NameId>,
     /// True if a known product names the acting server. Its ids need not resemble the names of the files.
     is_product: bool,
 }
 
 impl Subjects {
-    fn add(&mut self, usage: Usage) {
-        let Some(server) = usage.server else { return };
-        self.is_product |= usage.is_product;
+    fn add(&mut self, line: LineNames) {
+        let Some(server) = line.server else { return };
+        self.is_product |= line.is_product;
 
-        let servers = if usage.is_description { &mut self.described } else { &mut self.acting };
+        let servers = if line.is_description { &mut self.described } else { &mut self.acting };
         if !servers.contains(&server) {
             servers.push(server);
         }
@@ -134,9 +140,9 @@ impl Subjects {
 /// The servers of one line.
 struct Resolved {
     /// The server that the line is about.
-    subject: Option<Slot>,
+    subject: Option<NameId>,
     /// The server that wrote it.
-    author: Option<Slot>,
+    author: Option<NameId>,
     /// The source of the author's name.
     naming: Naming,
 }
@@ -145,7 +151,7 @@ struct Resolved {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Writer {
     /// The writer is this server.
-    Is(Slot),
+    Is(NameId),
     /// The writer holds the lines of several servers.
     HasMany,
 }
@@ -153,15 +159,15 @@ enum Writer {
 /// The rules by which each line of a cluster gets its server.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Attribution {
-    usages: Sorted<Usage, ()>,
+    combinations: Sorted<LineNames, ()>,
     /// The relation of each writer, and true if it is a file.
-    writers: Sorted<Slot, (Writer, bool)>,
+    writers: Sorted<NameId, (Writer, bool)>,
     /// The other names of a server, such as its address.
-    aliases: Sorted<Slot, Slot>,
+    aliases: Sorted<NameId, NameId>,
     /// The files whose names would be those of other servers than their own, as `3.log` with the lines of server 2.
-    misnamed: Vec<Slot>,
+    misnamed: Vec<NameId>,
     /// The other hosts and files, which report only symptoms.
-    symptom_writers: Vec<Slot>,
+    symptom_writers: Vec<NameId>,
     words_are_names: bool,
     /// True if a line names its server with certainty.
     has_names: bool,
@@ -177,16 +183,20 @@ impl Attribution {
         reports: impl Iterator<Item = &'a Report>,
         reader: &Reader,
     ) -> Result<Self, Limit> {
-        let usages = distinct_usages(reports)?;
-        let has_names = usages.iter().any(|usage| usage.server.is_some() && !usage.is_word);
+        let combinations = distinct_line_names(reports)?;
+        let has_names =
+            combinations.iter().any(|line| line.server.is_some() && !line.is_name_uncertain);
         let mut attribution = Self {
-            usages: usages.iter().map(|usage| (*usage, ())).collect(),
+            combinations: combinations.iter().map(|line| (*line, ())).collect(),
             has_names,
-            words_are_names: words_are_names(&usages, has_names || reader.parts.has_several()),
+            words_are_names: words_are_names(
+                &combinations,
+                has_names || reader.parts.has_several(),
+            ),
             ..Self::default()
         };
 
-        let subjects_by_writer = attribution.subjects_by_writer(&usages);
+        let subjects_by_writer = attribution.subjects_by_writer(&combinations);
         attribution.relate(&subjects_by_writer, reader);
         attribution.find_symptom_writers(reader);
         attribution.link_addresses(reader);
@@ -194,26 +204,26 @@ impl Attribution {
     }
 
     /// The servers that each writer's lines are about.
-    fn subjects_by_writer(&self, usages: &[Usage]) -> Sorted<Slot, Subjects> {
+    fn subjects_by_writer(&self, combinations: &[LineNames]) -> Sorted<NameId, Subjects> {
         // An anonymous symptom makes its writer a server only if the log has no other lines.
-        let has_other_lines = usages.iter().any(|usage| !usage.is_anonymous_symptom());
+        let has_other_lines = combinations.iter().any(|line| !line.is_anonymous_symptom());
 
         let mut by_writer = Sorted::new();
-        for usage in usages {
-            if usage.is_anonymous_symptom() && has_other_lines {
+        for line in combinations {
+            if line.is_anonymous_symptom() && has_other_lines {
                 continue;
             }
 
-            let usage = self.without_word(*usage);
-            if let Some(writer) = usage.writer {
-                by_writer.entry(writer, Subjects::default).add(usage);
+            let line = self.without_false_name(*line);
+            if let Some(writer) = line.writer {
+                by_writer.entry(writer, Subjects::default).add(line);
             }
         }
         by_writer
     }
 
     /// Decides for each writer whether it is one server or holds the lines of several.
-    fn relate(&mut self, subjects_by_writer: &Sorted<Slot, Subjects>, reader: &Reader) {
+    fn relate(&mut self, subjects_by_writer: &Sorted<NameId, Subjects>, reader: &Reader) {
         let names = &reader.names;
         let is_only_writer = subjects_by_writer.len() == 1;
 
@@ -232,16 +242,31 @@ impl Attribution {
             self.writers.insert(writer, (relation, is_file));
 
             if is_file && let Writer::Is(server) = relation {
-                self.files += 1;
-                let is_named_in_lines =
-                    subjects.acting.contains(&writer) || subjects.described.contains(&writer);
-                self.has_file_names |= server == writer && !is_named_in_lines;
-
-                let has_other_number = is_same(names.get(writer), names.get(server)) == Some(false);
-                if has_other_number {
-                    self.misnamed.push(writer);
-                }
+                self.note_file_of_server(writer, server, subjects, names);
             }
+        }
+    }
+
+    /// Counts a file that holds one server, and notes how the two names are related.
+    fn note_file_of_server(
+        &mut self,
+        file: NameId,
+        server: NameId,
+        subjects: &Subjects,
+        names: &Names,
+    ) {
+        self.files += 1;
+
+        let is_named_in_lines =
+            subjects.acting.contains(&file) || subjects.described.contains(&file);
+        if server == file && !is_named_in_lines {
+            self.has_file_names = true;
+        }
+
+        // `3.log` may hold the lines of server 2.
+        let has_other_number = is_same(names.get(file), names.get(server)) == Some(false);
+        if has_other_number {
+            self.misnamed.push(file);
         }
     }
 
@@ -250,7 +275,7 @@ impl Attribution {
         let mut writers = self.writers.iter();
         let (Some((&only, &(_, is_file))), None) = (writers.next(), writers.next()) else { return };
 
-        for writer in self.usages.iter().filter_map(|(usage, ())| usage.writer) {
+        for writer in self.combinations.iter().filter_map(|(line, ())| line.writer) {
             let is_same_sort = reader.parts.is_file(writer) == is_file;
             let is_similar = is_file || are_alike(reader.names.get(writer), reader.names.get(only));
             if writer != only && is_same_sort && is_similar {
@@ -262,8 +287,8 @@ impl Attribution {
     /// Makes each id that a line ties to an address another name of it, unless a server goes by that id.
     fn link_addresses(&mut self, reader: &Reader) {
         for (id, address) in reader.addresses.iter() {
-            let mut usages = self.usages.iter();
-            if !usages.any(|(usage, ())| usage.server == Some(*id))
+            let mut combinations = self.combinations.iter();
+            if !combinations.any(|(line, ())| line.server == Some(*id))
                 && self.writers.get(id).is_none()
             {
                 self.aliases.insert(*id, self.server(*address));
@@ -273,24 +298,25 @@ impl Attribution {
 
     /// True if an earlier line used the same names in the same way, so that this one changes no relation.
     pub(crate) fn knows(&self, report: &Report) -> bool {
-        self.usages.get(&Usage::of(report)).is_some()
+        self.combinations.get(&LineNames::of(report)).is_some()
     }
 
-    /// Removes a plain word that is no name. Among servers with names, nobody knows whose line that is.
-    fn without_word(&self, usage: Usage) -> Usage {
-        if !usage.is_word || self.words_are_names {
-            return usage;
+    /// Removes a plain word that has turned out not to be a name. If other lines name their servers, this one is then
+    /// attributed to nobody, so its writer is removed too.
+    fn without_false_name(&self, line: LineNames) -> LineNames {
+        if !line.is_name_uncertain || self.words_are_names {
+            return line;
         }
-        Usage {
+        LineNames {
             server: None,
-            is_word: false,
-            writer: if self.has_names { None } else { usage.writer },
-            ..usage
+            is_name_uncertain: false,
+            writer: if self.has_names { None } else { line.writer },
+            ..line
         }
     }
 
     /// The server behind a name that is perhaps a writer's.
-    fn server(&self, name: Slot) -> Slot {
+    fn server(&self, name: NameId) -> NameId {
         match self.writers.get(&name) {
             Some((Writer::Is(server), _)) if !self.misnamed.contains(&name) => *server,
             Some(_) | None => self.aliases.get(&name).copied().unwrap_or(name),
@@ -299,7 +325,7 @@ impl Attribution {
 
     /// The servers of a line.
     fn resolve(&self, report: &Report) -> Resolved {
-        if self.writers.is_empty() && !report.is_word {
+        if self.writers.is_empty() && !report.is_name_uncertain {
             return Resolved {
                 subject: report.server,
                 author: report.server,
@@ -307,19 +333,20 @@ impl Attribution {
             };
         }
 
-        let usage = self.without_word(Usage::of(report));
+        let line = self.without_false_name(LineNames::of(report));
         let subject =
-            usage.server.map(|server| self.aliases.get(&server).copied().unwrap_or(server));
-        let subject_naming = if usage.is_word { Naming::Word } else { Naming::Stated };
+            line.server.map(|server| self.aliases.get(&server).copied().unwrap_or(server));
+        let subject_naming =
+            if line.is_name_uncertain { Naming::PlainWord } else { Naming::Stated };
 
-        let mut writer = usage.writer.and_then(|writer| self.writers.get(&writer));
+        let mut writer = line.writer.and_then(|writer| self.writers.get(&writer));
         // The transport layer may log under another name. So a symptom that names no server belongs to the only known
         // writer, unless it comes from a similar host or file.
         if writer.is_none()
-            && usage.is_only_symptom
+            && line.is_only_symptom
             && subject.is_none()
             && self.writers.len() == 1
-            && usage.writer.is_none_or(|writer| !self.symptom_writers.contains(&writer))
+            && line.writer.is_none_or(|writer| !self.symptom_writers.contains(&writer))
         {
             writer = self.writers.values().next();
         }
@@ -334,7 +361,7 @@ impl Attribution {
     }
 
     /// The server that wrote a line, unless the line only describes another one.
-    pub(crate) fn owner(&self, report: &Report) -> Option<Slot> {
+    pub(crate) fn owner(&self, report: &Report) -> Option<NameId> {
         let Resolved { subject, author, .. } = self.resolve(report);
         if subject.is_none() || subject == author { author } else { None }
     }
@@ -358,10 +385,10 @@ impl Attribution {
             report.log = None;
             report.commit = Number::default();
             report.applied = Number::default();
-            report.basis = Basis::Mention;
+            report.line_kind = LineKind::Mention;
 
             // The writer has not stopped or refused a vote if it says that another server has.
-            let is_free_form_with_peer = report.origin == Origin::General && report.peer.is_some();
+            let is_free_form_with_peer = report.origin == Origin::FreeForm && report.peer.is_some();
             if is_free_form_with_peer || report.symptom == Some(Symptom::Stop) {
                 report.symptom = None;
             }
@@ -375,42 +402,48 @@ impl Attribution {
             // The term in such a line may be the candidate's.
             report.role = Some(RoleKind::Leader);
             report.term = Number::default();
-            report.basis = Basis::State;
+            report.line_kind = LineKind::State;
         }
         (report, naming)
     }
 
-    /// Numbers the servers of these events. `silent` are writers of lines without an event, each with true if
-    /// it is a file; they count if their names resemble those of the other servers.
+    /// Numbers the servers of these events. A silent writer counts as a server too if its name resembles theirs.
     pub(crate) fn roster(
         &self,
         reader: &Reader,
         events: &[Event],
-        silent: &[(Slot, bool)],
+        silent_writers: &[SilentWriter],
     ) -> Result<Roster, Limit> {
         let mut servers = self.mentioned_servers(reader, events);
-        let speaking: Vec<Slot> =
-            servers.iter().filter(|(_, has_lines)| **has_lines).map(|(name, _)| *name).collect();
-        let Some(room) = Limit::Servers.most().checked_sub(speaking.len()) else {
+        let mut with_events = Vec::new();
+        for (&name, &has_lines) in servers.iter() {
+            if has_lines {
+                with_events.push(name);
+            }
+        }
+        let Some(room) = Limit::Servers.most().checked_sub(with_events.len()) else {
             return Err(Limit::Servers);
         };
 
+        // A silent writer has lines of its own, although they yield no event. It can be a server only in a log
+        // whose lines are attributed by their writers.
         if !self.writers.is_empty() {
-            let candidates = silent.iter().map(|&(writer, is_file)| (self.server(writer), is_file));
-            let similar = candidates
-                .filter(|&(server, is_file)| resembles_any(server, is_file, &speaking, reader));
-            for (server, _) in similar.take(room) {
-                servers.insert(server, true);
+            let similar = silent_writers.iter().filter(|writer| {
+                resembles_any(self.server(writer.name), writer.is_file, &with_events, reader)
+            });
+            for writer in similar.take(room) {
+                let has_lines = true;
+                servers.insert(self.server(writer.name), has_lines);
             }
         }
 
-        let servers: Vec<(Slot, bool)> =
+        let servers: Vec<(NameId, bool)> =
             servers.iter().map(|(name, has_lines)| (*name, *has_lines)).collect();
         Ok(Roster::of(&reader.names, &servers))
     }
 
-    /// The servers that these events name, each with true if it has a line of its own. Those without one are limited.
-    fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> Sorted<Slot, bool> {
+    /// The servers that these events name, each with true if it has a line of its own. The number of those without one is limited.
+    fn mentioned_servers(&self, reader: &Reader, events: &[Event]) -> Sorted<NameId, bool> {
         let mut servers = Sorted::new();
         for event in events {
             let report = event.report(&reader.reports);
@@ -422,7 +455,7 @@ impl Attribution {
             let message_ends =
                 reader.messages_of(event.report_index).iter().flat_map(Message::ends);
             for other in candidate.into_iter().chain(message_ends) {
-                let is_full = servers.len() > MAX_USAGES;
+                let is_full = servers.len() > MAX_MENTIONED_SERVERS;
                 if !is_full && servers.get(&other).is_none() {
                     servers.insert(other, false);
                 }
@@ -433,7 +466,7 @@ impl Attribution {
 }
 
 /// True if a name has the form of one of these servers, and both or neither are files. A file also needs a number.
-fn resembles_any(server: Slot, is_file: bool, others: &[Slot], reader: &Reader) -> bool {
+fn resembles_any(server: NameId, is_file: bool, others: &[NameId], reader: &Reader) -> bool {
     let name = reader.names.get(server);
     if is_file && !has_digit(name) {
         return false;
@@ -444,9 +477,9 @@ fn resembles_any(server: Slot, is_file: bool, others: &[Slot], reader: &Reader) 
 }
 
 /// Chooses the server that a writer is. `is_alone` is true if the cluster has no other writer.
-fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) -> Writer {
+fn relation(writer: NameId, subjects: &Subjects, is_alone: bool, names: &Names) -> Writer {
     // None means that the names cannot be compared, so the writer may still be that server.
-    let compare = |server: Slot| {
+    let compare = |server: NameId| {
         if server == writer { Some(true) } else { is_same(names.get(writer), names.get(server)) }
     };
 
@@ -462,13 +495,14 @@ fn relation(writer: Slot, subjects: &Subjects, is_alone: bool, names: &Names) ->
         };
     }
 
-    // The only acting server is the writer, unless their numbers show otherwise in a log with several writers.
+    // The only acting server is the writer, unless their numbers differ, the log has other writers, and no product
+    // names the server.
     if let [server] = subjects.acting[..] {
         let is_that_server = is_alone || subjects.is_product || compare(server) != Some(false);
         return Writer::Is(if is_that_server { server } else { writer });
     }
 
-    // Of several acting servers, the writer is the one with its name. Otherwise it holds them all.
+    // Of several acting servers, the writer is the one with its name. A log's only writer holds them all.
     match subjects.acting.iter().find(|server| compare(**server) == Some(true)) {
         Some(namesake) if !is_alone => Writer::Is(*namesake),
         Some(_) | None => Writer::HasMany,
@@ -480,40 +514,43 @@ mod tests {
     use super::*;
 
     /// The servers of lines with these writers and subjects; `is` marks a description.
-    fn settled(lines: &[(&str, &str, &str)]) -> Vec<alloc::string::String> {
+    fn settled(combinations: &[(&str, &str, &str)]) -> Vec<alloc::string::String> {
         let mut reader = Reader::default();
-        let mut slot = |name: &str| (!name.is_empty()).then(|| reader.names.slot(name));
+        let mut name_id = |name: &str| (!name.is_empty()).then(|| reader.names.intern(name));
         let mut reports: Vec<Report> = Vec::new();
-        for (writer, subject, verb) in lines {
-            let basis = if *verb == "is" { Basis::Description } else { Basis::Event };
-            let (writer, server) = (slot(writer), slot(subject));
+        for (writer, subject, verb) in combinations {
+            let line_kind = if *verb == "is" { LineKind::Description } else { LineKind::Event };
+            let (writer, server) = (name_id(writer), name_id(subject));
             let role = Some(RoleKind::Leader);
-            reports.push(Report { writer, server, basis, role, ..Report::default() });
+            reports.push(Report { writer, server, line_kind, role, ..Report::default() });
         }
         let attribution = Attribution::of(reports.iter(), &reader).expect("few servers");
         reports.iter_mut().for_each(|report| *report = attribution.attribute(report).0);
-        let name = |slot: Option<Slot>| slot.map_or("?", |slot| reader.names.get(slot));
+        let name =
+            |name_id: Option<NameId>| name_id.map_or("?", |name_id| reader.names.get(name_id));
         let one = |it: &Report| alloc::format!("{} {}", name(it.server), name(it.leader));
         reports.iter().map(one).collect()
     }
 
     #[test]
     fn a_writer_and_its_only_server_are_one() {
-        let lines =
+        let combinations =
             [("cp-2", "8be2", "became"), ("cp-2", "", "became"), ("cp-1", "3f1a", "became")];
-        assert_eq!(settled(&lines), ["8be2 ?", "8be2 ?", "3f1a ?"]);
+        assert_eq!(settled(&combinations), ["8be2 ?", "8be2 ?", "3f1a ?"]);
     }
 
     #[test]
     fn a_machine_may_have_several_servers() {
-        let lines = [("app-1", "1", "became"), ("app-1", "2", "became"), ("app-1", "3", "is")];
-        assert_eq!(settled(&lines), ["1 ?", "2 ?", "3 ?"]);
+        let combinations =
+            [("app-1", "1", "became"), ("app-1", "2", "became"), ("app-1", "3", "is")];
+        assert_eq!(settled(&combinations), ["1 ?", "2 ?", "3 ?"]);
     }
 
     #[test]
     fn a_server_that_tells_of_another_claims_nothing() {
-        let lines = [("node1", "1", "became"), ("node1", "3", "is"), ("node3", "3", "became")];
-        assert_eq!(settled(&lines), ["1 ?", "1 3", "3 ?"]);
+        let combinations =
+            [("node1", "1", "became"), ("node1", "3", "is"), ("node3", "3", "became")];
+        assert_eq!(settled(&combinations), ["1 ?", "1 3", "3 ?"]);
         assert_eq!(settled(&[("S2", "S1", "is")]), ["S2 S1"]);
     }
 }

@@ -14,8 +14,8 @@ use crate::cluster::story;
 use crate::cluster::trace::{Counts, Trace};
 use crate::format::symptom::Symptom;
 use crate::line::Reader;
-use crate::line::names::{Roster, Slot};
-use crate::line::report::{Basis, Origin, Report};
+use crate::line::names::{NameId, Roster};
+use crate::line::report::{LineKind, Origin, Report};
 use crate::text::scan::Value;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
@@ -70,8 +70,8 @@ impl Builder {
     ) {
         self.note_symptom(trace, context, report, Time(event.time as u64));
 
-        let server = report.server.and_then(|slot| self.roster.id(slot));
-        let peer = report.peer.and_then(|slot| self.roster.id(slot));
+        let server = report.server.and_then(|name_id| self.roster.id(name_id));
+        let peer = report.peer.and_then(|name_id| self.roster.id(name_id));
         let Some(server) = server.filter(|id| usize::from(id.number()) < self.servers.len()) else {
             return;
         };
@@ -92,7 +92,7 @@ impl Builder {
         self.outages.observe(&mut trace.outages, Update { report, peer, old: &old, now: &now });
         self.record_leadership(trace, context, report, &now, led_term);
         story::add_line(trace, context.text, before.as_ref(), &now);
-        self.checks.check(&trace.entries, before.as_ref(), &now, &proof, report.basis);
+        self.checks.check(&trace.entries, before.as_ref(), &now, &proof, report.line_kind);
         self.record_suspects(trace, context, &now);
 
         trace.order.push((server, trace.lives[number].len() as u32));
@@ -165,8 +165,8 @@ impl Builder {
         }
 
         let names = &context.reader.names;
-        let server = report.server.and_then(|slot| self.roster.id(slot));
-        let reporter = report.server.or(report.writer).map(|slot| names.get(slot));
+        let server = report.server.and_then(|name_id| self.roster.id(name_id));
+        let reporter = report.server.or(report.writer).map(|name_id| names.get(name_id));
         if let Some(reporter) = reporter {
             self.outages.note_alive(reporter);
         }
@@ -179,7 +179,7 @@ impl Builder {
         // A denied candidate knows the leader only from the voter, so it has not reached that leader.
         let is_denied = report.symptom == Some(Symptom::DeniedLeader);
         let reached_leader = if is_denied { None } else { report.leader };
-        let leader_id = report.named_leader().and_then(|slot| self.roster.id(slot));
+        let leader_id = report.named_leader().and_then(|name_id| self.roster.id(name_id));
 
         let period_findings = self.outages.findings(&mut trace.outages);
         for (findings, scope) in
@@ -220,7 +220,8 @@ impl Builder {
 
         // A server that only describes itself as a leader, without a term, may be a stale one.
         let knows_current_term = self.outages.leader.is_some_and(|leader| leader.term.is_some());
-        let describes_itself = report.basis == Basis::Description && server == Some(now.server);
+        let describes_itself =
+            report.line_kind == LineKind::Description && server == Some(now.server);
         if knows_current_term && describes_itself && term.is_none() {
             return;
         }
@@ -267,7 +268,7 @@ impl Builder {
             }
 
             let name = self.roster.name(now.server).unwrap_or_default();
-            let is_win = report.role.is_some() && report.basis == Basis::Event;
+            let is_win = report.role.is_some() && report.line_kind == LineKind::Event;
             let index =
                 self.leaders.claim(&mut trace.leaders, name, now, term.or(own_term), is_win);
             return Some((index, Some(now.server)));
@@ -286,7 +287,7 @@ impl Builder {
         context: Context<'_>,
         report: &Report,
         now: &Moment,
-        leader: Slot,
+        leader: NameId,
     ) -> Option<(usize, Option<NodeId>)> {
         // A server that has stepped down may still name itself.
         let term = report.term.term().filter(|term| *term > Term(0));
@@ -382,8 +383,9 @@ fn only_denies_leadership(report: &Report) -> bool {
 
 /// Records how a line was read, which decides how far the trace can be trusted.
 fn record_origin(trace: &mut Trace, context: Context<'_>, report: &Report, naming: Naming) {
-    trace.has_word_names |= naming == Naming::Word && !context.assumed.contains(&Assumption::Names);
-    trace.has_prose |= report.origin == Origin::General;
+    trace.has_word_names |=
+        naming == Naming::PlainWord && !context.assumed.contains(&Assumption::Names);
+    trace.has_prose |= report.origin == Origin::FreeForm;
     trace.has_guesses = trace.has_prose && !context.assumed.contains(&Assumption::Wording);
     trace.has_product |= report.origin == Origin::Product;
     trace.has_known_roles |=
@@ -420,9 +422,9 @@ fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool
 
     // A line that only mentions a term or announces an election changes no state. Neither does a request for
     // votes that was printed after its election was over.
-    let is_late =
-        report.basis == Basis::Asks && report.term.term().is_some_and(|term| term < old.term);
-    if is_late || matches!(report.basis, Basis::Mention | Basis::Begins) {
+    let is_late = report.line_kind == LineKind::VoteRequest
+        && report.term.term().is_some_and(|term| term < old.term);
+    if is_late || matches!(report.line_kind, LineKind::Mention | LineKind::ElectionStart) {
         return (new, starts);
     }
 
@@ -439,8 +441,10 @@ fn next_state(old: &State, report: &Report, infers_starts: bool) -> (State, bool
         new.term = term;
     }
 
-    let asks = report.basis == Basis::Asks && new.standing != RoleKind::Leader;
-    new.standing = report.role.unwrap_or(if asks { RoleKind::Candidate } else { new.standing });
+    let requests_votes =
+        report.line_kind == LineKind::VoteRequest && new.standing != RoleKind::Leader;
+    new.standing =
+        report.role.unwrap_or(if requests_votes { RoleKind::Candidate } else { new.standing });
     if new.standing == RoleKind::Down {
         new = State { standing: RoleKind::Down, ..new.restarted() };
     }
@@ -470,9 +474,9 @@ fn statement<'a>(
         error: report.error,
         quote: Quote { line: report.line, time },
         server,
-        reporter: report.server.or(report.writer).map(|slot| reader.names.get(slot)),
-        peer: peer.map(|slot| reader.names.get(slot)),
-        leader: leader.map(|slot| reader.names.get(slot)),
-        is_free_form: report.origin == Origin::General,
+        reporter: report.server.or(report.writer).map(|name_id| reader.names.get(name_id)),
+        peer: peer.map(|name_id| reader.names.get(name_id)),
+        leader: leader.map(|name_id| reader.names.get(name_id)),
+        is_free_form: report.origin == Origin::FreeForm,
     })
 }

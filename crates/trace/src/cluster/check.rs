@@ -7,7 +7,7 @@ use crate::cluster::entries::{Entries, Place};
 use crate::cluster::leaders::ByTerm;
 use crate::cluster::proof::{Assumption, Proof, Support};
 use crate::cluster::state::{Moment, State};
-use crate::line::report::Basis;
+use crate::line::report::LineKind;
 use crate::text::field::Field;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
@@ -180,14 +180,14 @@ impl Checks {
         before: Option<&Moment>,
         now: &Moment,
         proof: &Proof,
-        basis: Basis,
+        line_kind: LineKind,
     ) {
         if now.starts {
             self.starts.insert(now.server, now.record);
         }
 
         if let Some(term_support) = proof.leads {
-            self.check_election_safety(now, term_support, basis);
+            self.check_election_safety(now, term_support, line_kind);
         }
         if let Some(term_support) = proof.vote {
             self.check_one_vote(now, term_support);
@@ -264,7 +264,7 @@ impl Checks {
     }
 
     /// At most one server leads a term, and wins it only once. `term` is the support for the term of this line.
-    fn check_election_safety(&mut self, now: &Moment, term: Support, basis: Basis) {
+    fn check_election_safety(&mut self, now: &Moment, term: Support, line_kind: LineKind) {
         self.mark_checked(Property::ElectionSafety);
         let first = self.first_in_term(
             (None, now.state.term),
@@ -273,7 +273,7 @@ impl Checks {
 
         // A server that forgot its term can win the same election twice.
         let is_same_server = first.server == now.server;
-        let wins_again = is_same_server && basis != Basis::Description;
+        let wins_again = is_same_server && line_kind != LineKind::Description;
         let restart = if wins_again {
             self.start_between(now.server, first.record, now.record)
         } else {
@@ -323,26 +323,37 @@ impl Checks {
             }
         }
 
-        let indexes = [
-            (old.commit, new.commit, Fact::Commits as fn(Index) -> Fact),
-            (old.applied, new.applied, Fact::Applies),
-        ];
-        for ((old_index, new_index, fact), source) in indexes.into_iter().zip(proof.indexes) {
-            if old_index.max(new_index) == Index(0) {
-                continue;
-            }
-            let Some(source) = source else { continue };
-
-            self.mark_checked(Property::CommitNeverFalls);
-            if new_index < old_index {
-                let evidence = [Some((now.record, fact(new_index)))];
-                let violation = violation_at(now, Property::CommitNeverFalls, None, new_index);
-                self.report(violation, &evidence, &[(source, fact(old_index))], None);
-            }
+        let [commit_source, applied_source] = proof.indexes;
+        if let Some(source) = commit_source {
+            self.check_index_never_falls(now, old.commit, new.commit, source, Fact::Commits);
+        }
+        if let Some(source) = applied_source {
+            self.check_index_never_falls(now, old.applied, new.applied, source, Fact::Applies);
         }
     }
 
-    /// A leader never overwrites or deletes its entries. `source` is the support for its earlier log.
+    /// Compares a commit index or an applied index with the earlier one that `source` states. One property covers both.
+    fn check_index_never_falls(
+        &mut self,
+        now: &Moment,
+        old: Index,
+        new: Index,
+        source: Support,
+        fact: fn(Index) -> Fact,
+    ) {
+        if old.max(new) == Index(0) {
+            return;
+        }
+
+        self.mark_checked(Property::CommitNeverFalls);
+        if new < old {
+            let evidence = [Some((now.record, fact(new)))];
+            let violation = violation_at(now, Property::CommitNeverFalls, None, new);
+            self.report(violation, &evidence, &[(source, fact(old))], None);
+        }
+    }
+
+    /// A leader never overwrites or deletes its entries. `source` is the line that listed its earlier log.
     fn check_append_only(&mut self, entries: &Entries, old: &State, source: Support, now: &Moment) {
         let new = &now.state;
         let still_leads = old.standing == RoleKind::Leader
@@ -353,17 +364,20 @@ impl Checks {
         }
 
         self.mark_checked(Property::LeaderAppendOnly);
-        let last = entries.last(old.log);
-        if entries.up_to(new.log, last) == old.log {
+        let old_last_index = entries.last(old.log);
+        let extends_old_log = entries.up_to(new.log, old_last_index) == old.log;
+        if extends_old_log {
             return;
         }
 
-        // A log that became shorter may have been compacted, or printed only in part.
-        let new_last = entries.last(new.log);
-        let is_known = entries.get(old.log).term != Term(0);
+        // An entry that no line has listed has term 0. The loss of such an entry proves nothing.
+        let was_last_entry_listed = entries.get(old.log).term != Term(0);
+        let new_last_index = entries.last(new.log);
         let index = match entries.first_conflict(old.log, new.log) {
             Some(conflict) => conflict,
-            None if new_last < last && is_known => new_last.next(),
+            None if new_last_index < old_last_index && was_last_entry_listed => {
+                new_last_index.next()
+            }
             None => return,
         };
 

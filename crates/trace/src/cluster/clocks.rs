@@ -4,8 +4,8 @@
 //! servers report. A server's first value does not count, because it may come from its disk.
 
 use crate::cluster::event::Event;
-use crate::line::names::Slot;
-use crate::line::report::{Basis, Report};
+use crate::line::names::NameId;
+use crate::line::report::{LineKind, Report};
 use alloc::vec::Vec;
 use sim::{RoleKind, Sorted};
 
@@ -32,7 +32,7 @@ struct Milestones {
 impl Milestones {
     fn add(&mut self, report: &Report, time: i64) {
         // Candidates that do not hear each other reach the same terms at unrelated times.
-        let campaigns = matches!(report.basis, Basis::Asks | Basis::Begins)
+        let campaigns = matches!(report.line_kind, LineKind::VoteRequest | LineKind::ElectionStart)
             || matches!(report.role, Some(RoleKind::Candidate | RoleKind::PreCandidate));
         if !campaigns && let Some(term) = report.term.term() {
             push_if_greater(&mut self.terms, term.0, time);
@@ -55,8 +55,8 @@ fn push_if_greater(firsts: &mut Firsts, value: u64, time: i64) {
 }
 
 /// Returns the servers whose clocks are wrong, and by how many microseconds they are ahead of most others.
-pub(crate) fn offsets(events: &[Event], reports: &[Report]) -> Sorted<Slot, i64> {
-    let mut milestones: Sorted<Slot, Milestones> = Sorted::new();
+pub(crate) fn offsets(events: &[Event], reports: &[Report]) -> Sorted<NameId, i64> {
+    let mut milestones: Sorted<NameId, Milestones> = Sorted::new();
     for event in events {
         if let Some(server) = event.server {
             milestones.entry(server, Milestones::default).add(event.report(reports), event.time);

@@ -9,8 +9,8 @@ use crate::cluster::check::{Broken, Fact};
 use crate::cluster::event::Event;
 use crate::cluster::proof::Assumption;
 use crate::cluster::runs::{LONG_PAUSE, first_term};
-use crate::line::names::Slot;
-use crate::line::report::{Basis, Origin, Report};
+use crate::line::names::NameId;
+use crate::line::report::{LineKind, Origin, Report};
 use alloc::vec::Vec;
 use raft::Term;
 use sim::{Property, Sorted};
@@ -23,22 +23,22 @@ pub(crate) enum Naming {
     /// The line names nobody, so it is attributed to its file.
     File,
     /// A plain word was taken for the name.
-    Word,
+    PlainWord,
 }
 
 /// The facts about a record that decide whether it is evidence.
 #[derive(Clone, Copy, Debug)]
 struct LineFacts {
-    server: Slot,
-    stream: Slot,
-    writer: Option<Slot>,
+    server: NameId,
+    stream: NameId,
+    writer: Option<NameId>,
     naming: Naming,
     /// True if the line has the format of a known product, such as etcd.
     is_product: bool,
     /// True if the line reports a change, and not only a state.
     is_event: bool,
     /// True if the sentence has unknown words that may change its meaning.
-    is_loose: bool,
+    has_unknown_words: bool,
     /// True if the line is free-form text that lacks its server or its term.
     is_guess: bool,
 }
@@ -54,15 +54,15 @@ pub(crate) struct Doubts {
     /// The last record in a first term that follows a long pause.
     after_pause: u64,
     /// The stream of each server; none if it has several.
-    streams: Sorted<Slot, Option<Slot>>,
+    streams: Sorted<NameId, Option<NameId>>,
     /// The greatest term of each server.
-    terms: Sorted<Slot, Term>,
+    terms: Sorted<NameId, Term>,
     /// The pairs of servers of which one has mentioned the other.
-    mentions: Sorted<(Slot, Slot), ()>,
+    mentions: Sorted<(NameId, NameId), ()>,
     /// The number of files or headings that name a server.
     pub(crate) files: usize,
     /// The last leader of the preceding test, if there is one; its servers may still be printing.
-    pub(crate) previous: Option<Option<(Slot, Term)>>,
+    pub(crate) previous: Option<Option<(NameId, Term)>>,
 }
 
 /// The last term in which a new cluster elects its first leader, if nothing goes wrong.
@@ -80,10 +80,10 @@ fn are_rival_leaders(broken: &Broken, lines: &[LineFacts]) -> bool {
 
 impl Doubts {
     /// Stores the facts about the next record that may later weaken it as evidence. `stream` is its file.
-    pub(crate) fn note(&mut self, report: &Report, event: &Event, stream: Slot, naming: Naming) {
+    pub(crate) fn note(&mut self, report: &Report, event: &Event, stream: NameId, naming: Naming) {
         let Some(server) = report.server else { return };
         let is_product = report.origin == Origin::Product;
-        let is_event = report.basis == Basis::Event;
+        let is_event = report.line_kind == LineKind::Event;
         let is_complete =
             naming == Naming::Stated && report.own_term().is_some() && !report.inherits_term;
         self.lines.push(LineFacts {
@@ -93,8 +93,8 @@ impl Doubts {
             naming,
             is_product,
             is_event,
-            is_loose: report.is_loose,
-            is_guess: report.origin == Origin::General && !is_complete,
+            has_unknown_words: report.has_unknown_words,
+            is_guess: report.origin == Origin::FreeForm && !is_complete,
         });
 
         // A new run may start at a weak boundary, or after a long pause in a first term. Evidence across such a
@@ -123,7 +123,7 @@ impl Doubts {
     }
 
     /// Notes the other servers that a line names, which shows that they are in the cluster of `server`.
-    fn note_mentions(&mut self, server: Slot, report: &Report) {
+    fn note_mentions(&mut self, server: NameId, report: &Report) {
         for other in [report.vote.flatten(), report.leader, report.peer].into_iter().flatten() {
             let is_full = self.mentions.len() > MAX_MENTIONS;
             if other != server && !is_full {
@@ -170,10 +170,10 @@ impl Doubts {
             needed.push(Assumption::ServerPerFile);
         }
 
-        if lines.iter().any(|line| line.naming == Naming::Word) {
+        if lines.iter().any(|line| line.naming == Naming::PlainWord) {
             needed.push(Assumption::Names);
         }
-        if lines.iter().any(|line| line.is_loose) {
+        if lines.iter().any(|line| line.has_unknown_words) {
             needed.push(Assumption::Wording);
         }
         needed
@@ -215,7 +215,7 @@ impl Doubts {
     }
 
     /// True if the lines of this server are in more than one file, apart from rotations.
-    fn has_several_streams(&self, server: Slot) -> bool {
+    fn has_several_streams(&self, server: NameId) -> bool {
         self.streams.get(&server) == Some(&None)
     }
 
@@ -242,13 +242,13 @@ impl Doubts {
 
     /// True if a server has several lines near the start. A bootstrap has at least a follower's or a candidate's,
     /// and the leader's.
-    fn has_early_lines(&self, server: Slot) -> bool {
+    fn has_early_lines(&self, server: NameId) -> bool {
         let early = self.lines.iter().take(1_000);
         early.filter(|line| line.server == server).count() > 1
     }
 
     /// A server, and all that a chain of mentions connects it to.
-    fn connected(&self, from: Slot) -> Vec<Slot> {
+    fn connected(&self, from: NameId) -> Vec<NameId> {
         let mut reached = Vec::from([from]);
         let mut next = 0;
 

@@ -4,7 +4,7 @@
 
 use crate::cluster::state::{State, Update};
 use crate::format::symptom::Symptom;
-use crate::line::report::{Basis, Report};
+use crate::line::report::{LineKind, Report};
 use raft::{NodeId, Term};
 use sim::{RoleKind, Sorted, Time};
 
@@ -43,9 +43,9 @@ impl Elections {
     /// Notes a line. True if it starts another election.
     pub(super) fn observe(&mut self, update: Update<'_>) -> bool {
         let Update { report, old, now, .. } = update;
-        let is_announcement = report.basis == Basis::Begins;
+        let is_announcement = report.line_kind == LineKind::ElectionStart;
         let mentions_campaign =
-            report.role.is_some_and(is_campaigning) || report.basis == Basis::Asks;
+            report.role.is_some_and(is_campaigning) || report.line_kind == LineKind::VoteRequest;
         let shows_candidacy = mentions_campaign && is_campaigning(now.state.standing);
         let expires = report.symptom == Some(Symptom::ElectionTimeout);
         if !is_announcement && !shows_candidacy && !expires {
@@ -92,7 +92,7 @@ impl Attempt {
 
         // Without terms to compare, only a reported event is a new attempt, and a repeated state is none.
         let has_term = report.own_term().is_some();
-        let is_event = report.basis == Basis::Event;
+        let is_event = report.line_kind == LineKind::Event;
         match (old.standing, new.standing) {
             (RoleKind::PreCandidate, RoleKind::Candidate) => false,
             (RoleKind::PreCandidate, _) => is_event,

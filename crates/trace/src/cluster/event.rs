@@ -1,7 +1,7 @@
 //! A report with its server and its position in the merged log.
 
 use crate::line::Reader;
-use crate::line::names::Slot;
+use crate::line::names::NameId;
 use crate::line::report::Report;
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
@@ -17,7 +17,7 @@ pub(crate) struct Event {
     pub(crate) index: u32,
     /// The greatest term so far in its file. It orders events of different files that have the same time.
     pub(crate) rank: u32,
-    pub(crate) server: Option<Slot>,
+    pub(crate) server: Option<NameId>,
     /// True if the timestamp is earlier than that of the server's previous line.
     pub(crate) is_set_back: bool,
     /// True if a new run may start here.
@@ -42,7 +42,7 @@ impl Event {
     }
 
     /// The name that all rotations of the event's file share.
-    pub(crate) fn stream(&self, reader: &Reader) -> Slot {
+    pub(crate) fn stream(&self, reader: &Reader) -> NameId {
         reader.parts.stream(self.report(&reader.reports).source)
     }
 }
@@ -75,7 +75,7 @@ pub(crate) fn has_several_streams(events: &[Event], reader: &Reader) -> bool {
 
 /// Gives each event the greatest term so far in its file.
 fn rank_by_term(events: &mut [Event], reader: &Reader) {
-    let mut greatest_terms: Sorted<Slot, u32> = Sorted::new();
+    let mut greatest_terms: Sorted<NameId, u32> = Sorted::new();
     for event in events {
         let term = event.report(&reader.reports).own_term().unwrap_or_default();
         let greatest = greatest_terms.entry(event.stream(reader), || 0);
@@ -104,7 +104,7 @@ pub(crate) fn sort(events: &mut [Event]) {
 /// Keeps the lines of each server in the order of its file where its clock was set back.
 fn keep_own_order(events: &mut [Event], reader: &Reader) {
     // The last timestamp of each server, and the last one that was not set back.
-    let mut clocks: Sorted<(u32, Option<Slot>), (i64, i64)> = Sorted::new();
+    let mut clocks: Sorted<(u32, Option<NameId>), (i64, i64)> = Sorted::new();
     let mut corrections = Vec::new();
     let mut steps_back = 0;
 

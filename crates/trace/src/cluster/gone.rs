@@ -33,21 +33,23 @@ pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
 
 /// The time from which the cluster went on without a server whose last line says that it leads.
 fn deposed_at(trace: &Trace, status: Status, name: &str, last: &Moment) -> Option<Time> {
-    let earlier_leaders = trace.leaders.partition_point(|leader| leader.record <= last.record);
-    let successor = trace.leaders[earlier_leaders..].iter().find(|leader| {
+    let first_later_leader = trace.leaders.partition_point(|leader| leader.record <= last.record);
+    let successor = trace.leaders[first_later_leader..].iter().find(|leader| {
         leader.server != name && leader.term.is_none_or(|term| term > last.state.term)
     });
     let elected_at =
         successor.and_then(|leader| trace.moment(leader.record)).map(|moment| moment.time);
+
+    // Without a successor, it counts as deposed only if the cluster is known to have no leader.
     if elected_at.is_none() && status != Status::NoLeader {
         return None;
     }
 
     // A server may have noticed the loss before the successor won.
-    let earlier_outages = trace
+    let first_later_outage = trace
         .outages
         .partition_point(|outage| outage.end.is_some_and(|(end, _)| end.time <= last.time));
-    let outage = trace.outages[earlier_outages..].iter().find(|outage| !outage.is_partial);
+    let outage = trace.outages[first_later_outage..].iter().find(|outage| !outage.is_partial);
     let noticed_at = outage.map(|outage| outage.start.time);
     noticed_at.into_iter().chain(elected_at).min()
 }

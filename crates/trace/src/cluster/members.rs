@@ -7,8 +7,8 @@
 use crate::cluster::event::{Event, has_several_streams};
 use crate::format::symptom::Symptom;
 use crate::line::Reader;
-use crate::line::names::{Slot, numbered};
-use crate::line::report::{Basis, Origin, Report};
+use crate::line::names::{NameId, numbered};
+use crate::line::report::{LineKind, Origin, Report};
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::Term;
@@ -19,7 +19,7 @@ use sim::{RoleKind, Sorted};
 /// A product prints many sentences about leases, peers and old states. Only its known lines count.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Products {
-    /// By the slot of a stream's name or a server's name: true if a line of a product states its role.
+    /// By the id of a stream's name or a server's name: true if a line of a product states its role.
     has_role: Vec<bool>,
 }
 
@@ -42,20 +42,21 @@ impl Products {
 
     /// True if the report counts. In a product's file, a line that no pattern matches needs more evidence than elsewhere.
     pub(crate) fn includes(&self, reader: &Reader, report: &Report) -> bool {
-        if !matches!(report.origin, Origin::General | Origin::Record) || self.has_role.is_empty() {
+        if !matches!(report.origin, Origin::FreeForm | Origin::Fields) || self.has_role.is_empty() {
             return true;
         }
 
         let is_known = report.server.is_some_and(|server| self.contains(server));
         let is_elsewhere = !self.contains(reader.parts.stream(report.source));
-        if report.origin == Origin::Record {
+        if report.origin == Origin::Fields {
             return is_known || is_elsewhere || states_role(report);
         }
-        report.own_term().is_some() && ((is_known && report.basis == Basis::Event) || is_elsewhere)
+        report.own_term().is_some()
+            && ((is_known && report.line_kind == LineKind::Event) || is_elsewhere)
     }
 
     /// True if a product was recognized in the file or on the server of this name.
-    fn contains(&self, name: Slot) -> bool {
+    fn contains(&self, name: NameId) -> bool {
         self.has_role.get(name.index()) == Some(&true)
     }
 
@@ -211,18 +212,18 @@ fn split_by_container<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
 }
 
 /// The name of a container without its number: `zero` for `zero-1`.
-fn container_kind(reader: &Reader, container: Slot) -> &str {
+fn container_kind(reader: &Reader, container: NameId) -> &str {
     let (stem, _) = numbered(reader.names.get(container));
     stem.trim_end_matches(['-', '_'])
 }
 
 /// The servers that report a role or a term, each with the container that wrote the line.
-fn placements(reader: &Reader, events: &[Event]) -> Vec<(Slot, Slot)> {
+fn placements(reader: &Reader, events: &[Event]) -> Vec<(NameId, NameId)> {
     let mut placements = Vec::new();
     for event in events {
         let report = event.report(&reader.reports);
         let has_state = report.role.is_some() || report.term.term().is_some();
-        if report.basis != Basis::Event || report.is_word || !has_state {
+        if report.line_kind != LineKind::Event || report.is_name_uncertain || !has_state {
             continue;
         }
 
@@ -248,7 +249,7 @@ fn split_by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
         return None;
     }
 
-    let mut split: Sorted<Slot, Vec<Event>> = Sorted::new();
+    let mut split: Sorted<NameId, Vec<Event>> = Sorted::new();
     for event in events {
         split.entry(event.stream(reader), Vec::new).push(*event);
     }
@@ -259,7 +260,7 @@ fn split_by_file<'a>(reader: &'a Reader, events: &[Event]) -> Split<'a> {
 #[derive(Clone)]
 struct FileSummary {
     first_term: Term,
-    servers: Vec<Slot>,
+    servers: Vec<NameId>,
 }
 
 impl FileSummary {
@@ -271,13 +272,13 @@ impl FileSummary {
 }
 
 /// The summary of each file, by the name of its stream.
-fn file_summaries(reader: &Reader, events: &[Event]) -> Sorted<Slot, FileSummary> {
+fn file_summaries(reader: &Reader, events: &[Event]) -> Sorted<NameId, FileSummary> {
     let mut files = Sorted::new();
     for event in events {
         let report = event.report(&reader.reports);
         let has_own_role =
-            matches!(report.basis, Basis::Event | Basis::State) && report.role.is_some();
-        if !has_own_role || report.is_word {
+            matches!(report.line_kind, LineKind::Event | LineKind::State) && report.role.is_some();
+        if !has_own_role || report.is_name_uncertain {
             continue;
         }
         let (Some(server), Some(term)) = (report.server, report.own_term()) else { continue };

@@ -3,7 +3,7 @@
 use crate::cluster::leaders::Current;
 use crate::cluster::state::Update;
 use crate::format::symptom::Symptom;
-use crate::line::report::{Basis, Report};
+use crate::line::report::{LineKind, Report};
 use core::cmp::Ordering;
 use raft::NodeId;
 use sim::RoleKind;
@@ -87,11 +87,13 @@ fn shows_election(leader: Option<Current>, report: &Report) -> bool {
         Some(RoleKind::PreCandidate) => order.is_none_or(Ordering::is_ge),
         Some(RoleKind::Candidate) => order.is_none_or(Ordering::is_gt),
         // The term is the one before or after the start of the election, and both are past the leader's.
-        None if report.basis == Basis::Begins => {
+        None if report.line_kind == LineKind::ElectionStart => {
             let leaders_term = leader.and_then(|leader| leader.term);
             leaders_term.is_some() && report.term.term() > leaders_term
         }
-        Some(_) | None => report.basis == Basis::Asks && order == Some(Ordering::Greater),
+        Some(_) | None => {
+            report.line_kind == LineKind::VoteRequest && order == Some(Ordering::Greater)
+        }
     }
 }
 

@@ -6,7 +6,7 @@
 
 use crate::cluster::event::Event;
 use crate::cluster::state::{Moment, State};
-use crate::line::report::{Basis, Origin, Report};
+use crate::line::report::{LineKind, Origin, Report};
 use raft::Term;
 use sim::RoleKind;
 
@@ -124,8 +124,8 @@ struct CurrentLine<'a> {
 
 impl CurrentLine<'_> {
     /// True if the line is in the documented format.
-    fn is_record(&self) -> bool {
-        self.report.origin == Origin::Record
+    fn has_documented_format(&self) -> bool {
+        self.report.origin == Origin::Fields
     }
 
     fn states_term(&self) -> bool {
@@ -172,9 +172,9 @@ impl Sources {
         let candidacy_support =
             here.assuming(report.origin != Origin::Product, Assumption::Unchanged);
 
-        match (report.basis, report.role) {
-            (Basis::Mention, _) => return None,
-            (Basis::Begins, _) => {
+        match (report.line_kind, report.role) {
+            (LineKind::Mention, _) => return None,
+            (LineKind::ElectionStart, _) => {
                 // The line may show the term before the election, so only a term above all earlier ones is the
                 // candidate's.
                 let new_term = term.filter(|term| *term > self.greatest);
@@ -182,7 +182,9 @@ impl Sources {
                     new_term.map(|term| (term, here.assuming(true, Assumption::OwnTerm)));
                 return None;
             }
-            (Basis::Asks, _) => self.candidacy = term.map(|term| (term, candidacy_support)),
+            (LineKind::VoteRequest, _) => {
+                self.candidacy = term.map(|term| (term, candidacy_support))
+            }
             // `bump term to 3`, `enter candidate state`, `enter leader state`.
             (_, Some(RoleKind::Candidate)) => {
                 self.candidacy = term.map(|term| (term, candidacy_support)).or(self.bare_term)
@@ -210,7 +212,7 @@ impl Sources {
 
         let says_more = report.role.is_some() || report.vote.is_some() || report.leader.is_some();
         if !says_more
-            && report.basis == Basis::Event
+            && report.line_kind == LineKind::Event
             && let Some(term) = term
         {
             self.bare_term = Some((term, here.assuming(true, Assumption::Unchanged)));
@@ -262,7 +264,7 @@ impl Sources {
         let states_vote = line.report.vote.is_some();
 
         // "To begin an election, a follower … votes for itself" (§5.2).
-        let is_candidacy = line.report.basis == Basis::State
+        let is_candidacy = line.report.line_kind == LineKind::State
             && new.standing == RoleKind::Candidate
             && (old.standing, old.term) != (new.standing, new.term);
         if !states_vote && !is_candidacy {
@@ -274,7 +276,7 @@ impl Sources {
 
         // Only the documented format carries a term over from an earlier line.
         let earlier = self.term?;
-        if !line.is_record() || earlier.term != new.term {
+        if !line.has_documented_format() || earlier.term != new.term {
             return None;
         }
         Some(earlier.support.assuming(!states_vote, Assumption::Unchanged))
@@ -283,7 +285,7 @@ impl Sources {
     /// Finds the previous sources of the commit index and the applied index, if the line states those.
     fn prove_indexes(&mut self, line: &CurrentLine<'_>, proof: &mut Proof) {
         // In a sentence, an index is often that of a message.
-        if line.report.origin == Origin::General {
+        if line.report.origin == Origin::FreeForm {
             return;
         }
 
@@ -329,17 +331,17 @@ impl Sources {
                 && line.follows(&earlier)
                 && (line.omits_no_change || (earlier.leads && earlier.term == term))
             {
-                let is_stated = line.is_record() || line.states_term();
+                let is_stated = line.has_documented_format() || line.states_term();
                 proof.leader_log =
                     Some(earlier.support.assuming(!is_stated, Assumption::Unchanged));
             }
             proof.log = Some(line.here.support);
         } else if let Some(earlier) = self.log {
             // The line lists no log, so the last listed one is used. That is certain only in the documented format,
-            // and in other formats a log from an earlier term is not used at all.
+            // and only while it is current. Other formats do not use an outdated log at all.
             let is_current = line.omits_no_change || earlier.term == term;
-            if is_current || line.is_record() {
-                let is_certain = is_current && line.is_record();
+            if is_current || line.has_documented_format() {
+                let is_certain = is_current && line.has_documented_format();
                 proof.log = Some(earlier.support.assuming(!is_certain, Assumption::Unchanged));
             }
         }
@@ -365,7 +367,7 @@ impl Sources {
         }
 
         // A request for votes may be printed long after it was sent.
-        if report.basis == Basis::Asks {
+        if report.line_kind == LineKind::VoteRequest {
             return None;
         }
         let term = report.own_term()?;
@@ -373,9 +375,10 @@ impl Sources {
             return self.note_term_zero(report, here);
         }
 
-        let states_own_role = report.role.is_some() && report.basis != Basis::Description;
-        let is_own_term =
-            states_own_role || report.basis == Basis::State || report.origin != Origin::General;
+        let states_own_role = report.role.is_some() && report.line_kind != LineKind::Description;
+        let is_own_term = states_own_role
+            || report.line_kind == LineKind::State
+            || report.origin != Origin::FreeForm;
         let support = here.support.assuming(!is_own_term, Assumption::OwnTerm);
         let here = Source { support, term, ..here };
 
@@ -395,7 +398,7 @@ impl Sources {
 
         // A product that becomes a follower of term 0 has read its disk, and found nothing.
         let is_wiped = report.origin == Origin::Product
-            && report.basis == Basis::Event
+            && report.line_kind == LineKind::Event
             && report.role == Some(RoleKind::Follower)
             && before.index < here.index;
         if is_wiped { Some((before.term, before.support)) } else { None }

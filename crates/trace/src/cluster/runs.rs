@@ -9,8 +9,8 @@
 
 use crate::cluster::event::Event;
 use crate::format::symptom::Symptom;
-use crate::line::names::Slot;
-use crate::line::report::{Basis, Origin, Report};
+use crate::line::names::NameId;
+use crate::line::report::{LineKind, Origin, Report};
 use alloc::vec::Vec;
 use raft::Term;
 use sim::{RoleKind, Sorted};
@@ -33,14 +33,14 @@ pub(crate) fn first_term(report: &Report) -> Term {
 #[derive(Default)]
 struct Run {
     /// The last term of each server.
-    last: Sorted<Slot, Term>,
+    last: Sorted<NameId, Term>,
     highest_term: Term,
     /// The first leaders.
-    leaders: Vec<(Term, Slot)>,
+    leaders: Vec<(Term, NameId)>,
     /// True if a truncation or a deletion came after the last line with a term.
     follows_truncation: bool,
     /// The servers that may have restarted since their last line with a term.
-    restarts: Sorted<Slot, Restart>,
+    restarts: Sorted<NameId, Restart>,
 }
 
 /// The evidence that a server has restarted.
@@ -64,7 +64,7 @@ impl Restart {
     }
 
     /// Notes the evidence in a line of this server.
-    fn note(all: &mut Sorted<Slot, Self>, server: Slot, report: &Report) {
+    fn note(all: &mut Sorted<NameId, Self>, server: NameId, report: &Report) {
         if let Some(new) = Self::of(report) {
             let known = all.entry(server, || new);
             *known = new.max(*known);
@@ -84,7 +84,7 @@ struct Lookahead {
     /// True if that term had another leader.
     has_rival: bool,
     /// The servers that may have restarted before their next line with a term.
-    restarts: Sorted<Slot, Restart>,
+    restarts: Sorted<NameId, Restart>,
 }
 
 /// The meaning of a line at which the terms seem to start again.
@@ -186,7 +186,7 @@ fn is_contested_again(win: &Event, events: &[Event], reports: &[Report]) -> bool
         let is_after_break = event.is_set_back || !(0..PAUSE).contains(&(event.time - win.time));
         let takes_part = is_election(report)
             && report.role != Some(RoleKind::Leader)
-            && report.basis == Basis::Event;
+            && report.line_kind == LineKind::Event;
         if is_after_break && takes_part && report.own_term() == won_term {
             return true;
         }
@@ -197,8 +197,8 @@ fn is_contested_again(win: &Event, events: &[Event], reports: &[Report]) -> bool
 /// True if the line is about a candidacy, a vote or a victory.
 pub(crate) fn is_election(report: &Report) -> bool {
     let campaigns = matches!(report.role, Some(RoleKind::Candidate | RoleKind::Leader));
-    report.basis == Basis::Asks
-        || (report.basis == Basis::Event && (campaigns || report.vote.flatten().is_some()))
+    report.line_kind == LineKind::VoteRequest
+        || (report.line_kind == LineKind::Event && (campaigns || report.vote.flatten().is_some()))
 }
 
 /// Returns the first event of a run whose first term is at this index. Among the preceding events without a term,
@@ -231,7 +231,7 @@ fn start_of_run(events: &[Event], first_with_term: usize, reports: &[Report]) ->
 
 impl Run {
     /// Notes a server's line with this term.
-    fn note(&mut self, server: Slot, term: Term, report: &Report) {
+    fn note(&mut self, server: NameId, term: Term, report: &Report) {
         // Term 0 may be printed before the disk is read.
         let last = self.last.entry(server, || term);
         if term > Term(0) {
@@ -252,7 +252,7 @@ impl Run {
     }
 
     /// The term reset that a server's line shows, if a new run may start there.
-    fn term_reset(&self, server: Slot, term: Term, report: &Report) -> Option<TermReset> {
+    fn term_reset(&self, server: NameId, term: Term, report: &Report) -> Option<TermReset> {
         if self.highest_term == Term(0) || term > first_term(report) {
             return None;
         }
@@ -299,8 +299,8 @@ impl Run {
         budget: &mut usize,
     ) -> Option<Lookahead> {
         let mut ahead = Lookahead { restarts: self.restarts.clone(), ..Lookahead::default() };
-        let mut with_next_term: Sorted<Slot, ()> = Sorted::new();
-        let mut in_term_zero: Sorted<Slot, ()> = Sorted::new();
+        let mut with_next_term: Sorted<NameId, ()> = Sorted::new();
+        let mut in_term_zero: Sorted<NameId, ()> = Sorted::new();
 
         for event in events {
             *budget -= 1;

@@ -2,7 +2,7 @@
 
 use super::findings::Quote;
 use crate::cluster::entries::Place;
-use crate::line::report::{Basis, Report};
+use crate::line::report::{LineKind, Report};
 use crate::text::field::Field;
 use raft::{Index, NodeId, Term};
 use sim::{RoleKind, Time};
@@ -87,7 +87,8 @@ impl Stated {
 
     /// Notes the fields of a line, which led to this moment.
     pub(crate) fn note(&mut self, report: &Report, now: &Moment) {
-        let describes_own_state = !matches!(report.basis, Basis::Mention | Basis::Begins);
+        let describes_own_state =
+            !matches!(report.line_kind, LineKind::Mention | LineKind::ElectionStart);
 
         // In the order of `FIELDS`.
         let stated_fields = [

@@ -2,7 +2,7 @@
 
 use crate::cluster::event::{Event, MIN_LINES_PER_STEP_BACK};
 use crate::line::Reader;
-use crate::line::names::Slot;
+use crate::line::names::NameId;
 use crate::line::report::Report;
 use crate::text::stamp::{Cycle, DAY, Stamp, Timestamp, Unit, civil, days};
 use alloc::vec::Vec;
@@ -28,7 +28,7 @@ pub(crate) struct Times {
     /// True if a counter that falls far is a restart, and not a line out of order.
     follows_restarts: bool,
     restarts: usize,
-    /// The state of each stream and of each server's clock, by the slot of its name.
+    /// The state of each stream and of each server's clock, by the id of its name.
     streams: Vec<Option<Stream>>,
     clocks: Vec<Option<Clock>>,
 }
@@ -61,7 +61,7 @@ impl Stream {
 /// The clock of one server.
 #[derive(Clone, Copy, Debug)]
 struct Clock {
-    stream: Slot,
+    stream: NameId,
     /// The last time as written.
     last: i64,
     /// The amount that is added to its times, for the midnights and restarts that it has passed.
@@ -172,7 +172,7 @@ impl Times {
         match (report.stamp?, self.unit) {
             (Timestamp::Number(stamp), Some(unit)) => Some(stamp.microseconds(unit)),
             (Timestamp::Number(stamp), None) if stamp.is_unix() => {
-                Some(stamp.microseconds(Unit::of(stamp, stamp, 1, false)))
+                Some(stamp.microseconds(Unit::of_unix(stamp)))
             }
             (Timestamp::Seconds(stamp), None) => Some(stamp.microseconds(Unit::Seconds)),
             (Timestamp::Seconds(stamp), Some(_)) if stamp.is_unix() && !self.is_unit_guessed => {
@@ -251,7 +251,7 @@ impl Times {
         let Some(written) = written else { return stream.last + stream.shift };
 
         // Each server has a clock of its own. A line that names none with certainty uses that of its writer.
-        let server = if report.is_word { None } else { report.server };
+        let server = if report.is_name_uncertain { None } else { report.server };
         let owner = server.or(report.writer).unwrap_or(stream_id);
         let clock = match self.clocks[owner.index()] {
             Some(clock) if clock.stream == stream_id => clock,

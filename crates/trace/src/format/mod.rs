@@ -87,7 +87,9 @@ pub(crate) struct Formats {
 impl Formats {
     /// The formats of all known programs. A test reads each pattern.
     pub(crate) fn known() -> Self {
-        Self::of(Format::all().flat_map(Format::patterns).flat_map(Pattern::read_unchecked))
+        Self::of(
+            Format::all().flat_map(Format::patterns).flat_map(Pattern::read_with_optional_captures),
+        )
     }
 
     pub(crate) fn of(patterns: impl Iterator<Item = Pattern>) -> Self {
@@ -286,7 +288,7 @@ mod tests {
             assert!(!format.programs.is_empty() && format.source.contains(' '), "{format:?}");
             assert!(0 < format.patterns().count(), "{format:?}");
             for text in format.patterns() {
-                let pattern = Pattern::read_unchecked(text).expect(text);
+                let pattern = Pattern::read_with_optional_captures(text).expect(text);
                 assert!(pattern.is_around() || !pattern.words().is_empty(), "{text}");
             }
         }

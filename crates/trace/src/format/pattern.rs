@@ -38,7 +38,7 @@ enum Part {
 
 impl Part {
     /// True if the part sets a value without matching any text.
-    const fn is_constant(&self) -> bool {
+    const fn matches_no_text(&self) -> bool {
         matches!(self, Self::Role(_) | Self::Symptom(_) | Self::Group(_))
     }
 
@@ -151,7 +151,7 @@ impl Pattern {
     /// # Errors
     /// The reason why the pattern is invalid.
     pub fn read(text: &str) -> Result<Self, NoPattern> {
-        let pattern = Self::read_unchecked(text)?;
+        let pattern = Self::read_with_optional_captures(text)?;
 
         let is_informative = |part: &Part| match part {
             Part::Word(Capture::Group) => pattern.is_around,
@@ -170,7 +170,7 @@ impl Pattern {
     }
 
     /// Parses a pattern that may capture nothing. Such a pattern keeps the general reader from misreading a line.
-    pub(crate) fn read_unchecked(text: &str) -> Result<Self, NoPattern> {
+    pub(crate) fn read_with_optional_captures(text: &str) -> Result<Self, NoPattern> {
         let mut parts: Vec<Part> = Vec::new();
         let mut pending_text = String::new();
         let text = text.trim();
@@ -196,8 +196,9 @@ impl Pattern {
                 parts.push(Part::Text(core::mem::take(&mut pending_text)));
             }
 
-            let last = parts.iter().rfind(|part| !part.is_constant());
-            if matches!(last, Some(Part::Word(_) | Part::Words)) && !part.is_constant() {
+            // Two placeholders need text between them, or their boundary would be ambiguous.
+            let last = parts.iter().rfind(|part| !part.matches_no_text());
+            if matches!(last, Some(Part::Word(_) | Part::Words)) && !part.matches_no_text() {
                 return Err(NoPattern::NothingBetween);
             }
             parts.push(part);
@@ -294,20 +295,21 @@ impl Pattern {
         self.parts[index + 1..].iter().find_map(Part::text)
     }
 
-    /// The end of the word at the beginning of this line, which the part at this index stands for.
-    fn end_of_word(&self, line: &str, index: usize) -> usize {
-        let Some(next_text) = self.text_after(index) else {
-            return line.find(char::is_whitespace).unwrap_or(line.len());
+    /// The length of the word at the start of `rest`, which the placeholder at this index stands for.
+    fn end_of_word(&self, rest: &str, part_index: usize) -> usize {
+        let Some(next_text) = self.text_after(part_index) else {
+            return rest.find(char::is_whitespace).unwrap_or(rest.len());
         };
         let separator = next_text.chars().next();
-        let earliest = line
+        let earliest = rest
             .find(|character: char| character.is_whitespace() || Some(character) == separator)
-            .unwrap_or(line.len());
+            .unwrap_or(rest.len());
 
-        // `127.0.0.1:9002:0: ready`: punctuation ends the word only where the pattern's next text follows.
-        for (offset, character) in line[earliest..].char_indices() {
+        // Punctuation ends the word only where the pattern's next text follows, so that `{server}: ready` captures
+        // all of `127.0.0.1:9002:0`. If that text never follows, the match fails anyway.
+        for (offset, character) in rest[earliest..].char_indices() {
             let end = earliest + offset;
-            if character.is_whitespace() || strip_text(&line[end..], next_text).is_some() {
+            if character.is_whitespace() || strip_text(&rest[end..], next_text).is_some() {
                 return end;
             }
         }
@@ -319,7 +321,7 @@ impl Pattern {
         let mut words = Vec::new();
         for (index, part) in self.parts.iter().enumerate() {
             let Some(text) = part.text() else { continue };
-            let is_last_part = self.parts[index + 1..].iter().all(Part::is_constant);
+            let is_last_part = self.parts[index + 1..].iter().all(Part::matches_no_text);
 
             // A word next to a placeholder may go on in the line.
             for word in text.split(|character: char| !character.is_ascii_alphanumeric()) {

@@ -2,9 +2,9 @@
 
 use super::{Line, Reader, Unread, symptom, timestamp_line_above};
 use crate::line::message::Message;
-use crate::line::names::{Names, Slot};
+use crate::line::names::{NameId, Names};
 use crate::line::parts::LineContext;
-use crate::line::report::{Basis, Number, Report};
+use crate::line::report::{LineKind, Number, Report};
 use crate::line::values::Values;
 use crate::text::date::Date;
 use crate::text::field::{self, Field};
@@ -25,26 +25,27 @@ impl Reader {
         &mut self,
         line: Line<'_>,
         values: &Values<'_>,
-        basis: Basis,
+        line_kind: LineKind,
         writer: Option<&str>,
     ) -> Result<(), Unread> {
         let certain_name =
             values.get(Field::Server).map(Value::text).filter(|name| !Names::is_nobody(name));
         let server = certain_name.or(values.possible_server.map(Value::text));
-        let is_word = certain_name.is_none() && server.is_some();
+        let is_name_uncertain = certain_name.is_none() && server.is_some();
         let writer = writer.filter(|name| !Names::is_nobody(name) && !values.is_group(name));
 
-        let is_record =
-            basis == Basis::State && values.message_text.is_none() && values.symptom.is_none();
+        let is_record = line_kind == LineKind::State
+            && values.message_text.is_none()
+            && values.symptom.is_none();
         if is_record && server.is_none() && writer.is_none() {
             return Err(Unread::NoServer);
         }
 
-        let server = server.map(|name| self.names.slot(name));
-        let writer = writer.map(|name| self.names.slot(name));
-        let vote = values.get(Field::Vote).map(|vote| self.server_slot(vote.text()));
-        let leader = values.leader.and_then(|leader| self.server_slot(leader.text()));
-        let peer = values.peer.and_then(|peer| self.server_slot(peer));
+        let server = server.map(|name| self.names.intern(name));
+        let writer = writer.map(|name| self.names.intern(name));
+        let vote = values.get(Field::Vote).map(|vote| self.intern_server(vote.text()));
+        let leader = values.leader.and_then(|leader| self.intern_server(leader.text()));
+        let peer = values.peer.and_then(|peer| self.intern_server(peer));
 
         // `node1 | …`, as Docker Compose prefixes its lines.
         if let Some(writer) = writer
@@ -54,7 +55,7 @@ impl Reader {
         }
 
         // A state that certainly names its server needs no writer.
-        let needs_writer = certain_name.is_none() || basis != Basis::State;
+        let needs_writer = certain_name.is_none() || line_kind != LineKind::State;
         let writer = if needs_writer { writer.or(self.parts.writer()) } else { None };
         let context = self.context_of(line, values, server);
 
@@ -64,8 +65,8 @@ impl Reader {
             stamp: context.stamp,
             cluster: self.parts.cluster(context.group),
             server,
-            is_word,
-            is_loose: values.is_loose,
+            is_name_uncertain,
+            has_unknown_words: values.has_unknown_words,
             writer,
             role: stated_role(values),
             term: context.term,
@@ -77,7 +78,7 @@ impl Reader {
             from: number(values, Field::From),
             starts: values.get(Field::Start).is_some_and(Value::is_true),
             leader,
-            basis,
+            line_kind,
             origin: values.origin,
             symptom: values.symptom,
             error: values.error,
@@ -95,9 +96,9 @@ impl Reader {
         Ok(())
     }
 
-    /// The slot of a server's name; none if the name stands for no server, such as `null`.
-    fn server_slot(&mut self, name: &str) -> Option<Slot> {
-        if Names::is_nobody(name) { None } else { Some(self.names.slot(name)) }
+    /// The id of a server's name; none if the name stands for no server, such as `null`.
+    fn intern_server(&mut self, name: &str) -> Option<NameId> {
+        if Names::is_nobody(name) { None } else { Some(self.names.intern(name)) }
     }
 
     /// The time, group and term of a line. An indented line without a time inherits those that it omits.
@@ -105,7 +106,7 @@ impl Reader {
         &mut self,
         line: Line<'_>,
         values: &Values<'_>,
-        server: Option<Slot>,
+        server: Option<NameId>,
     ) -> LineContext {
         let stamp = match values.get(Field::Time) {
             Some(time) => {
@@ -113,7 +114,7 @@ impl Reader {
             }
             None => Date::of_line(line.text),
         };
-        let group = values.group.map(|(_, group)| self.names.slot(group.text()));
+        let group = values.group.map(|(_, group)| self.names.intern(group.text()));
 
         let is_continuation = stamp.is_none() && line.text.starts_with([' ', '\t']);
         let inherited = match self.parts.current().above {
@@ -167,7 +168,7 @@ impl Reader {
     fn add_messages(
         &mut self,
         values: &Values<'_>,
-        server: Option<Slot>,
+        server: Option<NameId>,
         term: Option<Term>,
     ) -> bool {
         if !values.has_messages() {

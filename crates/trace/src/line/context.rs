@@ -7,7 +7,7 @@ use crate::text::scan::{Pairs, end_of};
 use crate::text::words::has_digit;
 
 /// Splits a line into its prefix and its object, if it has one: `node1 | {"role":"leader"}`.
-pub(crate) fn record(line: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_at_object(line: &str) -> Option<(&str, &str)> {
     let brace = if line.starts_with('{') { 0 } else { line.find('{')? };
     let (prefix, object) = line.split_at(brace);
     let members = object[1..].trim_start();
@@ -17,6 +17,8 @@ pub(crate) fn record(line: &str) -> Option<(&str, &str)> {
         return None;
     }
 
+    // Quoted keys show an object after any text. Bare keys also occur in sentences, as in `sent Vote{term: 1}`, so
+    // they count only at the start of the line or after a colon.
     let is_object = if members.starts_with(['"', '\'']) {
         prefix.is_empty() || starts_with_quoted_key(members)
     } else {

@@ -3,7 +3,7 @@
 use crate::format::pattern::{Capture, Captured};
 use crate::format::symptom::Symptom;
 use crate::line::prose::Event;
-use crate::line::report::{Basis, Origin};
+use crate::line::report::{LineKind, Origin};
 use crate::line::values::{BEST_RANK, OWN_STATE_FIELDS, STATE_FIELDS, Values};
 use crate::text::field::{self, Field};
 use crate::text::scan::Value;
@@ -74,20 +74,21 @@ impl<'a> Match<'a> {
     }
 }
 
-/// The values and the basis of a line in which the general reader has found an event. `context` has the captures
+/// The values and the kind of a line in which the general reader has found an event. `context` has the captures
 /// of the text around the sentence.
 pub(super) fn merge_event<'a>(
     line: &'a str,
     fields: &Values<'a>,
     context: &Captured<'a>,
     event: &Event<'a>,
-) -> (Values<'a>, Basis) {
+) -> (Values<'a>, LineKind) {
     let mut values = fields.clone();
-    values.origin = Origin::General;
-    values.is_loose = event.is_loose;
+    values.origin = Origin::FreeForm;
+    values.has_unknown_words = event.has_unknown_words;
     values.leader = event.leader.map(Value);
     values.symptom = event.lifecycle_symptom();
-    values.set(Field::Server, if event.is_word { None } else { event.subject.map(Value) });
+    values
+        .set(Field::Server, if event.is_name_uncertain { None } else { event.subject.map(Value) });
 
     // Beside a refused vote or a failed connection, only certain fields are the server's own state.
     let has_own_state = fields.has_any(&[Field::Role])
@@ -113,37 +114,41 @@ pub(super) fn merge_event<'a>(
             values.set(Field::Server, Some(*value));
         }
     }
-    (values, basis_of_event(event, keeps_fields))
+    (values, line_kind_of_event(event, keeps_fields))
 }
 
-/// The basis of a sentence. `keeps_fields` is true if the line's fields state the server's own state.
-fn basis_of_event(event: &Event<'_>, keeps_fields: bool) -> Basis {
+/// The kind of a sentence. `keeps_fields` is true if the line's fields state the server's own state.
+fn line_kind_of_event(event: &Event<'_>, keeps_fields: bool) -> LineKind {
     let is_bare_start = event.starts && event.role.is_none();
     if event.stops || is_bare_start || event.is_mention {
-        Basis::Mention
-    } else if event.asks {
-        Basis::Asks
-    } else if event.begins {
-        Basis::Begins
+        LineKind::Mention
+    } else if event.requests_votes {
+        LineKind::VoteRequest
+    } else if event.starts_election {
+        LineKind::ElectionStart
     } else if keeps_fields {
-        Basis::State
-    } else if event.is_state {
-        Basis::Description
+        LineKind::State
+    } else if event.describes_state {
+        LineKind::Description
     } else {
-        Basis::Event
+        LineKind::Event
     }
 }
 
-/// The basis of a line with a symptom. `has_state` is true if its values describe the server itself.
-pub(super) fn basis_of_symptom(symptom: Symptom, values: &Values<'_>, has_state: bool) -> Basis {
+/// The kind of a line with a symptom. `has_state` is true if its values describe the server itself.
+pub(super) fn line_kind_of_symptom(
+    symptom: Symptom,
+    values: &Values<'_>,
+    has_state: bool,
+) -> LineKind {
     // An announcement may be logged after its server has entered a later term.
     if !has_state || symptom == Symptom::NewLeader {
-        return Basis::Mention;
+        return LineKind::Mention;
     }
 
     // A line that only a leader writes is no new win.
     let role = values.get(Field::Role).and_then(|role| field::role(role.0));
-    if role == Some(RoleKind::Leader) { Basis::State } else { Basis::Event }
+    if role == Some(RoleKind::Leader) { LineKind::State } else { LineKind::Event }
 }
 
 /// The term among the fields of a structured line. It is the server's own, unless the sentence has one.

@@ -1,6 +1,6 @@
 //! Messages between servers, as lines report them.
 
-use crate::line::names::{Names, Roster, Slot};
+use crate::line::names::{NameId, Names, Roster};
 use crate::text::field::is_spelling_of;
 use crate::text::scan::Value;
 use crate::text::stamp::{Timestamp, Unit};
@@ -14,8 +14,8 @@ use sim::{Flight, MessageId, MessageKind, Sorted, Span, Time};
 pub(crate) struct Message {
     /// The index of the report that has its time.
     pub(crate) report: u32,
-    from: Slot,
-    to: Slot,
+    from: NameId,
+    to: NameId,
     kind: MessageKind,
     /// The sender's term, if the message or its line says it.
     term: Option<Term>,
@@ -70,7 +70,7 @@ impl Message {
     /// Reads `{"to":2,"kind":"entries","term":1}`, as a line about `server` has it.
     pub(crate) fn read(
         value: Value<'_>,
-        server: Slot,
+        server: NameId,
         report: u32,
         server_term: Option<Term>,
         is_sent: bool,
@@ -111,7 +111,7 @@ impl Message {
             }
         }
 
-        let other = names.slot(other.filter(|name| !Names::is_nobody(name))?);
+        let other = names.intern(other.filter(|name| !Names::is_nobody(name))?);
         let (from, to) = if is_sent { (server, other) } else { (other, server) };
         let delivery = match ends {
             _ if !is_sent => Delivery::Received,
@@ -129,7 +129,7 @@ impl Message {
     }
 
     /// The servers at both ends.
-    pub(crate) fn ends(&self) -> [Slot; 2] {
+    pub(crate) fn ends(&self) -> [NameId; 2] {
         [self.from, self.to]
     }
 }

@@ -21,11 +21,11 @@ use crate::format::Formats;
 use crate::format::pattern::Pattern;
 use crate::format::shape::{Reading, ReadingCache, Shape};
 use crate::format::symptom::ConnectionError;
-use crate::line::context::{read_spans, record, writer};
+use crate::line::context::{read_spans, split_at_object, writer};
 use crate::line::message::Message;
-use crate::line::names::{Names, Slot};
+use crate::line::names::{NameId, Names};
 use crate::line::parts::Parts;
-use crate::line::report::{Basis, Number, Origin, Report};
+use crate::line::report::{LineKind, Number, Origin, Report};
 use crate::line::values::{BEST_RANK, STATE_FIELDS, Values};
 use crate::text::date::Date;
 use crate::text::field::Field;
@@ -66,15 +66,14 @@ pub(crate) struct Reader {
     pub(crate) reports: Vec<Report>,
     /// The number of reports that change a role or a term. Each needs about twice the memory of another.
     pub(crate) changes: usize,
-    /// The last role and term of each server, indexed by the slot of its name.
+    /// The last role and term of each server, indexed by the id of its name.
     last_states: Vec<(Option<RoleKind>, Number)>,
-    /// The servers that write lines which say nothing of their state, by cluster.
-    /// `true` says that only their file names them.
-    pub(crate) silent: Sorted<u32, Vec<(Slot, bool)>>,
-    /// The number of lines that were searched for such servers.
+    /// The silent writers of each cluster.
+    pub(crate) silent: Sorted<u32, Vec<SilentWriter>>,
+    /// The number of lines that were searched for silent writers.
     lines_searched: u32,
     /// The address of each server id, where a line has both.
-    pub(crate) addresses: Sorted<Slot, Slot>,
+    pub(crate) addresses: Sorted<NameId, NameId>,
     /// The pairs of names that a line ties to one server. They are only shown.
     pub(crate) aliases: Vec<(String, String)>,
     pub(crate) messages: Vec<Message>,
@@ -84,9 +83,17 @@ pub(crate) struct Reader {
     pub(crate) is_simulated: bool,
 }
 
-/// The first lines in which servers are sought that say nothing of their state.
+/// The writer of a line that says nothing of its state. It may be a server all the same.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct SilentWriter {
+    pub(crate) name: NameId,
+    /// True if only its file names it.
+    pub(crate) is_file: bool,
+}
+
+/// The number of first lines that are searched for silent writers.
 const MAX_SEARCHED_LINES: u32 = 10_000;
-/// The most such names that are kept for one cluster.
+/// The most silent writers that are kept for one cluster.
 const MAX_SILENT: usize = 200;
 
 /// A line, and its position in the file.
@@ -118,7 +125,7 @@ impl Reader {
 
         // A line may have several objects. It counts as read if one of them is.
         let mut result = Err(Unread::Nothing);
-        while let Some((prefix, object)) = record(line.text) {
+        while let Some((prefix, object)) = split_at_object(line.text) {
             let (outcome, rest) = self.read_object(line, prefix, object);
             result = result.or(outcome);
 
@@ -251,7 +258,7 @@ impl Reader {
             return Err(if names_server { Unread::Nothing } else { Unread::Print });
         }
         if message_text.is_none() || is_only_fields {
-            return self.report_fields(line, values, Basis::State);
+            return self.report_fields(line, values, LineKind::State);
         }
 
         // In an unknown sentence, fields count only if a role is among them.
@@ -265,8 +272,12 @@ impl Reader {
             values.has_any(&[Field::Role, Field::Vote, Field::Commit, Field::Applied, Field::Log])
                 || values.has_current_term();
         let mut values = values.clone();
-        values.origin = Origin::General;
-        self.report_fields(line, &values, if is_own_state { Basis::State } else { Basis::Mention })
+        values.origin = Origin::FreeForm;
+        self.report_fields(
+            line,
+            &values,
+            if is_own_state { LineKind::State } else { LineKind::Mention },
+        )
     }
 
     /// Remembers the server that writes a line about Raft which says nothing of its own state.
@@ -288,14 +299,15 @@ impl Reader {
                 prose::speaker(message_text, Date::range(message_text)).map(|speaker| speaker.name)
             }
         };
-        let name = name.or(writer_of(line)).map(|name| self.names.slot(name));
-        let group = values.group.map(|(_, group)| self.names.slot(group.text()));
+        let name = name.or(writer_of(line)).map(|name| self.names.intern(name));
+        let group = values.group.map(|(_, group)| self.names.intern(group.text()));
 
         let is_file = name.is_none();
         let Some(server) = name.or(self.parts.writer()) else { return };
+        let writer = SilentWriter { name: server, is_file };
         let silent = self.silent.entry(self.parts.cluster(group), Vec::new);
-        if silent.len() < MAX_SILENT && !silent.contains(&(server, is_file)) {
-            silent.push((server, is_file));
+        if silent.len() < MAX_SILENT && !silent.contains(&writer) {
+            silent.push(writer);
         }
     }
 
@@ -320,7 +332,7 @@ impl Reader {
             }
 
             state.set(Field::Time, values.get(Field::Time).or(state.get(Field::Time)));
-            result = self.report_fields(line, &state, Basis::State).or(result);
+            result = self.report_fields(line, &state, LineKind::State).or(result);
         }
         result
     }
@@ -330,22 +342,22 @@ impl Reader {
         &mut self,
         line: Line<'a>,
         values: &Values<'a>,
-        basis: Basis,
+        line_kind: LineKind,
     ) -> Result<(), Unread> {
         if values.has_any(&[Field::Server]) || line.text.contains('{') {
-            return self.build_report(line, values, basis, None);
+            return self.build_report(line, values, line_kind, None);
         }
 
         // `[S1] role=leader term=2`.
         let mut values = values.clone();
         if let Some(speaker) = prose::speaker(line.text, Date::range(line.text)) {
-            if speaker.is_word {
+            if speaker.is_name_uncertain {
                 values.possible_server = Some(Value(speaker.name));
             } else {
                 values.set(Field::Server, Some(Value(speaker.name)));
             }
         }
-        self.build_report(line, &values, basis, writer(line.text))
+        self.build_report(line, &values, line_kind, writer(line.text))
     }
 }
 

@@ -12,9 +12,9 @@ use sim::{Sorted, ascend};
 
 /// The position of a name in [`Names`], counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Slot(NonZeroU32);
+pub(crate) struct NameId(NonZeroU32);
 
-impl Slot {
+impl NameId {
     const fn at(index: usize) -> Self {
         Self(NonZeroU32::MIN.saturating_add(index as u32))
     }
@@ -29,7 +29,7 @@ impl Slot {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Names {
     all: Vec<String>,
-    slots: BTreeMap<String, Slot>,
+    ids_by_name: BTreeMap<String, NameId>,
 }
 
 /// The texts that stand for no server.
@@ -39,30 +39,30 @@ const NOBODY: [&str; 9] = ["", "null", "none", "nil", "<nil>", "-1", "undefined"
 const MAX_SCANNED: usize = 8;
 
 impl Names {
-    /// Returns the slot of this name, and adds the name if it is new.
-    pub(crate) fn slot(&mut self, name: &str) -> Slot {
+    /// Returns the id of this name, and adds the name if it is new.
+    pub(crate) fn intern(&mut self, name: &str) -> NameId {
         if self.all.len() <= MAX_SCANNED
             && let Some(index) = self.all.iter().position(|known| known == name)
         {
-            return Slot::at(index);
+            return NameId::at(index);
         }
-        if let Some(known) = self.slots.get(name) {
+        if let Some(known) = self.ids_by_name.get(name) {
             return *known;
         }
 
-        let new = Slot::at(self.all.len());
+        let new = NameId::at(self.all.len());
         self.all.push(if name.contains("\\u") { unescaped(name) } else { name.to_owned() });
-        self.slots.insert(name.to_owned(), new);
+        self.ids_by_name.insert(name.to_owned(), new);
         new
     }
 
-    pub(crate) fn find(&self, name: &str) -> Option<Slot> {
-        self.slots.get(name).copied()
+    pub(crate) fn find(&self, name: &str) -> Option<NameId> {
+        self.ids_by_name.get(name).copied()
     }
 
-    /// The name in this slot.
-    pub(crate) fn get(&self, slot: Slot) -> &str {
-        &self.all[slot.index()]
+    /// The name with this id.
+    pub(crate) fn get(&self, name_id: NameId) -> &str {
+        &self.all[name_id.index()]
     }
 
     /// The number of names.
@@ -88,7 +88,7 @@ pub(crate) fn numbered(name: &str) -> (&str, Option<u64>) {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Roster {
     /// The server of each name that the cluster mentions; none if the name has no number here.
-    ids: Sorted<Slot, Option<NodeId>>,
+    ids: Sorted<NameId, Option<NodeId>>,
     /// The servers that have lines of their own, with their names.
     pub(crate) named: Vec<(NodeId, String)>,
 }
@@ -98,18 +98,18 @@ impl Roster {
     ///
     /// Numbered servers keep their numbers: 3, S3 and node-3 are S3. Others are numbered in the order of
     /// their names.
-    pub(crate) fn of(names: &Names, servers: &[(Slot, bool)]) -> Self {
+    pub(crate) fn of(names: &Names, servers: &[(NameId, bool)]) -> Self {
         let all: Vec<(&str, bool)> =
-            servers.iter().map(|(slot, has_lines)| (names.get(*slot), *has_lines)).collect();
+            servers.iter().map(|(name_id, has_lines)| (names.get(*name_id), *has_lines)).collect();
         let numbers = by_number(&all).unwrap_or_else(|| in_order(&all));
 
         let mut ids = Sorted::new();
         let mut named: Vec<(NodeId, String)> = Vec::new();
-        for (&id, &(slot, has_lines)) in numbers.iter().zip(servers) {
-            ids.insert(slot, id);
+        for (&id, &(name_id, has_lines)) in numbers.iter().zip(servers) {
+            ids.insert(name_id, id);
             let Some(id) = id else { continue };
             if has_lines && !named.iter().any(|(known, _)| *known == id) {
-                named.push((id, names.get(slot).to_owned()));
+                named.push((id, names.get(name_id).to_owned()));
             }
         }
 
@@ -118,13 +118,13 @@ impl Roster {
     }
 
     /// The server of this name.
-    pub(crate) fn id(&self, slot: Slot) -> Option<NodeId> {
-        self.ids.get(&slot).copied().flatten()
+    pub(crate) fn id(&self, name_id: NameId) -> Option<NodeId> {
+        self.ids.get(&name_id).copied().flatten()
     }
 
     /// True if the cluster had mentioned this name when the servers were numbered.
-    pub(crate) fn knows(&self, slot: Slot) -> bool {
-        self.ids.get(&slot).is_some()
+    pub(crate) fn knows(&self, name_id: NameId) -> bool {
+        self.ids.get(&name_id).is_some()
     }
 
     /// The name of this server in the log; none if it has no line of its own.
@@ -186,9 +186,9 @@ mod tests {
         let mut servers = Vec::new();
         for (group, speaks) in [(speaking, true), (voted, false)] {
             for name in group {
-                let slot = names.slot(name);
-                if !servers.iter().any(|(known, _)| *known == slot) {
-                    servers.push((slot, speaks));
+                let name_id = names.intern(name);
+                if !servers.iter().any(|(known, _)| *known == name_id) {
+                    servers.push((name_id, speaks));
                 }
             }
         }
@@ -223,8 +223,8 @@ mod tests {
     fn a_name_has_one_place_however_many_there_are() {
         let mut names = Names::default();
         let name = |number: usize| alloc::format!("server-{}", number * 7 % 100);
-        let slots: Vec<_> = (0..100).map(|number| names.slot(&name(number))).collect();
-        assert_eq!((0..100).map(|number| names.slot(&name(number))).collect::<Vec<_>>(), slots);
+        let ids: Vec<_> = (0..100).map(|number| names.intern(&name(number))).collect();
+        assert_eq!((0..100).map(|number| names.intern(&name(number))).collect::<Vec<_>>(), ids);
         assert_eq!(names.len(), 100);
     }
 }

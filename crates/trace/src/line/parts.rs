@@ -1,6 +1,6 @@
 //! Divides a log into files, consecutive tests, and the Raft groups of one process.
 
-use crate::line::names::{Names, Slot};
+use crate::line::names::{NameId, Names};
 use crate::line::report::{Number, Report};
 use crate::text::heading::Heading;
 use crate::text::stamp::Timestamp;
@@ -14,13 +14,13 @@ pub(crate) struct Parts {
     cursors: Vec<Cursor>,
     /// The file that is being read.
     source: usize,
-    /// The use of each name, indexed by its slot.
+    /// The use of each name, indexed by its id.
     uses: Vec<NameUses>,
     /// The name of each test. Test 0 is for lines before any heading.
-    tests: Vec<Option<Slot>>,
+    tests: Vec<Option<NameId>>,
     /// The clusters, by their numbers.
     clusters: Vec<Cluster>,
-    numbers: Sorted<(u32, Option<Slot>), u32>,
+    numbers: Sorted<(u32, Option<NameId>), u32>,
     /// The index of the report at which each test after the first begins.
     boundaries: Vec<usize>,
 }
@@ -29,9 +29,9 @@ pub(crate) struct Parts {
 #[derive(Clone, Debug)]
 pub(crate) struct Cursor {
     /// The name that all rotations of the file share.
-    stream: Slot,
+    stream: NameId,
     /// The file or the server that the last heading names.
-    writer: Slot,
+    writer: NameId,
     test: u32,
     /// The last line that was read.
     pub(crate) above: Option<LineContext>,
@@ -43,16 +43,20 @@ pub(crate) struct Cursor {
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct LineContext {
     pub(crate) stamp: Option<Timestamp>,
-    pub(crate) group: Option<Slot>,
+    pub(crate) group: Option<NameId>,
     pub(crate) term: Number,
     /// The server whose term that is.
-    pub(crate) server: Option<Slot>,
+    pub(crate) server: Option<NameId>,
 }
 
 impl LineContext {
     /// The term of an indented line, and the server whose term it is. A log with a column for each server is
     /// indented too, so a line that names a server never takes the term of a line that names one.
-    pub(crate) fn term_of(&self, stated: Number, server: Option<Slot>) -> (Number, Option<Slot>) {
+    pub(crate) fn term_of(
+        &self,
+        stated: Number,
+        server: Option<NameId>,
+    ) -> (Number, Option<NameId>) {
         let is_own_line = server.is_some() && self.server.is_some();
         if stated.term().is_some() || is_own_line {
             (stated, server)
@@ -75,7 +79,7 @@ struct NameUses {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Cluster {
     pub(crate) test: u32,
-    pub(crate) group: Option<Slot>,
+    pub(crate) group: Option<NameId>,
 }
 
 /// The name of a server that no line names, in a file without a name.
@@ -86,7 +90,7 @@ const MAX_HEADING_OFFSET: usize = 64;
 impl Parts {
     /// Adds a file whose server has this name.
     pub(crate) fn add(&mut self, names: &mut Names, label: &str) {
-        let stream = names.slot(if matches!(label, "" | "-") { NAMELESS } else { label });
+        let stream = names.intern(if matches!(label, "" | "-") { NAMELESS } else { label });
         self.uses_mut(stream).is_file = true;
         self.cursors.push(Cursor { stream, writer: stream, test: 0, above: None, is_reset: false });
     }
@@ -105,7 +109,7 @@ impl Parts {
     }
 
     /// The name that all rotations of this file share.
-    pub(crate) fn stream(&self, source: u32) -> Slot {
+    pub(crate) fn stream(&self, source: u32) -> NameId {
         self.cursors[source as usize].stream
     }
 
@@ -115,11 +119,11 @@ impl Parts {
     }
 
     /// The server that writes lines without a name.
-    pub(crate) fn writer(&self) -> Option<Slot> {
+    pub(crate) fn writer(&self) -> Option<NameId> {
         self.cursors.get(self.source).map(|cursor| cursor.writer)
     }
 
-    fn uses_mut(&mut self, name: Slot) -> &mut NameUses {
+    fn uses_mut(&mut self, name: NameId) -> &mut NameUses {
         if self.uses.len() <= name.index() {
             self.uses.resize(name.index() + 1, NameUses::default());
         }
@@ -127,17 +131,17 @@ impl Parts {
     }
 
     /// True if the name is that of a file or of a heading.
-    pub(crate) fn is_file(&self, name: Slot) -> bool {
+    pub(crate) fn is_file(&self, name: NameId) -> bool {
         self.uses.get(name.index()).is_some_and(|uses| uses.is_file)
     }
 
     /// True if lines begin with this name, as `alpha1  | …` does.
-    pub(crate) fn is_prefix(&self, name: Slot) -> bool {
+    pub(crate) fn is_prefix(&self, name: NameId) -> bool {
         self.uses.get(name.index()).is_some_and(|uses| uses.is_prefix)
     }
 
     /// Remembers a name with which a line begins.
-    pub(crate) fn add_prefix(&mut self, name: Slot) {
+    pub(crate) fn add_prefix(&mut self, name: NameId) {
         self.uses_mut(name).is_prefix = true;
     }
 
@@ -150,22 +154,22 @@ impl Parts {
     ) {
         match heading {
             Heading::File(name) => {
-                let name = names.slot(name);
+                let name = names.intern(name);
                 self.current().writer = name;
                 self.uses_mut(name).is_file = true;
             }
-            Heading::Test(name) => self.begin_test(Some(names.slot(name)), reports),
+            Heading::Test(name) => self.begin_test(Some(names.intern(name)), reports),
             Heading::End(name) => {
                 let test = self.current().test as usize;
                 if self.tests.len() <= test {
                     self.tests.push(None);
                 }
-                let name = if name.is_empty() { None } else { Some(names.slot(name)) };
+                let name = if name.is_empty() { None } else { Some(names.intern(name)) };
                 self.tests[test] = self.tests[test].or(name);
                 self.begin_test(None, reports);
             }
             Heading::Again(name) => {
-                let known = self.uses_mut(names.slot(name)).test;
+                let known = self.uses_mut(names.intern(name)).test;
                 if known > 0 {
                     self.current().test = known;
                 }
@@ -174,7 +178,7 @@ impl Parts {
     }
 
     /// Begins a test after so many reports. Adjacent headings share one test, unless both have a name.
-    fn begin_test(&mut self, name: Option<Slot>, report_count: usize) {
+    fn begin_test(&mut self, name: Option<NameId>, report_count: usize) {
         // Test 0 is reserved for the lines before any heading.
         if self.tests.is_empty() {
             self.tests.push(None);
@@ -199,7 +203,7 @@ impl Parts {
     }
 
     /// The number of the cluster of this group, in the present test.
-    pub(crate) fn cluster(&mut self, group: Option<Slot>) -> u32 {
+    pub(crate) fn cluster(&mut self, group: Option<NameId>) -> u32 {
         let test = self.current().test;
         self.number(Cluster { test, group })
     }
@@ -217,7 +221,7 @@ impl Parts {
     }
 
     /// The name of a cluster: its group's, or that of its test.
-    pub(crate) fn name(&self, cluster: Cluster) -> Option<Slot> {
+    pub(crate) fn name(&self, cluster: Cluster) -> Option<NameId> {
         cluster.group.or(self.tests.get(cluster.test as usize).copied().flatten())
     }
 

@@ -1,7 +1,7 @@
 //! A report: the facts that one line states about one server.
 
 use crate::format::symptom::{ConnectionError, Symptom};
-use crate::line::names::Slot;
+use crate::line::names::NameId;
 use crate::text::stamp::Timestamp;
 use core::ops::Range;
 use raft::{Index, Term};
@@ -18,20 +18,20 @@ pub(crate) struct Report {
     /// The part of the file, and the cluster in it.
     pub(crate) cluster: u32,
     /// The server that the line is about, if it names one.
-    pub(crate) server: Option<Slot>,
+    pub(crate) server: Option<NameId>,
     /// True if that name is doubtful: a plain word, or the value of a field such as `port`.
-    pub(crate) is_word: bool,
+    pub(crate) is_name_uncertain: bool,
     /// True if the sentence has unknown words that may change its meaning.
-    pub(crate) is_loose: bool,
+    pub(crate) has_unknown_words: bool,
     /// The program, machine or file that wrote the line. It may be the same server under another name,
     /// or have several.
-    pub(crate) writer: Option<Slot>,
+    pub(crate) writer: Option<NameId>,
     pub(crate) role: Option<RoleKind>,
     pub(crate) term: Number,
     /// True if the line has no term, but perhaps that of the line above.
     pub(crate) inherits_term: bool,
     /// The vote; for nobody if the line says so.
-    pub(crate) vote: Option<Option<Slot>>,
+    pub(crate) vote: Option<Option<NameId>>,
     pub(crate) commit: Number,
     pub(crate) applied: Number,
     /// The bytes of the text that hold the entries, or their number.
@@ -40,15 +40,15 @@ pub(crate) struct Report {
     pub(crate) from: Number,
     pub(crate) starts: bool,
     /// The server that this one takes for the leader.
-    pub(crate) leader: Option<Slot>,
-    pub(crate) basis: Basis,
+    pub(crate) leader: Option<NameId>,
+    pub(crate) line_kind: LineKind,
     pub(crate) origin: Origin,
     pub(crate) symptom: Option<Symptom>,
     pub(crate) error: Option<ConnectionError>,
     /// The milliseconds that a slow operation took before this line; 0 if none are stated.
     pub(crate) took_ms: u32,
     /// The other server in the symptom.
-    pub(crate) peer: Option<Slot>,
+    pub(crate) peer: Option<NameId>,
     /// True if the file was truncated before this line, so that the program may have been run again.
     pub(crate) follows_reset: bool,
 }
@@ -58,7 +58,7 @@ pub(crate) struct Report {
 pub(crate) enum Origin {
     /// Only fields, as in the documented JSON format. An omitted field keeps its value.
     #[default]
-    Record,
+    Fields,
     /// A pattern that the user gave.
     Pattern,
     /// A built-in pattern whose wording any program could use.
@@ -66,17 +66,21 @@ pub(crate) enum Origin {
     /// A built-in pattern that identifies a product.
     Product,
     /// The general reader of sentences.
-    General,
+    FreeForm,
 }
 
 impl Report {
     /// The term of the server itself, unless the line may state another one.
     pub(crate) fn own_term(&self) -> Option<Term> {
-        if matches!(self.basis, Basis::Mention | Basis::Begins) { None } else { self.term.term() }
+        if matches!(self.line_kind, LineKind::Mention | LineKind::ElectionStart) {
+            None
+        } else {
+            self.term.term()
+        }
     }
 
     /// The leader that the line names, unless that is only the reason for refusing a vote: such a leader may be dead.
-    pub(crate) fn named_leader(&self) -> Option<Slot> {
+    pub(crate) fn named_leader(&self) -> Option<NameId> {
         if self.symptom.is_some_and(Symptom::shows_leader) { None } else { self.leader }
     }
 
@@ -134,7 +138,7 @@ impl Default for Number {
 
 /// The kind of a line, which decides what it proves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Basis {
+pub(crate) enum LineKind {
     /// Fields of the server's state. A field that is missing stays as it was.
     #[default]
     State,
@@ -143,9 +147,9 @@ pub(crate) enum Basis {
     /// A sentence that describes a server, and so perhaps another one than its writer: `S1 is leader`.
     Description,
     /// The server asks for votes in this term, or has got some.
-    Asks,
+    VoteRequest,
     /// The server begins an election. The term may still be the one before.
-    Begins,
+    ElectionStart,
     /// The line mentions a term, which may be that of a message.
     Mention,
 }

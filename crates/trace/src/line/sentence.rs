@@ -5,10 +5,12 @@ use crate::format::Formats;
 use crate::format::pattern::{Capture, Captured, Pattern};
 use crate::format::shape::{Reading, Shape};
 use crate::format::symptom::{ConnectionError, Symptom};
-use crate::line::merge::{Match, basis_of_symptom, fill_in_server, merge_event, structured_term};
-use crate::line::names::{Names, Slot};
+use crate::line::merge::{
+    Match, fill_in_server, line_kind_of_symptom, merge_event, structured_term,
+};
+use crate::line::names::{NameId, Names};
 use crate::line::prose::{self, Event, PeerSymptom};
-use crate::line::report::{Basis, Origin};
+use crate::line::report::{LineKind, Origin};
 use crate::line::values::{OWN_STATE_FIELDS, STATE_FIELDS, Values};
 use crate::text::date::Date;
 use crate::text::field::Field;
@@ -181,15 +183,15 @@ impl Reader {
             values.has_any(&STATE_FIELDS) && (!has_term_field || values.has_any(&OWN_STATE_FIELDS));
 
         if let Some(symptom) = symptom {
-            let basis = basis_of_symptom(symptom, &values, has_state);
-            return self.read_symptom(line, values, symptom, basis);
+            let line_kind = line_kind_of_symptom(symptom, &values, has_state);
+            return self.read_symptom(line, values, symptom, line_kind);
         }
         if !has_state && values.leader.is_none() {
             return Err(Unread::Nothing);
         }
 
-        let program = fill_in_server(&mut values, fields);
-        self.build_report(line, &values, Basis::Event, program.or(writer_of(line)))
+        let writer_in_fields = fill_in_server(&mut values, fields);
+        self.build_report(line, &values, LineKind::Event, writer_in_fields.or(writer_of(line)))
     }
 
     /// Reads a line that reports a symptom. Fields such as `peer` and `id` name the other server there.
@@ -198,7 +200,7 @@ impl Reader {
         line: Line<'a>,
         mut values: Values<'a>,
         symptom: Symptom,
-        basis: Basis,
+        line_kind: LineKind,
     ) -> Result<(), Unread> {
         let symptom::Servers { own, peer, leader, member } =
             symptom::Servers::of(line.text, symptom);
@@ -222,7 +224,7 @@ impl Reader {
         if symptom == Symptom::Resigned {
             let mut before = values.clone();
             before.set(Field::Role, Some(Value("leader")));
-            self.build_report(line, &before, Basis::State, writer)?;
+            self.build_report(line, &before, LineKind::State, writer)?;
         }
 
         // Each listed voter gets one report. An iteration reports the previous voter, and the call after the loop
@@ -230,12 +232,12 @@ impl Reader {
         if matches!(symptom, Symptom::Denied | Symptom::Asked) {
             for (position, voter) in symptom::listed_voters(line.text).enumerate() {
                 if position > 0 {
-                    self.build_report(line, &values, basis, writer)?;
+                    self.build_report(line, &values, line_kind, writer)?;
                 }
                 values.peer = Some(voter);
             }
         }
-        self.build_report(line, &values, basis, writer)
+        self.build_report(line, &values, line_kind, writer)
     }
 
     /// Remembers another name of a server, without the scheme of a URL.
@@ -257,13 +259,14 @@ impl Reader {
         self.note_alias(id, address);
         let is_full = self.addresses.len() > MAX_ADDRESSES;
         if !is_full {
-            let id = self.names.slot(id);
-            let address = self.names.slot(address);
+            let id = self.names.intern(id);
+            let address = self.names.intern(address);
             self.addresses.entry(id, || address);
         }
     }
 
-    /// Reads a line in which the general reader has found an event.
+    /// Adds the report for an event in a free-form sentence, completed by the line's fields. Fails if the two
+    /// together say too little.
     fn read_event<'a>(
         &mut self,
         line: Line<'a>,
@@ -272,41 +275,55 @@ impl Reader {
         event: Event<'a>,
     ) -> Result<(), Unread> {
         let event = event.as_third_party_claim(self.parts.has_several());
-        let (mut values, basis) = merge_event(line.text, fields, context, &event);
+        let (mut values, line_kind) = merge_event(line.text, fields, context, &event);
 
-        let has_state = values.has_any(&OWN_STATE_FIELDS) || values.leader.is_some();
-        let term_suffices = event.is_mention || matches!(basis, Basis::Asks | Basis::Begins);
-        let has_sufficient_term = term_suffices && values.has_any(&[Field::Term]);
-        // Anything can crash or start, so only a server that has reported its state counts.
-        let is_known_process = values.symptom.is_some()
-            && event.subject.is_some_and(|name| self.has_reported_state(name));
-        if !has_state && !has_sufficient_term && !is_known_process && event.peer_symptom.is_none() {
+        if !self.is_informative(&event, &values, line_kind) {
             return Err(Unread::Nothing);
         }
 
         // A structured field that names the writer overrides any guess. Otherwise the sentence's subject is the best
         // one.
-        let program = fill_in_server(&mut values, fields);
-        if program.is_some() {
+        let writer_in_fields = fill_in_server(&mut values, fields);
+        if writer_in_fields.is_some() {
             values.possible_server = None;
         } else if !values.has_any(&[Field::Server]) {
             values.possible_server = event.subject.map(Value).or(values.possible_server);
         }
 
-        let writer = program.or(writer_of(line)).or(event.speaker);
+        let writer = writer_in_fields.or(writer_of(line)).or(event.speaker);
         if let Some(found) = event.peer_symptom {
             self.add_peer_symptom(line, &mut values, writer, found);
         }
-        self.build_report(line, &values, basis, writer)
+        self.build_report(line, &values, line_kind, writer)
+    }
+
+    /// True if an event says enough to be worth a report.
+    fn is_informative(
+        &mut self,
+        event: &Event<'_>,
+        values: &Values<'_>,
+        line_kind: LineKind,
+    ) -> bool {
+        let has_state = values.has_any(&OWN_STATE_FIELDS) || values.leader.is_some();
+
+        // A term alone is enough in a line about an election, or one that shows that its server is alive.
+        let is_election = matches!(line_kind, LineKind::VoteRequest | LineKind::ElectionStart);
+        let has_telling_term = (is_election || event.is_mention) && values.has_any(&[Field::Term]);
+
+        // Any program can crash or start, so that counts only for a server that has reported its state.
+        let is_lifecycle_of_server = values.symptom.is_some()
+            && event.subject.is_some_and(|name| self.has_reported_state(name));
+
+        has_state || has_telling_term || is_lifecycle_of_server || event.peer_symptom.is_some()
     }
 
     /// True if an earlier line has stated a role or a term for this name.
     fn has_reported_state(&mut self, name: &str) -> bool {
-        let state = self.last_states.get(self.names.slot(name).index());
+        let state = self.last_states.get(self.names.intern(name).index());
         state.is_some_and(|(role, term)| role.is_some() || term.term().is_some())
     }
 
-    fn has_reported_role(&self, server: Slot) -> bool {
+    fn has_reported_role(&self, server: NameId) -> bool {
         self.last_states.get(server.index()).is_some_and(|(role, _)| role.is_some())
     }
 
@@ -320,7 +337,7 @@ impl Reader {
     ) {
         let named = values.get(Field::Server).or(values.possible_server);
         let Some(name) = named.map(Value::text).or(writer) else { return };
-        let server = self.names.slot(name);
+        let server = self.names.intern(name);
 
         let peer = self.names.find(found.peer);
         let is_peer_known =

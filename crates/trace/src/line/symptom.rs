@@ -2,7 +2,7 @@
 
 use crate::format::pattern::{Capture, Captured};
 use crate::format::symptom::Symptom;
-use crate::line::context::record;
+use crate::line::context::split_at_object;
 use crate::text::duration::stated_milliseconds;
 use crate::text::scan::{Pairs, Value};
 use crate::text::words::is_number;
@@ -86,7 +86,7 @@ pub(super) struct Servers<'a> {
 impl<'a> Servers<'a> {
     pub(super) fn of(line: &'a str, symptom: Symptom) -> Self {
         let mut fields: Vec<(&str, Value<'_>)> =
-            match record(line).and_then(|(_, object)| Value(object).members()) {
+            match split_at_object(line).and_then(|(_, object)| Value(object).members()) {
                 Some(members) => members.collect(),
                 None => Pairs::of(line).collect(),
             };

@@ -40,7 +40,7 @@ pub(super) const STATE_FIELDS: [Field; 8] = [
 pub(super) const OWN_STATE_FIELDS: [Field; 4] =
     [Field::Role, Field::Vote, Field::Commit, Field::Stop];
 
-/// The rank of a value that no other name of its field replaces.
+/// The rank that takes precedence over all others.
 pub(super) const BEST_RANK: usize = 0;
 
 /// The deepest nesting of objects that is searched for fields. Each level scans its text again.
@@ -55,7 +55,7 @@ pub(crate) struct Values<'a> {
     /// A field that names a server in some programs, and something else in others.
     pub(crate) possible_server: Option<Value<'a>>,
     /// True if the sentence has unknown words that may change its meaning.
-    pub(crate) is_loose: bool,
+    pub(crate) has_unknown_words: bool,
     /// True if the fields are told apart from the message text.
     pub(crate) is_structured: bool,
     /// A message text.

@@ -124,14 +124,20 @@ impl Prefix {
 
         let (digits, rest) = text.split_once(separator)?;
 
-        // In `2026-01-02 `, the year would otherwise be taken for the number of a line of context.
-        let is_date =
-            separator == '-' && matches!(rest.as_bytes(), [b'0'..=b'3', _, b'-' | b' ', ..]);
-        if digits.starts_with(['0', '+']) || digits.len() > MAX_DIGITS || is_date {
+        // `parse` accepts a leading zero or plus, which `grep` never prints.
+        let is_line_number = !digits.starts_with(['0', '+']) && digits.len() <= MAX_DIGITS;
+        // The year of `2026-01-02` looks like the number of a line of context.
+        let is_date = separator == '-' && starts_with_month_or_day(rest);
+        if !is_line_number || is_date {
             return None;
         }
         Some(Match { path, number: Some(digits.parse().ok()?), text: rest })
     }
+}
+
+/// True if a text starts with two characters that can be a month or a day, such as `01-` or `31 `.
+fn starts_with_month_or_day(text: &str) -> bool {
+    matches!(text.as_bytes(), [b'0'..=b'3', _, b'-' | b' ', ..])
 }
 
 /// True for an empty line, a pasted command, and grep's own separators and messages.

@@ -180,6 +180,8 @@ impl<'a> Pairs<'a> {
     fn value_length(&mut self, key: &str, text: &str) -> Option<usize> {
         let is_key = key.starts_with(|character: char| character.is_ascii_alphabetic());
 
+        // The value is scanned even without a key, to learn whether it is closed. An IPv6 address keeps its port, as
+        // in `[::1]:8300`.
         if text.starts_with(['"', '\'', '{', '[']) {
             if self.is_unclosed {
                 return None;

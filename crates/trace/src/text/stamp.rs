@@ -21,6 +21,9 @@ pub(crate) enum Timestamp {
     Cyclic(Stamp, Cycle),
 }
 
+/// The least number that is taken for a Unix timestamp in milliseconds. It is a day in 1973.
+const MIN_UNIX_MILLISECONDS: u64 = 100_000_000_000;
+
 /// The seconds of a day.
 pub(crate) const DAY: u64 = 86_400;
 
@@ -89,6 +92,12 @@ impl Unit {
         }
     }
 
+    /// The unit of a Unix timestamp, by its size.
+    pub(crate) fn of_unix(stamp: Stamp) -> Self {
+        let has_fractions = false;
+        Self::of(stamp, stamp, 1, has_fractions)
+    }
+
     /// Guesses the unit of `count` timestamps between `min` and `max`.
     ///
     /// A Unix timestamp shows it by its size. Others count milliseconds, unless a cluster would then
@@ -97,7 +106,7 @@ impl Unit {
         const SINCE_1970: [(u64, Unit); 3] = [
             (100_000_000_000_000_000, Unit::Nanoseconds),
             (100_000_000_000_000, Unit::Microseconds),
-            (100_000_000_000, Unit::Milliseconds),
+            (MIN_UNIX_MILLISECONDS, Unit::Milliseconds),
         ];
         if let Some((_, unit)) = SINCE_1970.into_iter().find(|(from, _)| min.whole >= *from) {
             return unit;
@@ -273,13 +282,13 @@ pub(crate) const fn civil(days: u64) -> (u64, u64, u64) {
     if month < 10 { (year, month + 3, day) } else { (year + 1, month - 9, day) }
 }
 
-/// Formats a Unix timestamp in milliseconds or a finer unit as a date.
+/// Formats a Unix timestamp in milliseconds or a finer unit as a date; none for a smaller number.
 pub(crate) fn unix_date(number: u64) -> Option<String> {
-    if number < 100_000_000_000 {
+    if number < MIN_UNIX_MILLISECONDS {
         return None;
     }
     let stamp = Stamp::whole(number);
-    let Stamp { whole, billionths } = stamp.in_seconds(Unit::of(stamp, stamp, 1, false));
+    let Stamp { whole, billionths } = stamp.in_seconds(Unit::of_unix(stamp));
 
     let (year, month, day) = civil(whole / DAY);
     let time = whole % DAY;

@@ -22,7 +22,7 @@ fn broken(text: &str) -> Vec<Property> {
 }
 
 /// Lines of healthy clusters that look like two leaders, two votes or a lost term, and their leaders.
-const HEALTHY: [(&str, &[&[&str]]); 29] = [
+const HEALTHY: [(&str, &[&[&str]]); 30] = [
     ("Running for election in term 3\nGot majority vote, serverId=1 become leader", &[&["1 3"]]),
     ("Node [system@localhost:9000] - is the new leader among reachable nodes", &[&[]]),
     (
@@ -84,6 +84,7 @@ const HEALTHY: [(&str, &[&[&str]]); 29] = [
 {"node":1,"currentTerm":3,"term":2,"msg":"rejected an old RequestVote"}"#,
         &[&[]],
     ),
+    ("S1 asks for votes in term 3\nS1 became leader", &[&["S1 3"]]),
     ("S1 voted for S2 in term 1\nS1 voted for S3? no, in term 1", &[&[]]),
     ("S1 votes for S2 in term 1\nS1 granted pre-vote to S3 in term 1", &[&[]]),
     (

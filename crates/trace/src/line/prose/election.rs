@@ -36,45 +36,46 @@ impl<'a> Sentence<'a> {
             return None;
         }
         if let Some(verb) = self.campaign_verb() {
-            return Some(Event { asks: true, ..self.subject_and_term(verb, verb) });
+            return Some(Event { requests_votes: true, ..self.subject_and_term(verb, verb) });
         }
         if let Some(verb) = self.timeout_verb() {
-            return Some(Event { begins: true, ..self.subject_and_term(verb, verb) });
+            return Some(Event { starts_election: true, ..self.subject_and_term(verb, verb) });
         }
         self.commit_mention()
     }
 
     /// The event of a sentence that gives its server this role.
     fn role_event(&self, mention: RoleMention, is_pre_vote: bool) -> Event<'a> {
-        let event = self.subject_and_term(mention.from, mention.to);
-        let asks = mention.is_tag && !is_pre_vote && self.campaign_verb().is_some();
+        let mut event = self.subject_and_term(mention.first_word, mention.role_word);
+        event.role = Some(mention.role);
+        event.claimed_leader = self.claimed_leader(mention);
 
-        // `I am leader in term 2` cannot be about another server.
-        let is_first_person = self.is(mention.from, "am") && event.term.is_some();
-        // The text after a label such as `[LEADER]` may state a message's term. So only the line's prefix counts,
-        // unless the server is campaigning.
-        let term = if mention.is_tag && !asks { self.tagged_term() } else { event.term };
+        // `S1 is leader` may describe another server than the writer, but `I am leader in term 2` cannot.
+        let is_first_person = self.word_is(mention.first_word, "am") && event.term.is_some();
+        event.describes_state = mention.describes_state && !is_first_person;
 
-        Event {
-            role: Some(mention.role),
-            is_state: mention.is_state && !is_first_person,
-            term,
-            is_loose: event.is_loose && !mention.is_tag,
-            asks,
-            described: self.described(mention),
-            ..event
+        // A tag such as `[LEADER]` states the role whatever text follows it.
+        if mention.is_tag {
+            event.has_unknown_words = false;
+            event.requests_votes = !is_pre_vote && self.campaign_verb().is_some();
+
+            // A term in that text may be a message's, unless the server is campaigning.
+            if !event.requests_votes {
+                event.term = self.tagged_term();
+            }
         }
+        event
     }
 
     /// The event of `leader commit 5`. A follower may print this too, so it states no role.
     fn commit_mention(&self) -> Option<Event<'a>> {
         let leader = (0..self.words.len()).find(|index| {
-            self.is(*index, "leader")
-                && self.has(index + 1..index + 4, "commit committed commitindex commit_index")
+            self.word_is(*index, "leader")
+                && self.has_word(index + 1..index + 4, "commit committed commitindex commit_index")
         })?;
 
         let event = self.subject_and_term(leader, leader);
-        if self.is_negated(leader + 2) || event.is_word {
+        if self.is_negated(leader + 2) || event.is_name_uncertain {
             return None;
         }
         Some(Event { is_mention: true, ..event })
@@ -83,15 +84,15 @@ impl<'a> Sentence<'a> {
     /// The indexes of a granted vote's verb and of its candidate.
     fn granted_vote(&self) -> Option<(usize, usize)> {
         let count = self.words.len();
-        if self.has(0..count, "no not false already request response")
-            || self.has(0..count, REFUSES)
+        if self.has_word(0..count, "no not false already request response")
+            || self.has_word(0..count, REFUSES)
         {
             return None;
         }
 
         (0..count)
             .filter(|index| {
-                self.is(*index, "vote votes voted voting grants granted granting cast yes")
+                self.word_is(*index, "vote votes voted voting grants granted granting cast yes")
             })
             .find_map(|verb| Some((verb, self.candidate_after(verb)?)))
     }
@@ -100,26 +101,26 @@ impl<'a> Sentence<'a> {
     fn candidate_after(&self, verb: usize) -> Option<usize> {
         // `A` is a server, and `a` is an article.
         let object = (verb + 1..self.words.len())
-            .find(|index| !self.is(*index, FOR) || self.text(*index) == "A")?;
+            .find(|index| !self.word_is(*index, FOR) || self.text(*index) == "A")?;
 
-        let is_received = verb > 0 && self.is(verb - 1, "received got has gets a");
+        let is_received = verb > 0 && self.word_is(verb - 1, "received got has gets a");
         let is_question = (object..=object + 1).any(|index| self.gap(index).contains('?'));
         if is_received || is_question || self.is_negated(verb) {
             return None;
         }
 
         // The less the object looks like a server, the more context it needs.
-        let has_preposition = self.is(object - 1, "for to");
+        let has_preposition = self.word_is(object - 1, "for to");
         let has_voter = (0..verb).any(|index| self.is_name(index) || self.is_person(index));
         let is_numeric = is_number(self.text(object));
-        if self.is_name(object) || (is_numeric && self.is(object - 1, SERVERS)) {
+        if self.is_name(object) || (is_numeric && self.word_is(object - 1, SERVERS)) {
             return if has_preposition || has_voter { Some(object) } else { None };
         }
 
         // `votes for alice` and `votes for 2`, but not `votes for itself`.
         let is_person =
-            has_voter && self.is_plain_name(object) && !self.is(object, "itself myself term");
-        let is_id = is_numeric && !self.is(object + 1, "votes of");
+            has_voter && self.is_plain_name(object) && !self.word_is(object, "itself myself term");
+        let is_id = is_numeric && !self.word_is(object + 1, "votes of");
         if has_preposition && (is_person || is_id) { Some(object) } else { None }
     }
 
@@ -127,17 +128,18 @@ impl<'a> Sentence<'a> {
     fn leader_phrase(&self) -> Option<Range<usize>> {
         const ANNOUNCES: &str = "new elected found discovered follows following";
         let noun = self.find("leader")?;
-        let name = (noun + 1..self.words.len())
-            .find(|index| !self.is(*index, FOR) && !self.is(*index, "is now changed at"))?;
+        let name = (noun + 1..self.words.len()).find(|index| {
+            !self.word_is(*index, FOR) && !self.word_is(*index, "is now changed at")
+        })?;
 
-        let is_announced = self.has(noun.saturating_sub(2)..noun, ANNOUNCES)
-            || self.is(noun + 1, "is changed now");
+        let is_announced = self.has_word(noun.saturating_sub(2)..noun, ANNOUNCES)
+            || self.word_is(noun + 1, "is changed now");
         if !is_announced || self.is_negated(noun) {
             return None;
         }
 
         let is_name =
-            self.is_name(name) || (is_number(self.text(name)) && self.is(name - 1, SERVERS));
+            self.is_name(name) || (is_number(self.text(name)) && self.word_is(name - 1, SERVERS));
         let is_same_clause =
             !(noun + 1..=name).any(|index| self.gap(index).contains([',', ';', ')', '{']));
         if is_name && is_same_clause { Some(noun..name) } else { None }
@@ -151,7 +153,8 @@ impl<'a> Sentence<'a> {
 
         let noun = self.find("vote votes")?;
         let verb = (noun.saturating_sub(6)..noun).find(|&index| {
-            self.is(index, ASKS) || (self.is(index, HAS) && is_number(self.text(index + 1)))
+            self.word_is(index, ASKS)
+                || (self.word_is(index, HAS) && is_number(self.text(index + 1)))
         })?;
         if self.is_negated(verb) { None } else { Some(verb) }
     }
@@ -164,10 +167,10 @@ impl<'a> Sentence<'a> {
 
     /// True if the words from this index on say that an election timer has fired.
     fn is_timeout(&self, verb: usize) -> bool {
-        if self.is(verb, "timeout starts starting started") {
-            return self.has(verb + 1..verb + 4, "election");
+        if self.word_is(verb, "timeout starts starting started") {
+            return self.has_word(verb + 1..verb + 4, "election");
         }
-        self.is(verb, "timed") && self.is(verb + 1, "out")
+        self.word_is(verb, "timed") && self.word_is(verb + 1, "out")
     }
 }
 

@@ -17,7 +17,7 @@ impl Pattern {
         let mut event = sentence.event()?;
 
         // `S1 thinks S2 is leader` is about S1, and names its leader.
-        let is_hearsay = event.is_state && event.speaker.is_some();
+        let is_hearsay = event.describes_state && event.speaker.is_some();
         if is_hearsay {
             if event.role != Some(RoleKind::Leader) {
                 return None;
@@ -25,7 +25,11 @@ impl Pattern {
             event = Event { subject: event.speaker, leader: event.subject, role: None, ..event };
         }
 
-        let role = if event.asks { event.role.or(Some(RoleKind::Candidate)) } else { event.role };
+        let role = if event.requests_votes {
+            event.role.or(Some(RoleKind::Candidate))
+        } else {
+            event.role
+        };
         let role_word = role.and_then(|role| sentence.last_word_for(role));
         let constants = constants(&event, if role_word.is_none() { role } else { None });
         if role_word.is_none() && constants.is_empty() && event.vote.or(event.leader).is_none() {

@@ -120,7 +120,7 @@ pub(crate) fn tag(line: &str, time: Range<usize>) -> Option<&str> {
 pub(crate) struct Speaker<'a> {
     pub(crate) name: &'a str,
     /// True if the name is a plain word, and so may be no name at all.
-    pub(crate) is_word: bool,
+    pub(crate) is_name_uncertain: bool,
 }
 
 /// The server that writes a line without an event.
@@ -131,14 +131,14 @@ pub(crate) fn speaker(line: &str, time: Range<usize>) -> Option<Speaker<'_>> {
     if let Some(name) = (0..count).find(|index| sentence.is_prominent_name(*index)) {
         // `got a request from node 3` is about another server.
         let follows_preposition =
-            sentence.has(name.saturating_sub(2)..name, "from to by of with for");
+            sentence.has_word(name.saturating_sub(2)..name, "from to by of with for");
         if !follows_preposition {
-            return Some(Speaker { name: sentence.text(name), is_word: false });
+            return Some(Speaker { name: sentence.text(name), is_name_uncertain: false });
         }
     }
 
     let word = (0..count).find(|index| sentence.is_word_in_brackets(*index))?;
-    Some(Speaker { name: sentence.text(word), is_word: true })
+    Some(Speaker { name: sentence.text(word), is_name_uncertain: true })
 }
 
 /// The number of bytes at the start of a line that are read as a sentence.
@@ -192,20 +192,20 @@ impl<'a> Sentence<'a> {
     /// True if the words of an election may only describe a failed connection: `timed out` may be its error, and
     /// `request vote failed` starts no election.
     fn may_be_error_text(&self, event: &Event<'_>) -> bool {
-        let is_bare_timeout = event.begins && self.find("election").is_none();
+        let is_bare_timeout = event.starts_election && self.find("election").is_none();
         let has_state = event.term.is_some() || event.role.is_some();
-        is_bare_timeout || ((event.begins || event.asks) && !has_state)
+        is_bare_timeout || ((event.starts_election || event.requests_votes) && !has_state)
     }
 
     /// The index of the first word that is in the list.
     fn find(&self, list: &str) -> Option<usize> {
-        (0..self.words.len()).find(|index| self.is(*index, list))
+        (0..self.words.len()).find(|index| self.word_is(*index, list))
     }
 
     /// True if these words occur one after the other.
     fn has_phrase(&self, phrase: &[&str]) -> bool {
         (0..self.words.len())
-            .any(|first| (first..).zip(phrase).all(|(index, word)| self.is(index, word)))
+            .any(|first| (first..).zip(phrase).all(|(index, word)| self.word_is(index, word)))
     }
 
     fn text(&self, index: usize) -> &'a str {
@@ -214,14 +214,14 @@ impl<'a> Sentence<'a> {
 
     /// True if the word is in the list. Inlining its many calls would cost the page kilobytes.
     #[inline(never)]
-    fn is(&self, index: usize, list: &str) -> bool {
+    fn word_is(&self, index: usize, list: &str) -> bool {
         self.words.get(index).is_some_and(|word| is_in(word.text, list))
     }
 
     /// True if one of the words of this range is in the list.
     #[inline(never)]
-    fn has(&self, range: Range<usize>, list: &str) -> bool {
-        range.into_iter().any(|index| self.is(index, list))
+    fn has_word(&self, range: Range<usize>, list: &str) -> bool {
+        range.into_iter().any(|index| self.word_is(index, list))
     }
 
     /// The punctuation and spaces before this word. Empty after the last word.
@@ -245,15 +245,15 @@ impl<'a> Sentence<'a> {
 
     /// True if the clause negates this word, or makes it a question or a purpose.
     fn is_negated(&self, index: usize) -> bool {
-        if self.is(index + 1, "false") || self.gap(index + 1).starts_with('?') {
+        if self.word_is(index + 1, "false") || self.gap(index + 1).starts_with('?') {
             return true;
         }
 
         // `needs 2 votes to become leader` states a purpose.
         let start = self.clause_start(index);
         let is_purpose = (start.max(1)..=index)
-            .any(|verb| self.is(verb - 1, "to") && self.is(verb, "become win be get"));
-        is_purpose || self.has(start..index, NOT) || self.has(start..index, REFUSES)
+            .any(|verb| self.word_is(verb - 1, "to") && self.word_is(verb, "become win be get"));
+        is_purpose || self.has_word(start..index, NOT) || self.has_word(start..index, REFUSES)
     }
 }
 

@@ -23,10 +23,10 @@ impl Sentence<'_> {
 
         // A noun before the word decides: `node 3`, but `term 3`.
         if index > 0 && joins_noun(self.gap(index)) {
-            if self.is(index - 1, SERVERS) {
+            if self.word_is(index - 1, SERVERS) {
                 return true;
             }
-            if self.is(index - 1, OTHERS) {
+            if self.word_is(index - 1, OTHERS) {
                 return false;
             }
         }
@@ -37,7 +37,7 @@ impl Sentence<'_> {
     /// path or a sentence may be anything.
     pub(super) fn is_prominent_name(&self, index: usize) -> bool {
         self.is_name(index)
-            && (index == 0 || self.gap(index).ends_with('[') || self.is(index - 1, SERVERS))
+            && (index == 0 || self.gap(index).ends_with('[') || self.word_is(index - 1, SERVERS))
     }
 
     /// True for a part of a path, such as the database in `[neo4j/0a1b2c3d]`. The last part of a URL is an exception:
@@ -63,10 +63,10 @@ impl Sentence<'_> {
             return false;
         }
 
-        let precedes_level = self.is(index + 1, LEVELS)
+        let precedes_level = self.word_is(index + 1, LEVELS)
             && (self.follows_logger(index + 3) || self.follows_logger(index + 4));
         let follows_level =
-            index > 0 && self.is(index - 1, LEVELS) && self.follows_logger(index + 2);
+            index > 0 && self.word_is(index - 1, LEVELS) && self.follows_logger(index + 2);
         let is_layout = before.contains("---") || precedes_level || follows_level;
 
         let mut parts = self.text(index).split(|character: char| !character.is_ascii_alphabetic());
@@ -88,7 +88,7 @@ impl Sentence<'_> {
 
         let mut first = verb;
         while !self.starts_phrase(first)
-            && (self.is(first - 1, AUXILIARY) || self.is(first - 1, CHANGES))
+            && (self.word_is(first - 1, AUXILIARY) || self.word_is(first - 1, CHANGES))
         {
             first -= 1;
         }
@@ -98,16 +98,16 @@ impl Sentence<'_> {
 
         let before = first - 1;
         let is_term =
-            before > 0 && is_number(self.text(before)) && self.is(before - 1, "term epoch");
+            before > 0 && is_number(self.text(before)) && self.word_is(before - 1, "term epoch");
         subject == Some(before)
             || is_term
-            || self.is(before, CONJUNCTIONS_AND_LEVELS)
-            || self.is(before, SERVERS)
+            || self.word_is(before, CONJUNCTIONS_AND_LEVELS)
+            || self.word_is(before, SERVERS)
     }
 
     /// True if the number before a verb is a server's: `1 became leader`, `[1] became leader`.
     pub(super) fn is_server_number(&self, index: usize) -> bool {
-        let starts_message = index == 0 || self.is(index - 1, LEVELS);
+        let starts_message = index == 0 || self.word_is(index - 1, LEVELS);
         is_number(self.text(index)) && (starts_message || self.is_in_brackets(index))
     }
 
@@ -126,7 +126,7 @@ impl Sentence<'_> {
         let is_topic = self.text(noun).bytes().all(|byte| byte.is_ascii_uppercase());
         self.text(noun).len() > 2
             && (is_topic || self.is_plain_name(noun))
-            && !self.is(noun, OTHERS)
+            && !self.word_is(noun, OTHERS)
     }
 
     /// True if the word is a small number with a label at the start of the line: `Index:2, …`.
@@ -136,7 +136,7 @@ impl Sentence<'_> {
             && is_number(self.text(1))
             && self.text(1).len() <= 2
             && matches!(self.gap(1).trim(), ":" | "=" | "#")
-            && !self.is(0, COUNTERS)
+            && !self.word_is(0, COUNTERS)
     }
 
     /// True if the number is the server's in a line such as `[0][L][T3] sends heartbeats`.
@@ -148,7 +148,7 @@ impl Sentence<'_> {
     pub(super) fn is_field(&self, index: usize) -> bool {
         index > 0
             && matches!(self.gap(index).trim(), "=" | ":" | "=\"")
-            && self.is(index - 1, FIELDS)
+            && self.word_is(index - 1, FIELDS)
     }
 
     /// True if the word before a verb can be a name without a number: `alice became leader`.
@@ -176,7 +176,7 @@ impl Sentence<'_> {
         if is_capital_letter && word != "I" {
             return true;
         }
-        ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|list| self.is(index, list))
+        ![NO_NAMES, BECOMES, CHANGES, REFUSES].iter().any(|list| self.word_is(index, list))
     }
 }
 

@@ -11,11 +11,11 @@ use sim::RoleKind;
 pub(super) struct RoleMention {
     pub(super) role: RoleKind,
     /// The index of the first word that says it: a verb, or the old role.
-    pub(super) from: usize,
+    pub(super) first_word: usize,
     /// The index of the role.
-    pub(super) to: usize,
+    pub(super) role_word: usize,
     /// True if the server has the role already: `is`, not `became`.
-    pub(super) is_state: bool,
+    pub(super) describes_state: bool,
     /// True if the role stands alone in brackets or behind `role=`.
     pub(super) is_tag: bool,
 }
@@ -52,11 +52,11 @@ impl<'a> Sentence<'a> {
     }
 
     /// The plain word before `is leader`.
-    pub(super) fn described(&self, mention: RoleMention) -> Option<&'a str> {
-        let word = mention.from.checked_sub(1)?;
+    pub(super) fn claimed_leader(&self, mention: RoleMention) -> Option<&'a str> {
+        let word = mention.first_word.checked_sub(1)?;
         let is_described = mention.role == RoleKind::Leader
-            && self.is(mention.from, "is")
-            && self.gap(mention.from) == " "
+            && self.word_is(mention.first_word, "is")
+            && self.gap(mention.first_word) == " "
             && self.is_plain_name(word)
             && !self.text(word).ends_with("ly");
         if is_described { Some(self.text(word)) } else { None }
@@ -71,7 +71,13 @@ impl<'a> Sentence<'a> {
         if !is_tag && self.is_negated(index) {
             return None;
         }
-        Some(RoleMention { role, from, to: index, is_state: phrase != Phrase::Change, is_tag })
+        Some(RoleMention {
+            role,
+            first_word: from,
+            role_word: index,
+            describes_state: phrase != Phrase::Change,
+            is_tag,
+        })
     }
 
     /// The first word and the kind of the phrase that gives a server the role at this index.
@@ -85,27 +91,31 @@ impl<'a> Sentence<'a> {
         }
 
         let gap = self.gap(role);
-        if let Some(verb) = (0..role).rfind(|index| !self.is(*index, BETWEEN))
+        if let Some(verb) = (0..role).rfind(|index| !self.word_is(*index, BETWEEN))
             && !gap.contains(['(', '{', ',', '/'])
         {
-            let has_preposition = self.has(verb + 1..role, "to into back as");
-            if self.is(verb, BECOMES) || (self.is(verb, CHANGES) && has_preposition) {
+            let has_preposition = self.has_word(verb + 1..role, "to into back as");
+            if self.word_is(verb, BECOMES) || (self.word_is(verb, CHANGES) && has_preposition) {
                 return Some((verb, Phrase::Change));
             }
-            if self.is(verb, IS) {
+            if self.word_is(verb, IS) {
                 return Some((self.statement_start(verb, role)?, Phrase::State));
             }
         }
 
         // `[n2] leader in term 1`.
         let starts_message = role == 0 || gap.contains([']', ':', '|']);
-        if starts_message && self.is(role + 1, "in at for of") && self.is(role + 2, "term epoch") {
+        if starts_message
+            && self.word_is(role + 1, "in at for of")
+            && self.word_is(role + 2, "term epoch")
+        {
             return Some((role, Phrase::State));
         }
 
         // `role=leader`, `[Node 3/LEADER]` and `[LEADER]`.
-        let is_field =
-            role > 0 && self.is(role - 1, "role state status") && !gap.contains(['[', '(', ',']);
+        let is_field = role > 0
+            && self.word_is(role - 1, "role state status")
+            && !gap.contains(['[', '(', ',']);
         if is_field || self.is_enclosed(role) { Some((role, Phrase::Tag)) } else { None }
     }
 
@@ -117,7 +127,7 @@ impl<'a> Sentence<'a> {
             return Some(old.unwrap_or(role));
         }
 
-        if role <= 2 || !self.is(role - 1, "to into") {
+        if role <= 2 || !self.word_is(role - 1, "to into") {
             return None;
         }
         let old = role - 2;
@@ -126,13 +136,14 @@ impl<'a> Sentence<'a> {
 
     /// The index of the first verb in `is now leader`; none if the phrase states no fact about its server.
     fn statement_start(&self, verb: usize, role: usize) -> Option<usize> {
-        let start = if verb > 0 && self.is(verb - 1, IS) { verb - 1 } else { verb };
+        let start = if verb > 0 && self.word_is(verb - 1, IS) { verb - 1 } else { verb };
 
         // `S1 thinks bob is leader` says nothing about S1, and `bob` may be no name.
-        let is_hearsay = start > 1 && self.is(start - 2, BELIEVES) && self.is_plain_name(start - 1);
+        let is_hearsay =
+            start > 1 && self.word_is(start - 2, BELIEVES) && self.is_plain_name(start - 1);
         // `[IS LEADER] no leader is available` is a failed check.
-        let is_refuted = self.is(role + 1, "no") && self.is(role + 2, "leader");
-        let is_question = self.is(start.wrapping_sub(1), "who which nobody someone anyone");
+        let is_refuted = self.word_is(role + 1, "no") && self.word_is(role + 2, "leader");
+        let is_question = self.word_is(start.wrapping_sub(1), "who which nobody someone anyone");
         if is_hearsay || is_refuted || is_question { None } else { Some(start) }
     }
 
@@ -172,9 +183,9 @@ impl<'a> Sentence<'a> {
         }
         Some(RoleMention {
             role: RoleKind::Leader,
-            from: verb,
-            to: verb,
-            is_state: false,
+            first_word: verb,
+            role_word: verb,
+            describes_state: false,
             is_tag: false,
         })
     }
@@ -182,16 +193,16 @@ impl<'a> Sentence<'a> {
     /// True if the word at this index, with those near it, says that an election was won.
     fn is_winning_verb(&self, index: usize) -> bool {
         let nearby = index.saturating_sub(2)..index + 5;
-        if self.is(index, "won wins win winning") {
-            return self.has(nearby, "election elections vote votes");
+        if self.word_is(index, "won wins win winning") {
+            return self.has_word(nearby, "election elections vote votes");
         }
-        if self.is(index, "elected") {
-            return self.is(index + 1, "myself itself");
+        if self.word_is(index, "elected") {
+            return self.word_is(index + 1, "myself itself");
         }
 
-        let has_majority = self.is(index, "achieved achieves got gets has reached")
-            && self.has(nearby, "majority quorum")
-            && self.has(0..self.words.len(), "vote votes elected leader election");
-        has_majority || (self.is(index, "got gets") && self.is(index + 1, "elected"))
+        let has_majority = self.word_is(index, "achieved achieves got gets has reached")
+            && self.has_word(nearby, "majority quorum")
+            && self.has_word(0..self.words.len(), "vote votes elected leader election");
+        has_majority || (self.word_is(index, "got gets") && self.word_is(index + 1, "elected"))
     }
 }

@@ -23,8 +23,8 @@ impl<'a> Sentence<'a> {
 
         Event {
             subject: subject.map(|index| self.text(index)),
-            is_word: certain_subject.is_none(),
-            is_loose: !self.is_direct(from, subject),
+            is_name_uncertain: certain_subject.is_none(),
+            has_unknown_words: !self.is_direct(from, subject),
             speaker: speaker.map(|index| self.text(index)),
             term: term.or_else(|| self.tagged_term()),
             ..Event::default()
@@ -50,7 +50,7 @@ impl<'a> Sentence<'a> {
         if let Some(field) = (to + 1..self.words.len()).find(|index| self.is_field(*index)) {
             return Some(field);
         }
-        previous.filter(|word| self.follows_noun(*word) && self.is(from, BECOMES))
+        previous.filter(|word| self.follows_noun(*word) && self.word_is(from, BECOMES))
     }
 
     /// A subject that is an ordinary word, such as `alice`.
@@ -66,8 +66,8 @@ impl<'a> Sentence<'a> {
 
     /// True if the word stands like the `2` of `S1 thinks 2 is leader`.
     fn is_bare_id(&self, index: usize) -> bool {
-        let is_id = is_number(self.text(index)) && !self.is(index - 1, OTHERS);
-        is_id && self.is(index + 1, IS) && self.gap(index) == " " && self.gap(index + 1) == " "
+        let is_id = is_number(self.text(index)) && !self.word_is(index - 1, OTHERS);
+        is_id && self.word_is(index + 1, IS) && self.gap(index) == " " && self.gap(index + 1) == " "
     }
 
     /// The index of the word before this one, unless punctuation ends a clause between them.

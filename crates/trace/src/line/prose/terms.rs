@@ -27,9 +27,9 @@ impl<'a> Sentence<'a> {
         }
 
         let is_other = index > 0
-            && self.is(index - 1, "last log prev previous old higher newer than lower stale");
+            && self.word_is(index - 1, "last log prev previous old higher newer than lower stale");
         let is_short = self.text(index) == "T" && matches!(self.gap(index + 1), ":" | "=");
-        let is_named = self.is(index, "term epoch currentterm current_term newterm new_term");
+        let is_named = self.word_is(index, "term epoch currentterm current_term newterm new_term");
         let is_label = (is_short || is_named) && !is_other;
 
         let value = self.words.get(index + 1)?.text;
@@ -58,7 +58,7 @@ impl<'a> Sentence<'a> {
         let is_opened =
             (index.saturating_sub(2)..index).any(|word| self.gap(word).ends_with(['[', '(']));
         let is_closed = self.gap(index + 1).starts_with([']', ')']);
-        is_opened && is_closed && self.is(index - 1, "term epoch")
+        is_opened && is_closed && self.word_is(index - 1, "term epoch")
     }
 
     /// The prefix and the digits of a word that ends in a number.
