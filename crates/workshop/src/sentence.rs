@@ -109,7 +109,7 @@ fn difference_location(blame: &Blame) -> Line {
     }
 }
 
-/// The text for the outcome of a run, with its placeholders. `load_error_key` is the text for code that does not load.
+/// The text for the outcome of a run, with its placeholders. `load_error_key` selects the text for code that does not load.
 fn outcome_template(
     workshop: &Workshop,
     report: &Report,

@@ -119,36 +119,31 @@ impl<'a> Schedule<'a> {
     /// Lets a new leader replicate to some of the servers, for a few heartbeats.
     fn lead(&mut self, leader: NodeId) {
         let all = self.attempt.run.world().all();
-        // Mistakes show at the edge of a majority. A new leader mostly leaves uncommitted entries, and
-        // a returning one mostly spreads those that it has.
-        let minority = all.len() - all.majority();
         let is_returning = self.leaders.contains(&leader);
 
-        // One value is drawn from each list, which repeats the likelier ones.
-        let (unreachable, commands, rounds) = if is_returning {
-            (
-                [0, minority, minority, minority, minority + 1, minority + 1],
-                [0, 0, 0, 0, 1, 2],
-                2..5,
-            )
+        // Mistakes show at the edge of a majority. A new leader mostly leaves uncommitted entries, and a returning one
+        // mostly spreads those that it has. One value is drawn from each list, which repeats the likelier ones.
+        let minority = all.len() - all.majority();
+        let unreachable_counts = if is_returning {
+            [0, minority, minority, minority, minority + 1, minority + 1]
         } else {
-            (
-                [0, minority, minority + 1, minority + 1, minority + 1, all.len()],
-                [0, 0, 1, 1, 2, 3],
-                0..3,
-            )
+            [0, minority, minority + 1, minority + 1, minority + 1, all.len()]
         };
-
-        let unreachable = self.rng.choose(&unreachable).unwrap_or(0);
+        let unreachable = self.rng.choose(&unreachable_counts).unwrap_or(0);
         self.cut(leader, unreachable);
-        for _ in 0..self.rng.choose(&commands).unwrap_or(0) {
+
+        let command_counts = if is_returning { [0, 0, 0, 0, 1, 2] } else { [0, 0, 1, 1, 2, 3] };
+        for _ in 0..self.rng.choose(&command_counts).unwrap_or(0) {
             self.write(leader);
         }
 
-        for _ in 0..rounds.start + self.rng.below(rounds.len()) {
+        let min_heartbeats = if is_returning { 2 } else { 0 };
+        for _ in 0..min_heartbeats + self.rng.below(3) {
             self.wait();
             self.release(leader);
             self.attempt.perform(ServerAct::HeartbeatTimeout(leader));
+
+            // A new leader is disturbed after every heartbeat, and a returning one after 9 of 24.
             match self.rng.below(if is_returning { 24 } else { 9 }) {
                 0..5 => self.interfere(&[MessageKind::Acknowledgement]),
                 5 | 6 => self.interfere(&[

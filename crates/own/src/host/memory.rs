@@ -22,6 +22,7 @@ pub(crate) struct Memory {
     pub(crate) process: Option<Process>,
     /// The last event.
     pub(crate) last: Option<Arc<Step>>,
+    /// The user's own fields on disk, beyond those of Figure 2.
     pub(crate) extras: Extras,
     pub(crate) received: Received,
     /// True if a mistake ended the process.

@@ -296,6 +296,7 @@ impl OwnServer {
             report,
             received: &memory.received,
             on_disk,
+            // The first event reads the user's own fields from the disk, and those may include the commit index.
             is_restored: is_first && self.definition.has_extras,
         };
         self.record_differences(&comparison, out);

@@ -129,23 +129,26 @@ impl Evidence {
         violation: &Violation,
         record: u64,
     ) -> Option<(Suspect, Vec<Ballot>)> {
-        let direct = self.mistake_in(record, &[Part::Answer, Part::Log, Part::Commit]);
+        let mistake_in_record = self.mistake_in(record, &[Part::Answer, Part::Log, Part::Commit]);
+
+        // Where several kinds of mistake can violate a property, the most direct one is tried first.
         let suspect = match violation.property {
             Property::ElectionSafety | Property::OneVotePerTerm => {
                 return self.of_election(violation);
             }
             Property::TermNeverFalls => self.mistake_in(record, &[Part::Term])?,
             Property::CommitNeverFalls => self.mistake_in(record, &[Part::Commit])?,
-            Property::LeaderAppendOnly => direct?,
+            Property::LeaderAppendOnly => mistake_in_record?,
             Property::LeaderCompleteness => self
                 .early_commit(violation.index)
                 .or_else(|| self.election_mistake(violation))
                 .or_else(|| self.entry_mistake(violation))?,
-            Property::CommittedIsKept | Property::AcknowledgedIsKept => {
-                self.volatile_log().or(direct).or_else(|| self.entry_mistake(violation))?
-            }
+            Property::CommittedIsKept | Property::AcknowledgedIsKept => self
+                .first_unpersisted_entry()
+                .or(mistake_in_record)
+                .or_else(|| self.entry_mistake(violation))?,
             Property::LogMatching | Property::StateMachineSafety | Property::IndexesInOrder => {
-                direct.or_else(|| self.entry_mistake(violation))?
+                mistake_in_record.or_else(|| self.entry_mistake(violation))?
             }
             Property::LeaderInTime
             | Property::AgreementInTime
@@ -179,7 +182,7 @@ impl Evidence {
     }
 
     /// The first change of a log that is not on disk.
-    fn volatile_log(&self) -> Option<Suspect> {
+    fn first_unpersisted_entry(&self) -> Option<Suspect> {
         self.forbidden(|difference| difference.part == Part::Disk("log")).next()
     }
 

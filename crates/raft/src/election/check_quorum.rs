@@ -63,7 +63,7 @@ impl Node {
             .filter(|peer| peer.responded_at.is_some_and(|at| at > seen_at && at <= now));
         leader.recent_active = still_active.map(|peer| peer.id).collect();
 
-        // The caller shortens the election timer by the age of this time.
+        // The host shortens the election timer by the age of this time.
         leader.quorum_seen_at = Some(seen_at);
     }
 }

@@ -261,8 +261,8 @@ impl Node {
         }
     }
 
-    /// Uses new settings; the voters stay. A leader that begins to check its quorum has an election
-    /// timeout from now to reach it.
+    /// Uses new settings; the voters and the Paxos mode stay. A leader that begins to check its quorum has an
+    /// election timeout from now to reach it.
     fn set_config(&mut self, config: Config, out: &mut impl Out) {
         let was_checking = self.config.check_quorum;
         self.config = Config { voters: self.config.voters, paxos: self.config.paxos, ..config };
@@ -273,6 +273,7 @@ impl Node {
             leader.quorum_seen_at = None;
             out.effect(Effect::Reset(Timer::Election));
         } else if was_checking && !config.check_quorum && leader.transfer.is_none() {
+            // Without check-quorum, only a transfer needs this timer.
             out.effect(Effect::Stop(Timer::Election));
         }
 

@@ -72,7 +72,7 @@ impl Sender<'_> {
         while !peer.probing && peer.next_index <= self.log.last_index() {
             let in_flight = peer.next_index.0.saturating_sub(peer.in_flight_from.0);
             let max_entries = window.saturating_sub(in_flight).min(u64::from(self.config.batch));
-            let max_entries = max_entries.min(self.sendable_from(peer.next_index));
+            let max_entries = max_entries.min(self.sendable_count_from(peer.next_index));
             let max_bytes = u64::from(self.config.batch_bytes);
 
             // Sharing this step's entries saves a copy for each follower. A single entry may exceed the limit on
@@ -86,6 +86,8 @@ impl Sender<'_> {
             } else {
                 self.log.run_from(peer.next_index, max_entries as usize, max_bytes)
             };
+
+            // The window is full, or the remaining entries must reach the disk first.
             if entries.is_empty() {
                 return;
             }
@@ -105,14 +107,14 @@ impl Sender<'_> {
         }
 
         let max_entries = u64::from(self.config.batch.min(self.config.window));
-        let max_entries = max_entries.min(self.sendable_from(peer.next_index)) as usize;
+        let max_entries = max_entries.min(self.sendable_count_from(peer.next_index)) as usize;
         let bytes = u64::from(self.config.batch_bytes);
         self.send_append(peer, self.log.run_from(peer.next_index, max_entries, bytes), out);
     }
 
     /// The maximum number of entries from `index` on that may be sent: without `parallel_disk`, only durable ones.
     #[inline]
-    const fn sendable_from(&self, index: Index) -> u64 {
+    const fn sendable_count_from(&self, index: Index) -> u64 {
         let last = if self.config.parallel_disk { Index::MAX } else { self.durable.last_index() };
         last.next().0.saturating_sub(index.0)
     }

@@ -1,4 +1,8 @@
 //! The states of a cluster, and the steps between them.
+//!
+//! A state has a *head*, which is its servers and the monitor of the safety properties, and the messages in flight.
+//! Steps are taken in the order of their terms where that is sound. The current term is the *phase*, and a server in
+//! an earlier one is *dormant*. `reductions` says why none of this hides a run.
 
 pub(crate) mod pool;
 pub(crate) mod replica;
@@ -224,33 +228,25 @@ impl Model {
     /// Writes the state after a step to `new`. Returns true if the step reaches the goal, and none if it is beyond
     /// the bounds or a reduction leaves it out.
     pub fn next(&mut self, old: &State, step: Step, new: &mut State) -> Option<bool> {
-        let from = old.head.servers[step.server];
+        let old_replica = old.head.servers[step.server];
+        let outcome = self.tables.outcome(old_replica, step.event);
         let before = *self.info(&old.head, step.server);
-        let outcome = self.tables.outcome(from, step.event);
-        let ServerInfo { term, durable_term, .. } = self.tables.server_info[outcome.to as usize];
+        let after = self.tables.server_info[outcome.new_replica as usize];
 
-        // Steps are taken in the order of their terms, up to the last term that the bounds allow.
         let is_ordering_postponed = self.postpones_order(&old.head);
-        let allowed_new_terms = if is_ordering_postponed { 0 } else { self.bounds[Bound::Terms] };
-        let last_term = self.known_term.0 + u64::from(allowed_new_terms);
-        let is_term_allowed = (u64::from(old.head.phase)..=last_term).contains(&term.0);
-
-        // A step that changes no server and sends nothing only uses up a message or an event, so it shows nothing
-        // new.
-        let changes_nothing = outcome.to == from && outcome.sent_from == outcome.sent_until;
-        if !is_term_allowed || (changes_nothing && self.reductions.covers) {
+        if !self.allows_term(&old.head, after.term, is_ordering_postponed) {
             return None;
         }
 
-        // The step uses up one of the events that are left, and the message that it receives.
-        new.head = old.head;
-        new.left = old.left;
-        let may_repeat = term == before.term && repeats_timeouts(&self.tables.settings);
-        let is_free = step.event == Event::Crash && before.has_free_crash;
-        if !is_free && let Some(bound) = cost(step, may_repeat) {
-            new.left[bound] = old.left[bound].checked_sub(1)?;
+        // A step that changes no server and sends nothing only uses up a message or an event, so it shows nothing new.
+        let changes_nothing =
+            outcome.new_replica == old_replica && outcome.sent_from == outcome.sent_until;
+        if changes_nothing && self.reductions.covers {
+            return None;
         }
 
+        new.head = old.head;
+        new.left = self.events_left_after(old.left, step, &before, &after)?;
         new.messages.clone_from(&old.messages);
         if let Event::Receive(message) = step.event
             && !step.duplicates
@@ -259,16 +255,16 @@ impl Model {
             new.messages.remove(position);
         }
 
-        // The first step of a higher term makes the servers of earlier terms dormant.
-        let begins_phase =
-            self.reductions.orders && !is_ordering_postponed && term.0 > u64::from(old.head.phase);
+        // The first step in a higher term makes the servers of earlier terms dormant.
+        let is_ordered = self.reductions.orders && !is_ordering_postponed;
+        let begins_phase = is_ordered && after.term.0 > u64::from(old.head.phase);
         if begins_phase {
-            self.begin_phase(&mut new.head, term);
+            self.begin_phase(&mut new.head, after.term);
         }
-        new.head.servers[step.server] = outcome.to;
+        new.head.servers[step.server] = outcome.new_replica;
 
         // Only these changes can make a message in flight irrelevant.
-        if begins_phase || durable_term != before.durable_term || before.is_candidate {
+        if begins_phase || after.durable_term != before.durable_term || before.is_candidate {
             new.messages.retain(|message| !self.is_dead(&new.head, *message));
         }
         for message in &self.tables.sent[outcome.sent_from as usize..outcome.sent_until as usize] {
@@ -277,7 +273,37 @@ impl Model {
             }
         }
 
-        Some(self.reaches_goal(&mut new.head, from, step, outcome))
+        Some(self.reaches_goal(&mut new.head, old_replica, step, outcome))
+    }
+
+    /// True if a step may leave its server in this term. Steps are taken in the order of their terms, up to the last
+    /// that the bounds allow. No new term begins while that order is postponed.
+    #[inline]
+    fn allows_term(&self, head: &Head, term: Term, is_ordering_postponed: bool) -> bool {
+        let new_terms = if is_ordering_postponed { 0 } else { self.bounds[Bound::Terms] };
+        let last_term = self.known_term.0 + u64::from(new_terms);
+        (u64::from(head.phase)..=last_term).contains(&term.0)
+    }
+
+    /// The events that are left after a step; none if its kind is used up. `before` and `after` describe its server.
+    #[inline]
+    fn events_left_after(
+        &self,
+        mut left: Bounds,
+        step: Step,
+        before: &ServerInfo,
+        after: &ServerInfo,
+    ) -> Option<Bounds> {
+        // The crash that loses the unfinished writes of the start costs nothing.
+        if step.event == Event::Crash && before.has_free_crash {
+            return Some(left);
+        }
+
+        let may_repeat = after.term == before.term && repeats_timeouts(&self.tables.settings);
+        if let Some(bound) = cost(step, may_repeat) {
+            left[bound] = left[bound].checked_sub(1)?;
+        }
+        Some(left)
     }
 
     /// True if steps are not ordered by term yet, and no new term begins, because a disk is still stalled.
@@ -337,15 +363,21 @@ impl Model {
         }
     }
 
-    /// True if a step reaches the goal. `from` is the number of its server's state before the step.
-    fn reaches_goal(&mut self, head: &mut Head, from: u32, step: Step, outcome: Outcome) -> bool {
+    /// True if a step reaches the goal. `old_replica` is the number of its server's state before the step.
+    fn reaches_goal(
+        &mut self,
+        head: &mut Head,
+        old_replica: u32,
+        step: Step,
+        outcome: Outcome,
+    ) -> bool {
         let replicas = &self.tables.replicas;
         match self.goal {
             Goal::Violation(property) => {
                 if !outcome.affects_monitor && !outcome.changes_log {
                     return false;
                 }
-                let violated = self.check_step(head, from, step.event, outcome);
+                let violated = self.check_step(head, old_replica, step.event, outcome);
                 let wanted = property.map_or(!0, bit);
                 violated & wanted != 0
             }
@@ -357,8 +389,8 @@ impl Model {
                     && !running.any(|replica| has(replica.node.log()) || has(&replica.disk().log))
             }
             Goal::Election(id) => {
-                let old = &replicas[from].node;
-                let was_leader = self.tables.server_info[from as usize].is_leader;
+                let old = &replicas[old_replica].node;
+                let was_leader = self.tables.server_info[old_replica as usize].is_leader;
                 let wins = !was_leader && self.info(head, step.server).is_leader;
                 wins && old.id() == id && *old.log() == self.present_logs[step.server]
             }

@@ -62,7 +62,7 @@ pub(crate) struct MessageInfo {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Outcome {
     /// The number of the server's new state.
-    pub(crate) to: u32,
+    pub(crate) new_replica: u32,
     /// The position of its first message in [`Tables::sent`].
     pub(crate) sent_from: u32,
     /// The position after its last message.
@@ -244,7 +244,7 @@ impl Tables {
         }
 
         let outcome = Outcome {
-            to: self.add_replica(new),
+            new_replica: self.add_replica(new),
             sent_from,
             sent_until: self.sent.len() as u32,
             affects_monitor: broken != 0 || monitor != Monitor::default(),
