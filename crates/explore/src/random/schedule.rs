@@ -219,19 +219,17 @@ impl<'a> Schedule<'a> {
         let role = self.attempt.run.world().server(server).map(Server::standing);
         let leads_again = role == Some(RoleKind::Leader) && self.leaders.contains(&server);
 
-        for (from, to, kind) in core::mem::take(&mut self.held) {
+        self.held.retain(|&(from, to, kind)| {
             let may_mislead = to == server && (leads_again || kind == MessageKind::Vote);
             let is_due = self.rng.once_in(if may_mislead { 2 } else { 12 });
+            if !is_due {
+                return true;
+            }
 
-            let mut is_delivered = false;
-            if is_due {
-                is_delivered =
-                    self.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind)));
-            }
-            if !is_delivered {
-                self.held.push((from, to, kind));
-            }
-        }
+            let is_delivered =
+                self.attempt.perform(MessageAct::DeliverAll(Several::Way(from, to, kind)));
+            !is_delivered
+        });
     }
 
     /// Crashes and restarts a random server.
