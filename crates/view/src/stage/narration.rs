@@ -336,13 +336,13 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
     }
 }
 
-/// The sentence about the first request of the current turn that a leader has rejected.
+/// The sentence about the first request of the current turn that a server has rejected.
 fn rejection(store: &Store) -> Option<String> {
     let world = store.timeline().world();
     let turn_start = store.embedded.as_ref()?.acted_at?;
     let request = world.ended_from(world.ended_before(turn_start)).find(|request| {
-        let is_rejected =
-            matches!(request.life, RequestStatus::Settled { outcome: Outcome::Refused, .. });
+        let RequestStatus::Settled { outcome, .. } = &request.life else { return false };
+        let is_rejected = matches!(outcome, Outcome::Refused | Outcome::Failed { .. });
         is_rejected && request.asked_at >= turn_start
     })?;
 

@@ -218,6 +218,11 @@ fn a_turn_names_the_write_that_was_rejected() {
 }
 
 #[test]
+fn a_turn_says_that_a_follower_rejected_its_write() {
+    assert_eq!(caption_after("", &["put x 8 to S2"]), "S2 rejected the request “put x 8”.");
+}
+
+#[test]
 fn a_turn_says_that_its_request_was_rejected() {
     let mut store = embed("", &text("learner"));
     for (button, is_rejected) in [(0, false), (1, true)] {
