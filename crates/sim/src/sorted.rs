@@ -30,7 +30,7 @@ impl<K, V> Sorted<K, V> {
     }
 
     /// Every value, by key.
-    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + Clone {
+    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> {
         self.pairs.iter().map(|(_, value)| value)
     }
 

@@ -47,7 +47,9 @@ impl Received {
 
     /// The last index that at least so many servers are known to have, the leader included.
     pub(super) fn replicated(&self, leader: &Node, copies: usize) -> Index {
-        let followers = self.acknowledged.values().copied();
-        quorum_index(copies, followers.chain([leader.log().last_index()]))
+        let mut last_indexes: Vec<Index> = self.acknowledged.values().copied().collect();
+        last_indexes.push(leader.log().last_index());
+
+        quorum_index(copies, last_indexes.iter().copied())
     }
 }
