@@ -190,6 +190,10 @@ impl Pattern {
             }
 
             let (name, after) = rest.split_once('}').ok_or(NoPattern::OpenBrace)?;
+            if brace == "}" || name.contains('{') {
+                return Err(NoPattern::OpenBrace);
+            }
+
             let name = name.trim();
             let part = Part::named(name).ok_or_else(|| NoPattern::Unknown(name.to_owned()))?;
             if !pending_text.is_empty() {
@@ -443,6 +447,15 @@ mod tests {
         );
         assert_eq!(Pattern::read("{server}{role}"), Err(NoPattern::NothingBetween));
         assert_eq!(Pattern::read(""), Err(NoPattern::NoServer));
+    }
+
+    #[test]
+    fn an_unmatched_brace_is_reported_wherever_it_stands() {
+        for text in
+            ["{server} state} is {role}", "{server is {role}", "{server} is }role}", "{role}}"]
+        {
+            assert_eq!(Pattern::read(text), Err(NoPattern::OpenBrace), "{text}");
+        }
     }
 
     #[test]
