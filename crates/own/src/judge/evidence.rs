@@ -131,7 +131,8 @@ impl Evidence {
     ) -> Option<(Suspect, Vec<Ballot>)> {
         let mistake_in_record = self.mistake_in(record, &[Part::Answer, Part::Log, Part::Commit]);
 
-        // Where several kinds of mistake can violate a property, the most direct one is tried first.
+        // Each property has its own possible causes. They are tried in order, and the first one that was
+        // observed is blamed.
         let suspect = match violation.property {
             Property::ElectionSafety | Property::OneVotePerTerm => {
                 return self.of_election(violation);

@@ -177,7 +177,8 @@ impl Node {
         }
     }
 
-    /// Does the work that a leader has deferred to the end of its step.
+    /// Ends a leader's step: commits and replicates, and continues a catch-up or a leadership transfer.
+    /// `pending` has collected what the step's inputs require, so that a batch needs this only once.
     #[inline]
     pub(crate) fn flush_leader(
         &mut self,
