@@ -16,8 +16,12 @@
 //! println!("{:?} after {} actions", found.failure, found.script.acts.len());
 //! ```
 //!
-//! [`Search::advance`] plays random clusters, and shortens each run that fails. It has no clock and
-//! no thread, and its work is counted in records: the same start finds the same run on every machine.
+//! [`Wanted`] says what to look for, and which settings and faults may be tried. The rules are those of
+//! the package `raft-core`, which this example imports as `raft`.
+//!
+//! [`Search::advance`] plays random clusters, and shortens each run that fails. Call it again if
+//! [`Search::shortest`] has no run yet. A search has no clock and no thread, and its work is counted in
+//! records: the same start finds the same run on every machine.
 //!
 //! The module `exhaustive` instead tries every order of events within bounds, and `combined` asks both
 //! searches one question. Both are exported only through `internal`.

@@ -14,6 +14,8 @@
 //! assert!(scenario::check(&scenario).is_empty());
 //! ```
 //!
+//! `docs/scenario-format.md` lists all settings, actions and expectations.
+//!
 //! [`parse`] and [`print`] are inverses, and so are [`link::encode`] and [`link::decode`].
 //! [`check`] runs a scenario and returns its failed expectations, and [`trace`] explains each event.
 //! [`open`] accepts any source of a run: a scenario, a link or the address of a lesson.

@@ -19,6 +19,8 @@
 //!
 //! [`World::step`] is the entry point: it performs an [`Action`], and returns a [`Record`] of the consequences.
 //! A [`Script`] holds the seed, the settings and the user's actions; a [`Timeline`] plays it, and seeks in it.
+//! [`Script::settings`] has the number of servers, [`ClientAct::Put`] sends a write, and [`World::broken`] lists the
+//! violations so far.
 //!
 //! # Layout
 //!

@@ -12,7 +12,11 @@
 //! ```
 //!
 //! [`Trace::read`] takes any text. It reads each line about a server, as JSON, as `key=value` or as free-form
-//! text, and lists the others with a reason.
+//! text, and [`Trace::left_out`] lists the others with a reason. Its other two arguments are [`Pattern`]s for
+//! free-form lines and the [`Unit`] of numeric timestamps; the example lets it guess both.
+//!
+//! [`Trace::leaders`] says who led when. The diagnosis of an outage, which `raft-lab show` prints, and the
+//! incremental reader `Log` are exported only through `internal`.
 //!
 //! # Layout
 //!
