@@ -14,7 +14,7 @@ import { million } from './support/million.mjs';
 import { plotting } from './support/plotting.mjs';
 import { searching } from './support/searching.mjs';
 import { wrong } from './support/wrong.mjs';
-import { DIST, launch, openPage, serveDist, servePages } from './support/browser.mjs';
+import { DIST, drawn, launch, openPage, serveDist, servePages } from './support/browser.mjs';
 
 const root = new URL('../../', import.meta.url);
 const ROUNDS = 15;
@@ -163,23 +163,29 @@ async function engine(browser) {
   }
 }
 
-/** The script time of a keystroke in a table of 9 logs with up to 32 entries, including all answers and the redraw. */
+/** The CPU time of a keystroke in a table of 9 logs with up to 32 entries, including all answers and the redraw. */
 async function editing(browser, url) {
   const log = (row) => Array.from({ length: 32 - (row % 3) }, (_, place) => (place < 28 ? 1 + (place >> 2) : 8 + row));
   const logs = Array.from({ length: 9 }, (_, row) => `log S${row + 1} ${log(row).slice(0, row < 4 ? 28 : 32).join(' ')}`);
   const text = encodeURIComponent(['raft-scenario 1', 'servers 9', ...logs].join('\n'));
   const watched = await openPage(browser, `${url}#scenario/${text};edit.S7.30`, { ready: '.grid .is-last-safe' });
-  const spent = await watched.page.evaluate(async () => {
-    const times = [];
-    for (let turn = 0; turn < 200; turn++) {
-      const start = performance.now();
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: turn % 2 ? 'ArrowLeft' : 'ArrowRight', bubbles: true }));
-      await Promise.resolve();
-      times.push(performance.now() - start);
-      await new Promise(requestAnimationFrame);
-    }
-    return times;
-  });
+  const { page, context } = watched;
+
+  // The redraw may come in a later task than the key, so the time is that of all tasks until it is drawn.
+  const session = await context.newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const cpuTime = async () => {
+    await drawn(page);
+    const { metrics } = await session.send('Performance.getMetrics');
+    return 1_000 * metrics.find((it) => it.name === 'TaskDuration').value;
+  };
+
+  const spent = [];
+  for (let turn = 0; turn < 200; turn++) {
+    const before = await cpuTime();
+    await page.keyboard.press(turn % 2 ? 'ArrowLeft' : 'ArrowRight');
+    spent.push(await cpuTime() - before);
+  }
   await watched.close();
   console.log(`a key in the log editor: median ${round(median(spent))} ms, p99 ${round(quantile(spent, 0.99))} ms`);
 }
@@ -197,7 +203,9 @@ try {
   if (isWanted('forecasts')) console.table(await forecasts(browser, hosts.map((host) => host.url)));
   if (isWanted('plotting')) console.table(await plotting(browser, dist.url));
   if (isWanted('puzzles')) console.table(await puzzleClicks(browser, dist.url));
+  if (isWanted('editing')) await editing(browser, dist.url);
   if (isWanted('others')) await others();
+  if (isWanted('engine')) await engine(browser);
 } finally {
   await browser.close();
   await Promise.all(hosts.map((host) => host.close()));
@@ -205,7 +213,6 @@ try {
 
 async function others() {
   await navigation(browser, dist.lab);
-  await editing(browser, dist.url);
   for (const { rule, ms } of await finding(browser, dist.lab)) {
     console.log(`first run that breaks without ${rule}: ${ms} ms`);
   }
@@ -214,5 +221,4 @@ async function others() {
   console.log(`a log of a million lines: ${opened} ms until it is shown; a step in it ${step} ms, at most ${longest} ms`);
   console.log('ms behind a log that grows by 1,000 lines a second:', await following(browser, dist.lab));
   console.table(await wrong(browser, dist.url));
-  await engine(browser);
 }
