@@ -23,13 +23,26 @@ pub(super) fn report_changes(previous: &mut Previous, server: &Server, report: &
     // A crash, a restart and a damaged disk replace the log as a whole.
     if role == RoleKind::Down || was.standing == RoleKind::Down {
         report_lost(previous, server, report);
-        report_regained(server, log.compacted().index.next(), report);
+
+        // Only a removed entry can come back: by a change of the log, or by a restart after a forced recovery.
+        // Looking up the history of every entry would make a long run quadratic.
+        let has_restarted = role != RoleKind::Down;
+        for index in report.story().removed_indexes() {
+            if has_restarted || log.entry(index) != previous.log.entry(index) {
+                report_if_regained(server, index, report);
+            }
+        }
+
         previous.log = log.clone();
         return;
     }
 
     report_overwritten(previous, server, first, report);
-    report_regained(server, first, report);
+    if report.story().has_removals() {
+        for (index, _) in log.iter_from(first.max(log.compacted().index.next())) {
+            report_if_regained(server, index, report);
+        }
+    }
 
     // The commit of an older entry can cause an append, as that of a joint membership does (§6).
     // A single voter also commits new entries in the record that appends them.
@@ -116,23 +129,17 @@ fn report_lost(previous: &Previous, server: &Server, report: &mut Report<'_>) {
     }
 }
 
-/// Reports the lost entries that a server has from this index on. A crash brings back one whose overwrite was
-/// not on disk yet.
-fn report_regained(server: &Server, first: Index, report: &mut Report<'_>) {
-    if !report.story().has_removals() {
-        return;
-    }
+/// Reports the server's entry at this index if it was lost. A crash brings back one whose overwrite was not on
+/// disk yet.
+fn report_if_regained(server: &Server, index: Index, report: &mut Report<'_>) {
+    let Some(stored) = server.node().log().entry(index) else { return };
+    let Some(entry) = known(index, stored, report) else { return };
+    let Some(loss) = report.story().write(&entry).lost else { return };
 
-    let log = server.node().log();
-    for (index, stored) in log.iter_from(first.max(log.compacted().index.next())) {
-        let Some(entry) = known(index, stored, report) else { continue };
-        let Some(loss) = report.story().write(&entry).lost else { continue };
-
-        // After a forced recovery, only running servers count.
-        let is_abandoned = matches!(loss.step(), Some(Step::LostInRecovery(..)));
-        if !is_abandoned || server.running().is_some() {
-            report.step(server.node().id(), Step::Regained(entry));
-        }
+    // After a forced recovery, only running servers count.
+    let is_abandoned = matches!(loss.step(), Some(Step::LostInRecovery(..)));
+    if !is_abandoned || server.running().is_some() {
+        report.step(server.node().id(), Step::Regained(entry));
     }
 }
 
