@@ -250,6 +250,24 @@ fn a_write_is_called_lost_exactly_if_no_server_has_it() {
 }
 
 #[test]
+fn a_lost_no_op_is_regained_when_a_delayed_message_delivers_it() {
+    let acts = vec![act(0, ServerAct::ElectionTimeout(server(1)))];
+    let mut timeline = Timeline::new(Script { acts, ..Script::default() });
+    while story(&timeline).writes_at(Index(1)).is_empty() {
+        timeline.play_to_record(timeline.record() + 1);
+    }
+
+    timeline.act(ServerAct::Crash(server(1))).expect("the leader runs");
+    timeline.act(ServerAct::Wipe(server(1))).expect("the leader is down");
+    assert!(story(&timeline).writes_at(Index(1))[0].lost.is_some());
+
+    timeline.seek(timeline.now() + Span::ms(50));
+    let follower = timeline.world().server(server(2)).expect("a server");
+    assert_eq!(follower.node().log().last_index(), Index(1));
+    assert_eq!(story(&timeline).writes_at(Index(1))[0].lost, None);
+}
+
+#[test]
 fn every_win_write_and_overwrite_is_in_one_row_and_rows_count_their_events() {
     for seed in 0..30 {
         let timeline = random_run(seed);

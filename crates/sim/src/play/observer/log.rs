@@ -27,7 +27,8 @@ pub(super) fn report_changes(previous: &mut Previous, server: &Server, report: &
         // Only a removed entry can come back: by a change of the log, or by a restart after a forced recovery.
         // Looking up the history of every entry would make a long run quadratic.
         let has_restarted = role != RoleKind::Down;
-        for index in report.story().removed_indexes() {
+        let removed_indexes = report.story().removed_indexes().to_vec();
+        for index in removed_indexes {
             if has_restarted || log.entry(index) != previous.log.entry(index) {
                 report_if_regained(server, index, report);
             }
@@ -38,7 +39,7 @@ pub(super) fn report_changes(previous: &mut Previous, server: &Server, report: &
     }
 
     report_overwritten(previous, server, first, report);
-    if report.story().has_removals() {
+    if !report.story().removed_indexes().is_empty() {
         for (index, _) in log.iter_from(first.max(log.compacted().index.next())) {
             report_if_regained(server, index, report);
         }

@@ -5,7 +5,7 @@ use super::lane::Lane;
 use crate::client::request::{ClientOperation, Outcome};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
-use raft::{NodeSet, Term};
+use raft::{Index, NodeSet, Term};
 
 /// The maximum number of events in a story. Later ones are dropped.
 pub const MAX_EVENTS: usize = 200_000;
@@ -18,6 +18,8 @@ pub(crate) struct Events {
     pub(super) lanes: [Vec<usize>; Lane::ALL.len()],
     /// For each lane, the positions of the events that have replaced one of its own.
     pub(super) replacements: [Vec<usize>; Lane::ALL.len()],
+    /// The indexes at which an entry has been overwritten or lost, in ascending order.
+    pub(super) removed_indexes: Vec<Index>,
     /// The positions by each kind of subject.
     subjects: [Sorted<u64, Vec<usize>>; 5],
     /// For the position of a violation, those of the violations that repeat it.
@@ -74,6 +76,14 @@ impl Events {
                 terms = (terms.0.min(last.terms.0), terms.1.max(last.terms.1));
             }
             members.push(position);
+        }
+
+        if let Some(
+            Step::Overwrote(entry, _) | Step::LostEntry(entry, _) | Step::LostInRecovery(entry, _),
+        ) = event.step()
+            && let Err(place) = self.removed_indexes.binary_search(&entry.index)
+        {
+            self.removed_indexes.insert(place, entry.index);
         }
 
         let is_overwrite = matches!(event.step(), Some(Step::Overwrote(..)));

@@ -8,10 +8,6 @@ use alloc::vec::Vec;
 use core::ops::Range;
 use raft::{Fired, Index, NodeId, NodeSet, Term};
 
-/// The lanes of the events that remove an entry from a log.
-const REMOVAL_LANES: [Lane; 4] =
-    [Lane::Overwrite, Lane::CommittedOverwrite, Lane::LostEntry, Lane::LostInRecovery];
-
 /// The story of a branch up to a moment.
 #[derive(Clone, Copy, Debug)]
 pub struct Story<'a> {
@@ -177,23 +173,9 @@ impl<'a> Story<'a> {
         !self.events.lanes[Lane::Retry as usize].is_empty()
     }
 
-    /// True if some entry has been overwritten or lost.
-    pub(crate) fn has_removals(self) -> bool {
-        REMOVAL_LANES.into_iter().any(|lane| !self.events.lanes[lane as usize].is_empty())
-    }
-
     /// The indexes at which an entry has been overwritten or lost, in ascending order.
-    pub(crate) fn removed_indexes(self) -> Vec<Index> {
-        let mut indexes = Vec::new();
-        for lane in REMOVAL_LANES {
-            for position in &self.events.lanes[lane as usize] {
-                let Some(entry) = self.events.all[*position].event.entry() else { continue };
-                if let Err(place) = indexes.binary_search(&entry.index) {
-                    indexes.insert(place, entry.index);
-                }
-            }
-        }
-        indexes
+    pub(crate) fn removed_indexes(self) -> &'a [Index] {
+        &self.events.removed_indexes
     }
 
     /// The entries of the writes that leaders have committed, in order.
