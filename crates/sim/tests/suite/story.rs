@@ -1,8 +1,9 @@
 //! The story against an oracle that reads only the servers' successive states.
 
-use crate::common::{Dice, act, any, ask, do_something, put, server, set};
+use crate::common::{Dice, act, any, ask, do_something, does, on, put, server, set};
 use raft::{Index, NodeId, Payload, Role, Rule, RuleSet, Term};
 use sim::internal::story::{Content, Entry, Event, Step, Story};
+use sim::internal::{Recovery, RecoveryStyle};
 use sim::{
     Act, ClientOperation, LinkAct, Run, Script, Server, ServerAct, Settings, Span, Target, Time,
     Timeline,
@@ -257,14 +258,60 @@ fn a_lost_no_op_is_regained_when_a_delayed_message_delivers_it() {
         timeline.play_to_record(timeline.record() + 1);
     }
 
-    timeline.act(ServerAct::Crash(server(1))).expect("the leader runs");
-    timeline.act(ServerAct::Wipe(server(1))).expect("the leader is down");
-    assert!(story(&timeline).writes_at(Index(1))[0].lost.is_some());
+    does(&mut timeline, ServerAct::Crash(server(1)));
+    does(&mut timeline, ServerAct::Wipe(server(1)));
+    assert!(is_first_entry_lost(&timeline, Index(1)));
 
-    timeline.seek(timeline.now() + Span::ms(50));
+    on(&mut timeline, 50);
     let follower = timeline.world().server(server(2)).expect("a server");
     assert_eq!(follower.node().log().last_index(), Index(1));
-    assert_eq!(story(&timeline).writes_at(Index(1))[0].lost, None);
+    assert!(!is_first_entry_lost(&timeline, Index(1)));
+}
+
+/// Three servers. S1 leads, and appends a write at index 2 that reaches only this group.
+fn write_in_partition(group: &[u8]) -> Timeline {
+    let settings = Settings { servers: 3, ..Settings::default() };
+    let mut timeline = Timeline::new(Script { settings, ..Script::default() });
+    does(&mut timeline, ServerAct::ElectionTimeout(server(1)));
+    on(&mut timeline, 140);
+    does(&mut timeline, LinkAct::Partition(vec![set(group)]));
+    does(&mut timeline, ask(Target::Leader, put("x", 1)));
+    on(&mut timeline, 60);
+    timeline
+}
+
+fn is_first_entry_lost(timeline: &Timeline, index: Index) -> bool {
+    story(timeline).writes_at(index)[0].lost.is_some()
+}
+
+#[test]
+fn a_crash_brings_back_a_write_whose_overwrite_was_not_on_disk() {
+    let mut timeline = write_in_partition(&[1]);
+    on(&mut timeline, 1_000);
+    does(&mut timeline, LinkAct::Heal());
+
+    let old_term = timeline.world().servers()[0].node().log().term_at(Index(2));
+    while timeline.world().servers()[0].node().log().term_at(Index(2)) == old_term {
+        timeline.play_to_record(timeline.record() + 1);
+    }
+    assert!(is_first_entry_lost(&timeline, Index(2)));
+
+    does(&mut timeline, ServerAct::Crash(server(1)));
+    assert_eq!(timeline.world().servers()[0].node().log().term_at(Index(2)), old_term);
+    assert!(!is_first_entry_lost(&timeline, Index(2)));
+}
+
+#[test]
+fn a_restart_brings_back_a_write_that_a_forced_recovery_left_behind() {
+    let mut timeline = write_in_partition(&[1, 2]);
+    for id in 1..=3 {
+        does(&mut timeline, ServerAct::Crash(server(id)));
+    }
+    does(&mut timeline, Recovery { server: server(3), style: RecoveryStyle::Etcd }.act());
+    assert!(is_first_entry_lost(&timeline, Index(2)));
+
+    does(&mut timeline, ServerAct::Restart(server(1)));
+    assert!(!is_first_entry_lost(&timeline, Index(2)));
 }
 
 #[test]
