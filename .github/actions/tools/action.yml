@@ -25,5 +25,7 @@ runs:
         mkdir -p "$RUNNER_TEMP/tla"
         cd "$RUNNER_TEMP/tla"
         curl -fsSLO https://github.com/tlaplus/tlaplus/releases/download/v1.7.4/tla2tools.jar
+        # The release notes of v1.7.4 publish this checksum.
+        echo "bee4a54f3ee3d4afc347c3240ec2d9e93b075104  tla2tools.jar" | sha1sum --check
         curl -fsSLO https://raw.githubusercontent.com/ongardie/raft.tla/master/raft.tla
         echo "RAFT_TLA=$PWD" >> "$GITHUB_ENV"

@@ -1,5 +1,6 @@
 //! Tools written in Rust: prebuilt if possible, otherwise built from source.
 
+use super::archive::Archive;
 use super::{cache, may_fetch, path};
 use crate::{Outcome, project, report, run};
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
@@ -10,10 +11,6 @@ use std::path::{Path, PathBuf};
 const TRUNK: &str = "0.21.14";
 /// The version of mdBook, for the tests of the preprocessor.
 const MDBOOK: &str = "0.4.52";
-/// The time limit for connecting to a host, in seconds, so that an unreachable one does not delay
-/// the set-up.
-const CONNECT_SECONDS: &str = "5";
-const DOWNLOAD_SECONDS: &str = "300";
 /// The profile for a tool that is built from source: it runs for seconds, and people wait for its
 /// build.
 const QUICK_BUILD: [(&str, &str); 4] = [
@@ -31,7 +28,8 @@ const CONDA: [&str; 3] = ["micromamba", "mamba", "conda"];
 pub(crate) fn trunk() -> Outcome<PathBuf> {
     let archive = platform().map(|(arch, _, system)| {
         let base = "https://github.com/trunk-rs/trunk/releases/download";
-        format!("{base}/v{TRUNK}/trunk-{arch}-{system}.tar.gz")
+        let url = format!("{base}/v{TRUNK}/trunk-{arch}-{system}.tar.gz");
+        Archive { url, checksum_ending: Some(".sha256") }
     });
     CargoTool {
         program: "trunk",
@@ -58,10 +56,12 @@ pub(crate) fn mdbook() -> Outcome<PathBuf> {
     .ensure()
 }
 
-/// The address of mdBook's archive. For arm64 Linux it publishes only a musl build.
-fn mdbook_archive(arch: &str, system: &str) -> String {
+/// mdBook's archive, which has no published checksum. For arm64 Linux there is only a musl build.
+fn mdbook_archive(arch: &str, system: &str) -> Archive {
     let base = "https://github.com/rust-lang/mdBook/releases/download";
-    format!("{base}/v{MDBOOK}/mdbook-v{MDBOOK}-{arch}-{}.tar.gz", system.replace("-gnu", "-musl"))
+    let system = system.replace("-gnu", "-musl");
+    let url = format!("{base}/v{MDBOOK}/mdbook-v{MDBOOK}-{arch}-{system}.tar.gz");
+    Archive { url, checksum_ending: None }
 }
 
 /// The folder with `wasm-bindgen`, which must be of the very version that the page links.
@@ -69,7 +69,8 @@ pub(crate) fn wasm_bindgen() -> Outcome<PathBuf> {
     let version = project::locked_version("wasm-bindgen")?;
     let archive = platform().map(|(arch, portable, _)| {
         let base = "https://github.com/wasm-bindgen/wasm-bindgen/releases/download";
-        format!("{base}/{version}/wasm-bindgen-{version}-{arch}-{portable}.tar.gz")
+        let url = format!("{base}/{version}/wasm-bindgen-{version}-{arch}-{portable}.tar.gz");
+        Archive { url, checksum_ending: Some(".sha256sum") }
     });
     CargoTool {
         program: "wasm-bindgen",
@@ -107,8 +108,8 @@ struct CargoTool {
     /// The version as the program prints it.
     says: String,
     source: Source,
-    /// The address of the published archive for this machine, if there is one.
-    archive: Option<String>,
+    /// The published archive for this machine, if there is one.
+    archive: Option<Archive>,
     /// The name of its package in conda-forge, if that has this version.
     conda: Option<&'static str>,
 }
@@ -147,22 +148,10 @@ impl CargoTool {
 
     /// Puts the program of the release archive into `part`, if it is there and runs here.
     fn download(&self, part: &Path, text: &str) -> Outcome {
-        let url = self.archive.as_ref().ok_or("none is published for this machine")?;
+        let archive = self.archive.as_ref().ok_or("none is published for this machine")?;
         let work = part.join(DOWNLOAD);
-        let archive = work.join("archive.tar.gz");
-        fs::create_dir_all(&work).map_err(|why| why.to_string())?;
-        let mut curl = run::program("curl");
-        curl.args(["--fail", "--location", "--silent", "--show-error"])
-            .args(["--connect-timeout", CONNECT_SECONDS, "--max-time", DOWNLOAD_SECONDS])
-            .arg("--output")
-            .arg(&archive)
-            .arg(url);
-        // Behind the command, which is long, stands what curl says: `curl: (6) Could not …`.
-        run::answer(&mut curl).map_err(|why| match why.split_once(": curl: ") {
-            Some((_, sentence)) => sentence.to_string(),
-            None => why,
-        })?;
-        run::answer(run::program("tar").arg("-xzf").arg(&archive).arg("-C").arg(&work))?;
+        archive.unpack_into(&work)?;
+
         let file = format!("{}{EXE_SUFFIX}", self.program);
         let unpacked = find_below(&work, &file).ok_or("it is not in its archive")?;
         self.take(&unpacked, part, text)

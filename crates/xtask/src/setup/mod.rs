@@ -3,6 +3,7 @@
 //! Invariant: with `RAFT_PLAYGROUND_OFFLINE=1` nothing here touches the network.
 
 mod apt;
+mod archive;
 mod cache;
 mod cargo_tool;
 mod chromium;

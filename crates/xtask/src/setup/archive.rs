@@ -1,0 +1,106 @@
+//! The download of a tool's release archive, and its check against the published checksum.
+
+use crate::{Outcome, run};
+use sha2::{Digest, Sha256};
+use std::fs;
+use std::path::Path;
+
+/// The time limit for connecting to a host, in seconds, so that an unreachable one does not delay
+/// the set-up.
+const CONNECT_SECONDS: &str = "5";
+const DOWNLOAD_SECONDS: &str = "300";
+
+/// A published `.tar.gz` file.
+pub(super) struct Archive {
+    pub(super) url: String,
+    /// The ending that turns `url` into the address of its SHA-256 checksum, if its makers publish one.
+    pub(super) checksum_ending: Option<&'static str>,
+}
+
+impl Archive {
+    /// Downloads the archive, and unpacks it into `folder` unless its checksum is missing or different.
+    pub(super) fn unpack_into(&self, folder: &Path) -> Outcome {
+        let describe_error = |why: std::io::Error| format!("{}: {why}", folder.display());
+        fs::create_dir_all(folder).map_err(describe_error)?;
+        let archive = folder.join("archive.tar.gz");
+        download(&self.url, &archive)?;
+
+        if let Some(ending) = self.checksum_ending {
+            let checksum = folder.join("checksum");
+            download(&format!("{}{ending}", self.url), &checksum)
+                .map_err(|why| format!("its checksum could not be downloaded: {why}"))?;
+            let published = fs::read_to_string(checksum).map_err(describe_error)?;
+            verify(&fs::read(&archive).map_err(describe_error)?, &published)?;
+        }
+
+        run::answer(run::program("tar").arg("-xzf").arg(&archive).arg("-C").arg(folder))?;
+        Ok(())
+    }
+}
+
+fn download(url: &str, file: &Path) -> Outcome {
+    let mut curl = run::program("curl");
+    curl.args(["--fail", "--location", "--silent", "--show-error"]);
+    curl.args(["--connect-timeout", CONNECT_SECONDS, "--max-time", DOWNLOAD_SECONDS]);
+    curl.arg("--output").arg(file).arg(url);
+
+    // The error starts with the whole command. Only curl's own message is useful: `(6) Could not …`.
+    let Err(why) = run::answer(&mut curl) else { return Ok(()) };
+    match why.split_once(": curl: ") {
+        Some((_, message)) => Err(message.to_owned()),
+        None => Err(why),
+    }
+}
+
+/// Compares the bytes with a checksum file, whose first word is the sum. A file name may follow it.
+fn verify(bytes: &[u8], published: &str) -> Outcome {
+    let expected = published.split_whitespace().next().unwrap_or_default();
+    let found = format!("{:x}", Sha256::digest(bytes));
+    if !found.eq_ignore_ascii_case(expected) {
+        return Err(format!("expected the SHA-256 checksum {expected:?}, found {found:?}"));
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The checksum of `abc` (FIPS 180-2, appendix B.1).
+    const ABC: &str = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+
+    #[test]
+    fn a_checksum_is_read_with_or_without_a_file_name() {
+        for published in [format!("{ABC}\n"), format!("{ABC}  a.tar.gz\r\n"), ABC.to_uppercase()] {
+            assert_eq!(verify(b"abc", &published), Ok(()));
+        }
+        for published in ["", &ABC[..63], "<html>Not Found</html>"] {
+            assert!(verify(b"abc", published).is_err(), "{published}");
+        }
+    }
+
+    #[test]
+    fn an_archive_is_unpacked_only_with_its_published_checksum() {
+        if run::answer(run::program("curl").arg("--version")).is_err() {
+            println!("SKIPPED: curl is not installed");
+            return;
+        }
+        let folder = std::env::temp_dir().join(format!("xtask-archive-{}", std::process::id()));
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(folder.join("tool"), "program").unwrap();
+        let mut tar = run::program("tar");
+        run::answer(tar.current_dir(&folder).args(["-czf", "a.tar.gz", "tool"])).unwrap();
+        let sum = Sha256::digest(fs::read(folder.join("a.tar.gz")).unwrap());
+        fs::write(folder.join("a.tar.gz.right"), format!("{sum:x}")).unwrap();
+        fs::write(folder.join("a.tar.gz.wrong"), ABC).unwrap();
+
+        for (ending, is_accepted) in [(".right", true), (".wrong", false), (".absent", false)] {
+            let url = format!("file://{}/a.tar.gz", folder.display());
+            let archive = Archive { url, checksum_ending: Some(ending) };
+            let outcome = archive.unpack_into(&folder.join(ending));
+            assert_eq!(outcome.is_ok(), is_accepted, "{ending}: {outcome:?}");
+            assert_eq!(folder.join(ending).join("tool").exists(), is_accepted, "{ending}");
+        }
+        fs::remove_dir_all(folder).unwrap();
+    }
+}
