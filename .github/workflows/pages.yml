@@ -17,11 +17,21 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  # Fails at once if Pages is off in the repository's settings, and not after all tests.
+  configure:
+    runs-on: ubuntu-latest
+    outputs:
+      url: ${{ steps.pages.outputs.base_url }}
+    steps:
+      - id: pages
+        uses: actions/configure-pages@v6
+
   test:
+    needs: configure
     uses: ./.github/workflows/test.yml
 
   publish:
-    needs: test
+    needs: [configure, test]
     runs-on: ubuntu-latest
     environment:
       name: github-pages
@@ -31,11 +41,9 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - id: pages
-        uses: actions/configure-pages@v6
       - run: cargo xtask build --url "$SITE_URL"
         env:
-          SITE_URL: ${{ steps.pages.outputs.base_url }}
+          SITE_URL: ${{ needs.configure.outputs.url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
