@@ -9,17 +9,20 @@ mod first;
 mod languages;
 mod layouts;
 mod loader;
+mod lock;
 mod measure;
 mod minify;
 mod notices;
 mod offline;
 mod package;
 mod page;
+mod parallel;
 mod project;
 mod public_url;
 mod report;
 mod reproducible;
 mod run;
+mod rustc_wrapper;
 mod screenshots;
 mod serve;
 mod setup;
@@ -41,6 +44,10 @@ fn main() -> ExitCode {
     if let Some(code) = setup::stand_in::play(std::env::args_os()) {
         return code;
     }
+    if let Some(code) = rustc_wrapper::run_if_wrapper() {
+        return code;
+    }
+
     let command = match Command::parse(std::env::args().skip(1)) {
         Ok(command) => command,
         Err(why) => {

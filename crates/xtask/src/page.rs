@@ -1,8 +1,7 @@
 //! Building the page with Trunk.
 
-use crate::{Outcome, offline, project, report, run, setup, split};
+use crate::{Outcome, lock, offline, project, run, setup, split};
 use std::ffi::OsString;
-use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::{env, thread};
 
@@ -111,23 +110,9 @@ impl Builder {
             Profile::Release => trunk.arg("--release").env(split::WASM_OPT, setup::wasm_opt()?),
             Profile::Development => trunk.env(offline::WORKED_ON, "1"),
         };
-        let _lock = lock().map_err(|why| format!("target/page.lock: {why}"))?;
+
+        // All builds of the page in this checkout share intermediate files.
+        let _lock = lock::acquire("page", "waiting for another build of the page")?;
         run::succeed(&mut trunk)
     }
-}
-
-/// Waits for any other build of the page in this checkout, because all share intermediate files.
-fn lock() -> std::io::Result<File> {
-    let target = project::root().join("target");
-    fs::create_dir_all(&target)?;
-    let file = File::create(target.join("page.lock"))?;
-    match file.try_lock() {
-        Ok(()) => {}
-        Err(TryLockError::WouldBlock) => {
-            report::note("waiting for another build of the page");
-            file.lock()?;
-        }
-        Err(TryLockError::Error(why)) => return Err(why),
-    }
-    Ok(file)
 }

@@ -38,7 +38,7 @@ impl Options {
 pub(crate) fn build(options: &Options) -> Outcome {
     page::build(Profile::Release)?;
     setup::editor::bundle_search_into(&project::dist())?;
-    workspace::build_program("course")?;
+    workspace::build_course()?;
     let course = project::root().join("target/debug/course");
     run::succeed(run::program(course).arg(project::dist()).args(&options.url))?;
     if let Some(url) = &options.url {

@@ -3,7 +3,7 @@
 //! The splitter must run before wasm-bindgen, where Trunk has no hook. So this step takes Cargo's output, does the
 //! work of both tools again, and replaces Trunk's files.
 
-use crate::{Outcome, minify, offline, project, run, setup};
+use crate::{Outcome, minify, offline, parallel, project, run, setup};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
@@ -34,7 +34,10 @@ pub(crate) fn write() -> Outcome {
     let script = bind(&folder)?;
     let mut files = vec![(format!("{NAME}_bg.wasm"), "_bg.wasm".to_owned())];
     files.extend(parts.iter().map(|(part, users)| (format!("{part}.wasm"), suffix(users))));
-    let modules = optimize(&Path::new(&wasm_opt).join("wasm-opt"), &folder, &files)?;
+
+    let wasm_opt = Path::new(&wasm_opt).join("wasm-opt");
+    let modules = parallel::map(&files, |(name, _)| optimize(&wasm_opt, &folder.join(name)));
+    let modules = modules.into_iter().collect::<Outcome<Vec<_>>>()?;
 
     let stem =
         format!("{NAME}-{:08x}", offline::sum(&[modules.concat(), script.clone().into()].concat()));
@@ -104,30 +107,23 @@ fn bind(folder: &Path) -> Outcome<String> {
     minify::bundle(&folder.join(format!("{NAME}.js")))
 }
 
-/// Runs `wasm-opt` on each file, in parallel, and returns the results.
-fn optimize(wasm_opt: &Path, folder: &Path, files: &[(String, String)]) -> Outcome<Vec<Vec<u8>>> {
-    let optimize = |name: &str| {
-        let file = folder.join(name);
-        let output = folder.join(name).with_extension("opt");
-        let mut command = run::program(wasm_opt);
-        // Functions with similar names have similar code, which compresses 3% better side by side.
-        command.args(FEATURES.map(|it| format!("--enable-{it}")));
-        command.args([
-            "--one-caller-inline-max-function-size=0",
-            "--reorder-functions-by-name",
-            "-Oz",
-            "-lmu",
-        ]);
-        // Repeated expressions compress better than the locals that would replace them.
-        command.arg("--skip-pass=local-cse");
-        // Only tools read these sections, and each of the many files would repeat them.
-        command.args(["--strip-producers", "--strip-target-features"]);
-        run::succeed(command.arg(&file).arg("-o").arg(&output))?;
-        fs::read(&output).map_err(|why| format!("{}: {why}", output.display()))
-    };
-    std::thread::scope(|scope| {
-        let threads: Vec<_> =
-            files.iter().map(|(name, _)| scope.spawn(|| optimize(name))).collect();
-        threads.into_iter().map(|it| it.join().map_err(|_| "wasm-opt's thread panicked")?).collect()
-    })
+/// Runs `wasm-opt` on a file, and returns the result.
+fn optimize(wasm_opt: &Path, file: &Path) -> Outcome<Vec<u8>> {
+    let mut command = run::program(wasm_opt);
+    command.args(FEATURES.map(|feature| format!("--enable-{feature}")));
+    // Functions with similar names have similar code, which compresses 3% better side by side.
+    command.args([
+        "--one-caller-inline-max-function-size=0",
+        "--reorder-functions-by-name",
+        "-Oz",
+        "-lmu",
+    ]);
+    // Repeated expressions compress better than the locals that would replace them.
+    command.arg("--skip-pass=local-cse");
+    // Only tools read these sections, and each of the many files would repeat them.
+    command.args(["--strip-producers", "--strip-target-features"]);
+
+    let output = file.with_extension("opt");
+    run::succeed(command.arg(file).arg("-o").arg(&output))?;
+    fs::read(&output).map_err(|why| format!("{}: {why}", output.display()))
 }

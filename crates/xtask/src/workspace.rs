@@ -2,7 +2,7 @@
 //!
 //! Invariant: all commands from here compile a crate with the same features, so they share its artefacts.
 
-use crate::{Outcome, project, run};
+use crate::{Outcome, lock, project, run, rustc_wrapper};
 use serde_json::Value;
 use std::process::Command;
 
@@ -13,6 +13,10 @@ const PEERS: &str = "peers";
 /// The package that gives a smaller selection the features of the whole one.
 const FEATURES: &str = "features";
 
+const ARTICLES_LOCK: &str = "articles";
+const WAITING_FOR_ARTICLES: &str = "waiting for `cargo xtask serve` or `build`, which is compiling the \
+    generator of the articles.\n   This command needs the same crates, and will not compile them again.";
+
 /// A Cargo command for these packages, or for the default members, as plain `cargo` has them.
 pub(crate) fn cargo(subcommand: &str, packages: &[&str]) -> Command {
     let mut cargo = run::cargo(&[subcommand]);
@@ -21,12 +25,27 @@ pub(crate) fn cargo(subcommand: &str, packages: &[&str]) -> Command {
             cargo.args(["--package", package]);
         }
     }
+    if subcommand == "test" {
+        rustc_wrapper::install(&mut cargo);
+    }
     cargo
 }
 
 /// Builds the program of the package with this name into `target/debug`.
 pub(crate) fn build_program(name: &str) -> Outcome {
     run::succeed(cargo("build", &[name]).args(["--bin", name]))
+}
+
+/// Builds the program `course`, which writes the articles and the manual.
+pub(crate) fn build_course() -> Outcome {
+    let _lock = lock::acquire(ARTICLES_LOCK, WAITING_FOR_ARTICLES)?;
+    build_program("course")
+}
+
+/// Waits until no other command is in [`build_course`]. Cargo would wait too, but without a reason.
+pub(crate) fn wait_for_course() -> Outcome {
+    lock::acquire(ARTICLES_LOCK, WAITING_FOR_ARTICLES)?;
+    Ok(())
 }
 
 /// The package that a contributor means: by its name, its folder's name, or its folder.

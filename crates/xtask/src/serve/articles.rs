@@ -39,7 +39,7 @@ impl Job {
         match self {
             Self::All => {
                 setup::editor::bundle_search_into(folder)?;
-                workspace::build_program("course")?;
+                workspace::build_course()?;
             }
             Self::One(name) => _ = course.args(["--only", name]),
         }

@@ -15,6 +15,8 @@ const NO_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 /// Checks the native crates, and the page for its own target alone, because its libraries are large.
 pub(super) fn clippy() -> Outcome {
     setup::components()?;
+    workspace::wait_for_course()?;
+
     let mut native = workspace::cargo("clippy", &[]);
     let native = run::succeed(native.arg("--all-targets").args(NO_WARNINGS));
     // In the development page's profile, it shares that build's macros.
