@@ -171,3 +171,21 @@ fn every_line_has_a_name_of_its_own() {
     assert_eq!(LineId::from_name(" Append-Entries.Truncate").map(|line| line.id), Some("truncate"));
     assert_eq!(LineId::from_name("append-entries"), None);
 }
+
+/// A server that keeps either variable counts the votes of an earlier term, or acknowledges another leader's entries.
+#[test]
+fn each_line_that_takes_a_role_resets_the_variable_of_that_role() {
+    let resets = [
+        ("become follower", "matched ← 0"),
+        ("become pre-candidate", "votes ← {self}"),
+        ("become candidate", "votes ← ∅"),
+    ];
+    for (role, reset) in resets {
+        let lines = Handler::ALL.into_iter().flat_map(|handler| handler.lines(true));
+        let lines: Vec<_> = lines.filter(|line| line.text.contains(role)).collect();
+        assert!(!lines.is_empty(), "{role}");
+        for line in lines {
+            assert!(line.text.contains(reset), "{}", line.text);
+        }
+    }
+}

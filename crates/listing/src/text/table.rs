@@ -29,20 +29,20 @@ const WIPED: &[Line] = &[
 const TERMS: &[Line] = &[
     Line::new("newer", "if term > currentTerm:", Rule::NewerTerm),
     Line::new("adopt", "  currentTerm ← term; votedFor ← none", Rule::NewerTerm),
-    Line::new("revert", "  become follower", Rule::RevertsToFollower),
+    Line::new("revert", "  become follower; matched ← 0", Rule::RevertsToFollower),
 ];
 
 #[rustfmt::skip]
 const FOLLOW: &[Line] = &[
-    Line::new("yield", "if role ≠ follower: become follower", Rule::KeepsVote).switch(),
-    Line::new("yield-off", "if role ≠ follower: become follower; votedFor ← none", Rule::KeepsVote).replacement(),
+    Line::new("yield", "if role ≠ follower: become follower; matched ← 0", Rule::KeepsVote).switch(),
+    Line::new("yield-off", "if role ≠ follower: become follower; matched ← 0; votedFor ← none", Rule::KeepsVote).replacement(),
     Line::new("timer", "reset election timer", Rule::FollowsLeader),
 ];
 
 #[rustfmt::skip]
 const CAMPAIGN: &[Line] = &[
     Line::new("term", "currentTerm ← currentTerm + 1", Rule::ElectionTimeout),
-    Line::new("stand", "become candidate; votedFor ← self", Rule::VotesForItself),
+    Line::new("stand", "become candidate; votedFor ← self; votes ← ∅", Rule::VotesForItself),
     Line::new("ask", "once on disk: request votes", Rule::VotesForItself),
 ];
 
@@ -79,7 +79,7 @@ pub(super) const ELECTION_TIMEOUT: &[Item] = &[
     Own(Line::new("timer", "reset election timer", Rule::ElectionTimeout)),
     Part(WIPED),
     Own(Line::new("outsider", "if it may not stand: return", Rule::DoesNotStand).rare()),
-    Own(Line::new("poll", "become pre-candidate; request pre-votes", Rule::AsksForPreVotes).when(When::PreVote)),
+    Own(Line::new("poll", "become pre-candidate; votes ← {self}; request pre-votes", Rule::AsksForPreVotes).when(When::PreVote)),
     Own(Line::new("alone", "if votes are a majority:", Rule::WinsPreVote).when(When::PreVote).rare()),
     NestedWithPreVote(CAMPAIGN),
 ];
@@ -95,7 +95,7 @@ pub(super) const REQUEST_VOTE: &[Item] = &[
     Own(Line::new("older", "if lastLogTerm < log.lastTerm: deny", Rule::LogNotUpToDate).switch()),
     Own(Line::new("older-off", "if lastLogTerm < log.lastTerm and lastLogIndex < log.lastIndex: deny", Rule::LogNotUpToDate).replacement()),
     Own(Line::new("shorter", "if lastLogTerm = log.lastTerm and lastLogIndex < log.lastIndex: deny", Rule::LogNotUpToDate)),
-    Own(Line::new("yield", "if role ≠ follower: become follower", Rule::GrantsVote).rare()),
+    Own(Line::new("yield", "if role ≠ follower: become follower; matched ← 0", Rule::GrantsVote).rare()),
     Own(Line::new("vote", "votedFor ← sender; reset election timer", Rule::GrantsVote)),
     Own(Line::new("grant", "once on disk: grant the vote", Rule::VoteOnDisk).switch()),
     Own(Line::new("grant-off", "grant the vote", Rule::VoteOnDisk).replacement()),
@@ -182,7 +182,7 @@ pub(super) const DISK_DONE: &[Item] = &[
 pub(super) const RESTART: &[Item] = &[
     Own(Line::new("load", "read currentTerm, votedFor and log from disk", Rule::WaitsForDisk)),
     Own(Line::new("forget", "commitIndex ← snapshot.lastIndex", Rule::WaitsForDisk)),
-    Own(Line::new("follow", "become follower; reset election timer", Rule::FollowsLeader)),
+    Own(Line::new("follow", "become follower; matched ← 0; reset election timer", Rule::FollowsLeader)),
 ];
 
 #[rustfmt::skip]
