@@ -53,6 +53,7 @@ mod open;
 mod paste;
 mod play;
 mod syntax;
+mod view_option;
 
 pub use explain::departure::{Departure, departures, setting};
 pub use explain::described;
@@ -105,6 +106,7 @@ pub mod internal {
     pub use crate::explain::edit::{edit_label, explain_edit};
     pub use crate::explain::full_state::full_state;
     pub use crate::explain::recovery::explain_cost;
+    pub use crate::explain::rejection::rejection_in;
     pub use crate::explain::rules::did_in;
     pub use crate::explain::sentences::{explain_named, why_not_act};
     pub use crate::explain::sites::{describe_site_act, site_mark};
@@ -129,12 +131,13 @@ pub mod internal {
     pub use crate::library::fetched::{has_lessons, install_lessons};
     pub use crate::model::puzzle::{MAX_MOVES, Move, MoveKind, PuzzleLines};
     pub use crate::model::require::{HANDLERS, Requirement};
-    pub use crate::open::{ends_address, is_study_option, open_built_in, puzzle_in};
+    pub use crate::open::{ends_address, open_built_in, puzzle_in};
     pub use crate::paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
     pub use crate::syntax::error::Severity;
     pub use crate::syntax::group::acts;
     pub use crate::syntax::profile::etcd_differences;
     pub use crate::syntax::words::distance;
+    pub use crate::view_option::ViewOption;
 
     /// The heading under which the course lists a lesson.
     #[must_use]

@@ -14,6 +14,7 @@ use crate::syntax::encoding::decode;
 use crate::syntax::error::ParseError;
 use crate::syntax::percent::unescaped;
 use crate::syntax::words::is_invisible;
+use crate::view_option::ViewOption;
 use alloc::borrow::ToOwned;
 use alloc::boxed::Box;
 use alloc::format;
@@ -199,7 +200,7 @@ pub fn ends_address(character: char) -> bool {
 /// A view option without the Korean or Chinese text that follows it. A pin may name a key in any script.
 fn trim_view_option(word: &str) -> String {
     match word.split_once(ends_address) {
-        Some((option, _)) if is_view_option(option) && !option.starts_with("pin.") => {
+        Some((option, _)) if is_view_option(option) && !ViewOption::Pin.matches(option) => {
             option.to_owned()
         }
         Some(_) | None => word.to_owned(),
@@ -211,27 +212,8 @@ const SCENARIO_PREFIX: &str = "scenario/";
 
 /// True if the word is a view option. A note can contain `;` too, so other words belong to the scenario.
 fn is_view_option(word: &str) -> bool {
-    const NAMES: &str = "lab why logs client lesson roles settings network rules compare text status find log edit second-run";
-    const PREFIXES: [&str; 7] = ["pin.", "edit.", "entry.", "step.", "figure.", "site.", "span."];
-
-    if !word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte)) {
-        return false;
-    }
-
-    let first = word.split(['.', '-']).next().unwrap_or_default();
-    let starts_with_server =
-        first.strip_prefix('S').is_some_and(|number| number.parse::<u8>().is_ok());
-    NAMES.split(' ').any(|name| name == word)
-        || PREFIXES.iter().any(|prefix| word.starts_with(prefix))
-        || is_study_option(word)
-        || (starts_with_server && !word.ends_with('.'))
-}
-
-/// True if the word is an option of the comparison over many runs, such as `seeds.1000`.
-#[must_use]
-pub fn is_study_option(word: &str) -> bool {
-    let Some((name, value)) = word.split_once('.') else { return false };
-    !value.is_empty() && ["seeds", "with", "from", "fails", "plot", "until"].contains(&name)
+    let is_plain = word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
+    is_plain && ViewOption::of(word).is_some()
 }
 
 /// True if `text` is a scenario, perhaps without its first line. A line of a scenario has a space

@@ -8,32 +8,24 @@ use crate::state::selection::Selection;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
+use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
 use crate::tools::table::state::Edit;
 use playback::internal::failover::Bracket;
 use raft::NodeId;
 use scenario::Pin;
-use scenario::internal::is_study_option;
+use scenario::internal::ViewOption;
 use scenario::link::LinkError;
+use std::fmt::Display;
 
 /// Between the link and each word.
 const BETWEEN: char = ';';
-/// The word that opens a lesson in the lab, with nothing else.
-const LAB: &str = "lab";
-/// The word that opens the list of lessons.
-const LESSONS: &str = "lessons";
-/// The start of a word that pins a value.
-const PIN: &str = "pin.";
-/// The words that open the log editor, and the answer about an entry.
-const EDIT: &str = "edit";
-const ENTRY: &str = "entry";
-/// The word that shows the second run of a lesson.
-const SECOND_RUN: &str = "second-run";
-/// The start of a word that opens a lesson at a step, counted from 1.
-const STEP: &str = "step.";
-/// The start of a word with which an embed looks like the picture of that step in an article.
-const FIGURE: &str = "figure.";
-/// The start of a word that starts a search.
-const SEARCH: &str = "search";
+/// The value of a pin that removes all pins.
+const NO_PINS: &str = "none";
+
+/// An option with its value: `step.3`.
+fn with_value(option: ViewOption, value: impl Display) -> String {
+    format!("{}.{value}", option.name())
+}
 
 fn with_words(mut link: String, words: &[String]) -> String {
     for word in words {
@@ -62,7 +54,8 @@ impl Store {
         if !is_as_written || lesson.place == 0 || self.screen() == Screen::Lab {
             return None;
         }
-        Some(format!("lesson/{}{BETWEEN}{STEP}{}", lesson.name?, lesson.place + 1))
+        let step = with_value(ViewOption::Step, lesson.place + 1);
+        Some(format!("lesson/{}{BETWEEN}{step}", lesson.name?))
     }
 
     /// The link to the beginning of the open lesson, on the chosen screen.
@@ -72,7 +65,7 @@ impl Store {
         }
         let mut words = self.pin_words();
         if self.fits_stage() && self.shares_lab() {
-            words.insert(0, LAB.to_owned());
+            words.insert(0, ViewOption::Lab.name().to_owned());
         }
         Some(with_words(self.play.first_fragment()?, &words))
     }
@@ -87,9 +80,10 @@ impl Store {
 
     fn pin_words(&self) -> Vec<String> {
         match self.play.chosen_pins() {
-            Some([]) => vec![format!("{PIN}none")],
+            Some([]) => vec![with_value(ViewOption::Pin, NO_PINS)],
             pins => {
-                pins.unwrap_or_default().iter().map(|it| format!("{PIN}{}", it.option())).collect()
+                let pins = pins.unwrap_or_default().iter();
+                pins.map(|pin| with_value(ViewOption::Pin, pin.option())).collect()
             }
         }
     }
@@ -98,22 +92,25 @@ impl Store {
     fn shown(&self) -> Vec<String> {
         if let Some((id, index)) = self.editor.as_ref().map(|it| it.cursor) {
             return vec![if (id.number(), index) == (1, 1) {
-                EDIT.to_owned()
+                ViewOption::Edit.name().to_owned()
             } else {
-                format!("{EDIT}.{id}.{index}")
+                with_value(ViewOption::Edit, format!("{id}.{index}"))
             }];
         }
         let is_second_run =
             self.play.lesson().is_some_and(|it| it.first_note_of_second_run().is_some())
                 && self.play.pair().is_some_and(|pair| pair.is_changed);
-        let run_word = if is_second_run { Some(SECOND_RUN.to_owned()) } else { None };
+        let run_word =
+            if is_second_run { Some(ViewOption::SecondRun.name().to_owned()) } else { None };
         if !self.shares_lab() {
             return self.pin_words().into_iter().chain(run_word).collect();
         }
         let selected = match self.selected.what {
             Some(Selection::Server(id)) => Some(id.to_string()),
             Some(Selection::Link(one, other)) => Some(format!("{one}-{other}")),
-            Some(Selection::Site(position)) => Some(format!("site.{}", position + 1)),
+            Some(Selection::Site(position)) => {
+                Some(with_value(ViewOption::Selection, position + 1))
+            }
             Some(Selection::Message(id)) => {
                 self.play.is_manual().then(|| Pin::Message(id).option())
             }
@@ -138,9 +135,11 @@ impl Store {
         let mut words: Vec<String> =
             selected.into_iter().chain(algorithm).chain(tab).chain(tool).collect();
         if words.is_empty() && (self.fits_stage() || self.code().is_some()) {
-            words.push(LAB.to_owned());
+            words.push(ViewOption::Lab.name().to_owned());
         }
-        words.extend(self.entry.map(|(id, index)| format!("{ENTRY}.{id}.{index}")));
+        if let Some((id, index)) = self.entry {
+            words.push(with_value(ViewOption::Entry, format!("{id}.{index}")));
+        }
         words.extend(self.search_word());
         words.extend(self.trial_words());
         words.extend(self.pin_words());
@@ -151,57 +150,21 @@ impl Store {
     /// Shows the panels and selections that the words name. Unknown words are reported. Without
     /// words a lesson is on the stage.
     pub fn show_words(&mut self, words: &[String]) {
-        let fits_stage =
-            |word: &String| word.starts_with(PIN) || word.starts_with(STEP) || word == SECOND_RUN;
+        let fits_stage = |word: &String| {
+            let options = [ViewOption::Pin, ViewOption::Step, ViewOption::SecondRun];
+            options.iter().any(|option| option.matches(word))
+        };
         if words.iter().all(fits_stage) {
             self.enter(Screen::Stage);
         }
         self.show_trial_words(words);
-        self.staging.figure = words.iter().find_map(|word| self.note_named(word, FIGURE));
+        self.staging.figure = None;
 
-        let mut pins: Option<Vec<Pin>> = None;
-        for word in words.iter().filter(|word| *word != LAB && !is_study_option(word)) {
-            let word = word.as_str();
-            if self.show_table_word(word) || self.show_step(word) || self.show_algorithm_word(word)
-            {
-                continue;
-            }
-            if self.note_named(word, FIGURE).is_some() {
-                continue;
-            }
-            if word == LESSONS && self.embedded.is_none() {
-                self.dialogs.open(Opening::Lessons);
-                continue;
-            }
-            if let Some(bracket) = Bracket::from_word(word) {
-                self.show_bracket(bracket);
-                continue;
-            }
-            if word == SECOND_RUN && self.play.pair().is_some_and(|pair| !pair.is_changed) {
-                self.play.arrive();
-                self.play.keep_pair();
-                self.turn_pair();
-                continue;
-            }
-            let pin = word
-                .strip_prefix(PIN)
-                .and_then(|it| Pin::of_option(it, self.timeline().world().all()));
-            if pin.is_some() || word.strip_prefix(PIN) == Some("none") {
-                pins.get_or_insert_default().extend(pin);
-                continue;
-            }
-            if let Some(Pin::Message(id)) = Pin::of_option(word, self.timeline().world().all()) {
-                self.preview(id);
-                continue;
-            }
-            let tab = Tab::ALL.iter().copied().find(|tab| tab.id() == word);
-            let tool = Tool::ALL.iter().copied().chain([Tool::Log]).find(|tool| tool.id() == word);
-            let selection = self.named(word);
-            match (tab, tool, selection) {
-                (Some(tab), ..) => self.show_panel(tab),
-                (_, Some(tool), _) => self.drawer.tool = Some(tool),
-                (.., Some(selection)) => self.selected.select(selection),
-                (None, None, None) => self.notices.show(Notice::BadWord(word.to_owned())),
+        // A step brings its own pins, so those of the address are set last.
+        let mut pins = None;
+        for word in words {
+            if self.show_option(word, &mut pins).is_none() {
+                self.notices.show(Notice::BadWord(word.clone()));
             }
         }
         if let Some(pins) = pins {
@@ -209,48 +172,89 @@ impl Store {
         }
     }
 
-    /// The position of the open lesson's note that a word such as `step.3` names.
-    fn note_named(&self, word: &str, prefix: &str) -> Option<usize> {
-        let place = word.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1)?;
+    /// Applies one option, or adds it to the pins. None if the word is no option, or names what the run lacks.
+    fn show_option(&mut self, word: &str, pins: &mut Option<Vec<Pin>>) -> Option<()> {
+        let (option, value) = ViewOption::of(word)?;
+        let servers = self.timeline().world().all();
+        let is_embedded = self.embedded.is_some();
+
+        match option {
+            // These decide the screen and the study, which `show_words` has done.
+            ViewOption::Lab | ViewOption::Study => {}
+            ViewOption::Edit | ViewOption::Entry | ViewOption::Search if is_embedded => {}
+            ViewOption::Lessons if is_embedded => return None,
+
+            ViewOption::Selection => self.selected.select(self.named(word)?),
+            ViewOption::Message => {
+                let Pin::Message(id) = Pin::of_option(word, servers)? else { return None };
+                self.preview(id);
+            }
+            ViewOption::Tab => {
+                self.show_panel(Tab::ALL.iter().copied().find(|tab| tab.id() == word)?);
+            }
+            ViewOption::Tool => {
+                let mut tools = Tool::ALL.iter().copied().chain([Tool::Log]);
+                self.drawer.tool = Some(tools.find(|tool| tool.id() == word)?);
+            }
+            ViewOption::Algorithm => self.show_in_algorithm(value, AlgorithmMsg::Validate),
+            ViewOption::Line => {
+                let search = AlgorithmMsg::Find(value.to_owned(), Purpose::OpenAnywhere);
+                self.show_in_algorithm(value, search);
+            }
+            ViewOption::Pin if value == NO_PINS => _ = pins.get_or_insert_default(),
+            ViewOption::Pin => {
+                let pin = Pin::of_option(value, servers)?;
+                pins.get_or_insert_default().push(pin);
+            }
+            ViewOption::Edit if value.is_empty() => self.edit_table(Edit::Open),
+            ViewOption::Edit => {
+                let select = self.cell_named(value)?;
+                self.edit_table(Edit::Open);
+                self.edit_table(select);
+            }
+            ViewOption::Entry => self.edit_table(self.cell_named(value)?),
+            ViewOption::Search => self.resume_search(word, true),
+            ViewOption::Span => self.show_bracket(Bracket::from_word(word)?),
+            ViewOption::Step => self.show_step(self.note_named(value)?),
+            ViewOption::Figure => {
+                let place = self.note_named(value)?;
+                self.staging.figure.get_or_insert(place);
+            }
+            ViewOption::SecondRun => {
+                if self.play.pair()?.is_changed {
+                    return None;
+                }
+                self.play.arrive();
+                self.play.keep_pair();
+                self.turn_pair();
+            }
+            ViewOption::Lessons => self.dialogs.open(Opening::Lessons),
+        }
+        Some(())
+    }
+
+    /// The position of the open lesson's note with this number, counted from 1.
+    fn note_named(&self, number: &str) -> Option<usize> {
+        let place = number.parse::<usize>().ok()?.checked_sub(1)?;
         if place < self.play.lesson()?.scenario.notes.len() { Some(place) } else { None }
     }
 
-    /// Goes to the step that `step.3` names. True if the open lesson has it.
-    fn show_step(&mut self, word: &str) -> bool {
-        let Some(place) = self.note_named(word, STEP) else { return false };
+    fn show_step(&mut self, place: usize) {
         self.play.arrive();
         let remark = self.play.go_to_note(place);
         self.notices.remark(remark);
         self.play.keep_pair();
-        true
     }
 
-    /// Opens the editor or the answer about an entry, as `edit`, `edit.S2.9` and `entry.S2.9` ask, or starts
-    /// the search. True if the word is one of those.
-    fn show_table_word(&mut self, word: &str) -> bool {
-        let (name, cell) =
-            word.split_once('.').map_or((word, None), |(name, cell)| (name, Some(cell)));
-        let cell = cell.map(|it| {
-            let (server, index) = it.split_once('.')?;
-            let Selection::Server(id) = self.named(server)? else { return None };
-            Some((id, index.parse().ok()?))
-        });
-        match (name, cell) {
-            _ if self.embedded.is_some() => return [EDIT, ENTRY, SEARCH].contains(&name),
-            (EDIT, None | Some(Some(_))) => {
-                _ = self.delegate(ToolId::Table, Intent::EditTable(Edit::Open))
-            }
-            (ENTRY, Some(Some(_))) => {}
-            (SEARCH, _) => {
-                self.resume_search(word, true);
-                return true;
-            }
-            _ => return false,
-        }
-        if let Some((id, index)) = cell.flatten() {
-            self.delegate(ToolId::Table, Intent::EditTable(Edit::Select(id, index)));
-        }
-        true
+    /// The selection of the cell that `S2.9` names.
+    fn cell_named(&self, cell: &str) -> Option<Edit> {
+        let (server, index) = cell.split_once('.')?;
+        let Selection::Server(id) = self.named(server)? else { return None };
+        Some(Edit::Select(id, index.parse().ok()?))
+    }
+
+    fn edit_table(&mut self, edit: Edit) {
+        self.delegate(ToolId::Table, Intent::EditTable(edit));
     }
 
     /// The server `S2`, the links between `S1-S2`, or the first site `site.1`, if they exist.

@@ -4,7 +4,8 @@ use crate::state::choice::Tab;
 use crate::state::intent::Intent;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
-use crate::tools::algorithm::state::{ALGORITHM, AlgorithmMsg, Purpose};
+use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
+use scenario::internal::ViewOption;
 
 impl Store {
     /// True if this run's servers follow the pseudocode.
@@ -47,27 +48,21 @@ impl Store {
         if !self.has_handlers() || !(has_stepped || self.story.wants_records == Some(true)) {
             return None;
         }
+
+        let option = ViewOption::Algorithm.name();
         Some(match self.algorithm.chosen.as_str() {
-            "" => ALGORITHM.to_owned(),
-            name => format!("{ALGORITHM}.{name}"),
+            "" => option.to_owned(),
+            name => format!("{option}.{name}"),
         })
     }
 
-    /// Shows what such a word names, or goes to the line of `line.HANDLER.LINE`. False for any other word.
-    pub(super) fn show_algorithm_word(&mut self, word: &str) -> bool {
-        let (first, name) = word.split_once('.').unwrap_or((word, ""));
-        let msg = match first {
-            ALGORITHM => AlgorithmMsg::Validate,
-            "line" => AlgorithmMsg::Find(name.to_owned(), Purpose::OpenAnywhere),
-            _ => return false,
-        };
-
+    /// Opens the algorithm with a handler or a line, and sends it `msg` about that. The name may be empty.
+    pub(super) fn show_in_algorithm(&mut self, name: &str, msg: AlgorithmMsg) {
         self.choose_in_algorithm(name.to_owned());
         self.show_panel(Tab::Why);
         if !name.is_empty() {
             self.send_to_algorithm(msg);
         }
-        true
     }
 
     /// Goes to the line that an embed's options name. An element that was moved in its page keeps its moment.

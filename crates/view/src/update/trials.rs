@@ -6,14 +6,14 @@ use crate::state::tool_id::ToolId;
 use crate::state::window::Window;
 use crate::tools::compare::trials::state::TrialsMsg;
 use playback::internal::failover::Bracket;
-use scenario::internal::is_study_option;
+use scenario::internal::ViewOption;
 use sim::{Span, Time};
 
 impl Store {
     /// Opens the Compare tool with many runs, if some of these words of an address are its options.
     pub(super) fn show_trial_words(&mut self, words: &[String]) {
         let mut options = words.to_vec();
-        options.retain(|word| is_study_option(word));
+        options.retain(|word| ViewOption::Study.matches(word));
 
         // The address decides, whatever was compared before it.
         self.compare.trials.results = None;
