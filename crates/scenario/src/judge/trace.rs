@@ -10,6 +10,7 @@ use crate::syntax::limits::MAX_RECORDS;
 use crate::syntax::verb::Written;
 use alloc::format;
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use core::fmt::{self, Write};
 use raft::{Body, Message, NodeId, RequestId, Timer, Verdict};
 use sim::internal::ActKind;
@@ -17,7 +18,7 @@ use sim::{
     Act, Action, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct,
     MessageId, Outcome, Record, Response,
 };
-use sim::{ClientOperation, ServerAct, Time, Told};
+use sim::{ClientOperation, Server, ServerAct, Time, Told, World};
 
 /// The width of the column of times, including brackets.
 const TIMES: usize = 14;
@@ -28,7 +29,7 @@ const REASON: usize = 50;
 const CONSEQUENCE: usize = 35;
 
 /// Writes a violation of the world's last record, or of its initial state.
-fn write_violation(text: &mut String, world: &sim::World, violation: &sim::Violation) {
+fn write_violation(text: &mut String, world: &World, violation: &sim::Violation) {
     let sentence = explain_violation_in(world, world.record().number, violation, Language::ENGLISH);
     let _ = writeln!(text, "{:REASONS$}VIOLATED {}: {sentence}", "", violation.property.id());
 }
@@ -44,6 +45,8 @@ pub fn trace(scenario: &Scenario) -> String {
     }
 
     let mut quiet = 0;
+    // The messages that `deliver-all` has released, and that have not arrived yet.
+    let mut released = Vec::new();
     while play.step(scenario.end).is_some() {
         let record = play.world().record();
         let time = record.time;
@@ -53,12 +56,14 @@ pub fn trace(scenario: &Scenario) -> String {
             write_skipped(&mut text, &mut quiet);
             write_note(&mut text, note);
         }
-        if is_quiet(record) && printed.is_empty() {
+
+        let is_by_hand = is_delivered_by_hand(record, &mut released);
+        if is_quiet(record) && printed.is_empty() && !is_by_hand {
             quiet += 1;
         } else {
             write_skipped(&mut text, &mut quiet);
             // Writing into a String cannot fail.
-            let _ = write_record(&mut text, record);
+            let _ = write_record(&mut text, play.world());
             for violation in &record.followed.violations {
                 write_violation(&mut text, play.world(), violation);
             }
@@ -103,6 +108,20 @@ fn is_quiet(record: &Record) -> bool {
     record.refused.is_none() && !record.is_notable()
 }
 
+/// True if the record delivers one of the `released` messages. Updates that list.
+fn is_delivered_by_hand(record: &Record, released: &mut Vec<MessageId>) -> bool {
+    if let Some(act) = record.act()
+        && let ActKind::Message(MessageAct::DeliverAll(_)) = ActKind::of(act)
+    {
+        released.extend(record.followed.rerouted.iter().map(|message| message.id));
+    }
+
+    let Action::Event(Event::Deliver(id) | Event::Hold(id)) = record.action else { return false };
+    let Some(position) = released.iter().position(|other| *other == id) else { return false };
+    released.swap_remove(position);
+    true
+}
+
 /// `[ 110.532ms]`: milliseconds, and microseconds only where there are some.
 fn clock(time: Time) -> String {
     let ms = time.0 / 1_000;
@@ -111,9 +130,11 @@ fn clock(time: Time) -> String {
     alloc::format!("[{clock:>width$}]", width = TIMES - 2)
 }
 
-fn write_record(f: &mut String, record: &Record) -> fmt::Result {
+/// Writes the last record of a world.
+fn write_record(f: &mut String, world: &World) -> fmt::Result {
+    let record = world.record();
     write!(f, "{} ", clock(record.time))?;
-    write_action(f, record)?;
+    write_action(f, world)?;
     if record.refused.is_some() {
         let text = crate::headline(record, Language::ENGLISH);
         writeln!(f, "{:REASONS$} {text}", "")?;
@@ -147,8 +168,7 @@ fn write_record(f: &mut String, record: &Record) -> fmt::Result {
         }
     }
     if !record.followed.cut_off.is_empty() {
-        let ids: alloc::vec::Vec<_> =
-            record.followed.cut_off.iter().map(ToString::to_string).collect();
+        let ids: Vec<_> = record.followed.cut_off.iter().map(ToString::to_string).collect();
         writeln!(f, "{:REASONS$}lost in flight: {}", "", ids.join(", "))?;
     }
     Ok(())
@@ -160,25 +180,16 @@ fn who(server: NodeId) -> String {
 }
 
 /// The line of the record: a server's begins with its name.
-fn write_action(f: &mut String, record: &Record) -> fmt::Result {
+fn write_action(f: &mut String, world: &World) -> fmt::Result {
+    let record = world.record();
     let message = record.followed.message.as_ref();
     let lost = |f: &mut String, id: &MessageId, how: &str, lost: &Message| {
         writeln!(f, "{:4}{how}: {} {id}, term {}", "", lost.body.name(), lost.term)
     };
     match &record.action {
         Action::Event(event) => match (event, message) {
-            (Event::Deliver(_), Some(message)) => {
-                let is_received = record.followed.server.is_some();
-                let text = if is_received { "receives" } else { "is down and misses" };
-                let name = message.body.name();
-                write!(f, "{}{text} {name} from {}", who(message.to), message.from)?;
-                write_message(f, message)
-            }
-            (Event::Hold(_), Some(message)) => {
-                let to = who(message.to);
-                let name = message.body.name();
-                writeln!(f, "{to}is frozen and queues {name} from {}", message.from)
-            }
+            (Event::Deliver(_), Some(message)) => write_delivery(f, message, &record.followed),
+            (Event::Hold(_), Some(message)) => write_hold(f, message),
             (Event::Hold(id), None) => writeln!(f, "{:4}hold {id}", ""),
             (Event::Lose(id), Some(message)) => lost(f, id, "lost", message),
             (Event::Deliver(id), None) => writeln!(f, "{:4}deliver {id}", ""),
@@ -199,8 +210,19 @@ fn write_action(f: &mut String, record: &Record) -> fmt::Result {
             (ActKind::Message(MessageAct::Drop(id)), Some(message)) => {
                 lost(f, id, "dropped", message)
             }
+            (ActKind::Message(MessageAct::Deliver(_)), Some(message)) => {
+                writeln!(f, "{:4}{}", "", Written(act))?;
+                write!(f, "{} ", clock(record.time))?;
+
+                let is_received = record.followed.server.is_some();
+                if world.server(message.to).is_some_and(Server::is_frozen) && !is_received {
+                    write_hold(f, message)
+                } else {
+                    write_delivery(f, message, &record.followed)
+                }
+            }
             (ActKind::Link(LinkAct::Partition(groups)), _) => {
-                let groups: alloc::vec::Vec<_> = groups.iter().map(ToString::to_string).collect();
+                let groups: Vec<_> = groups.iter().map(ToString::to_string).collect();
                 let rest = if groups.len() == 1 { " | the others" } else { "" };
                 writeln!(f, "{:4}network partition: {}{rest}", "", groups.join(" | "))
             }
@@ -229,6 +251,17 @@ fn write_action(f: &mut String, record: &Record) -> fmt::Result {
             (ActKind::Member(_), _) => write_change(f, act, &record.followed),
         },
     }
+}
+
+fn write_delivery(f: &mut String, message: &Message, followed: &Consequences) -> fmt::Result {
+    let verb = if followed.server.is_some() { "receives" } else { "is down and misses" };
+    write!(f, "{}{verb} {} from {}", who(message.to), message.body.name(), message.from)?;
+    write_message(f, message)
+}
+
+fn write_hold(f: &mut String, message: &Message) -> fmt::Result {
+    let name = message.body.name();
+    writeln!(f, "{}is frozen and queues {name} from {}", who(message.to), message.from)
 }
 
 fn write_server_act(f: &mut String, act: &Act, to: &ServerAct) -> fmt::Result {
