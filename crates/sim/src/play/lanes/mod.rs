@@ -50,7 +50,6 @@ impl Lanes<'_> {
             }
         }
 
-        election::mark_candidacy(world, self.history, &mut marks);
         if let Some(leader) = self.leader.and_then(|id| world.server(id)).map(Server::node) {
             for peer in peers(leader) {
                 replication::mark_follower(world, self.history, leader, peer, &mut marks);
@@ -73,6 +72,25 @@ impl Lanes<'_> {
         {
             marks.push((follower, LaneMark::Check(check)));
         }
+
+        self.add_election(&mut marks);
         marks
+    }
+
+    /// Adds the marks of the latest candidacy. A lane tells one exchange, because two would read as one sentence.
+    /// The exchange of the later term stays. Within a term that is the leader's, whose election is over.
+    fn add_election(&self, marks: &mut Vec<(NodeId, LaneMark)>) {
+        let mut election = Vec::new();
+        election::mark_candidacy(self.world, self.history, &mut election);
+        let Some(&(candidate, _)) = election.first() else { return };
+
+        let term_of = |id| self.world.server(id).map(|server| server.node().current_term());
+        let has_lane = |marks: &[(NodeId, LaneMark)], id| marks.iter().any(|mark| mark.0 == id);
+        if term_of(candidate) > self.leader.and_then(term_of) {
+            marks.retain(|(id, _)| !has_lane(&election, *id));
+        } else {
+            election.retain(|(id, _)| !has_lane(marks, *id));
+        }
+        marks.splice(0..0, election);
     }
 }
