@@ -28,7 +28,7 @@ test('a lost quorum is said at every size, and its repair moves nothing', async 
     const places = () => Promise.all(['.stage', '.panel.why'].map((it) => page.locator(it).boundingBox()));
     const before = await places();
     await click(page, 'Restart S1');
-    assert.match(await sentence(page), /^No leader yet/);
+    assert.match(await sentence(page), /^No leader now/);
     assert.equal(await page.locator('.health [aria-live]').textContent(), await sentence(page));
     assert.deepEqual(await places(), before);
     await page.keyboard.press('u');
@@ -94,7 +94,7 @@ test('a pending write explains itself, and Share copies that moment as a code bl
 test('an embed says the same, and replaces a sentence once it is false', async (t) => {
   const watched = await openPage(here.browser, `${here.dist.url}?embed&panels=stage&start=1ms&speed=1/4#servers=3&seed=7`);
   t.after(() => watched.close());
-  await watched.page.locator('h2', { hasText: 'No leader yet' }).waitFor();
+  await watched.page.locator('h2', { hasText: 'No leader now' }).waitFor();
   await watched.page.locator('.scrub').getByRole('button', { name: 'Play' }).click();
   await watched.page.locator('h2:not(.is-outdated)', { hasText: 'and writes can commit.' }).waitFor();
 });

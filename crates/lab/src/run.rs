@@ -14,13 +14,12 @@ use playback::internal::{
     Forecast, Health, Narrator, StateReport, fault_label, network_labels, removed_servers,
 };
 use playback::{Destination, Playback};
-use raft::NodeId;
 use report::{ClusterState, ServerState};
 use scenario::internal::full_state;
 use scenario::internal::typography::join;
 use scenario::{Language, Played, described};
 use sim::internal::{ServerFault, past_departures};
-use sim::{RequestStatus, Timeline, World};
+use sim::{RequestStatus, Server, Timeline, World};
 use std::process::ExitCode;
 use text::{row, scenario_lines};
 use violations::FirstViolation;
@@ -142,7 +141,7 @@ fn summary(
     text += &history.leaderless;
     for (server, shown) in world.servers().iter().zip(&state.servers) {
         let id = server.node().id();
-        let mut parts = vec![server_line(shown, id, world)];
+        let mut parts = vec![server_line(shown, server, world)];
         for fault in ServerFault::of(server) {
             parts.extend(fault_label(fault, language));
         }
@@ -184,19 +183,16 @@ fn leaders(state: &ClusterState, world: &World) -> String {
 }
 
 /// A server's role, term and log. One that is down has no commit index.
-fn server_line(server: &ServerState, id: NodeId, world: &World) -> String {
+fn server_line(server: &ServerState, simulated: &Server, world: &World) -> String {
     let ServerState { standing, term, commit_index, log, .. } = server;
-    let is_removed = removed_servers(world).contains(id);
-    let role = match *standing {
-        "down" if is_removed => "removed, down",
-        "learner" if is_removed => "removed",
-        "learner" if !world.members().contains(id) => "not a member",
-        role => role,
-    };
+    let state = playback::internal::ServerState::of(world, simulated);
+    let name = state.name(Language::ENGLISH).to_lowercase();
+    let is_down = *standing == "down";
+    let role = if is_down && name != *standing { format!("{name}, down") } else { name };
 
     let start = format!("{role:<13} term {term:<4}");
     let last = log.entries.last().map_or(log.compacted, |entry| entry.index);
-    if *standing == "down" {
+    if is_down {
         let snapshot = if log.compacted > 0 { "a snapshot and " } else { "" };
         let count = last - log.compacted;
         let noun = if count == 1 { "entry" } else { "entries" };
@@ -204,6 +200,7 @@ fn server_line(server: &ServerState, id: NodeId, world: &World) -> String {
     }
 
     // A server that has not learned of its removal keeps its role.
+    let is_removed = removed_servers(world).contains(simulated.node().id());
     let remark = if is_removed && role == *standing { ", removed" } else { "" };
     format!("{start} committed {commit_index:<5} last index {last}{remark}")
 }

@@ -360,8 +360,9 @@ fn whole(
 /// The description for readers who do not see the picture.
 fn in_words(store: &Store, frame: &Frame) -> String {
     let language = frame.language;
+    let details = view::internal::PanelDetails::of(store);
     let servers = frame.cluster.servers.iter().map(|server| {
-        let role = server.role(language);
+        let role = details.state_name(server, language);
         let term = scenario::say!(language, "term", term = server.term.0);
         let mut lines = vec![format!("{}: {role}, {term}", server.id)];
         lines.extend(server.besides(language));

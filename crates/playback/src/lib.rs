@@ -50,8 +50,8 @@ pub use update::visit::Visit;
 pub mod internal {
     pub use crate::health::forecast::{Forecast, Origin, Outcome};
     pub use crate::health::{
-        Condition, Health, Repair, Wait, clusters, deciding_configuration, failed_sites, founder,
-        is_cut_off, removed_servers,
+        Condition, Health, Repair, ServerState, Wait, clusters, deciding_configuration,
+        failed_sites, founder, is_cut_off, removed_servers,
     };
     pub use crate::messages::change::{change_names, profile_name};
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};

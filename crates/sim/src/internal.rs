@@ -52,6 +52,7 @@ pub mod story {
     pub use crate::play::observer::entries::holders;
     pub use crate::play::observer::sequel::Sequel;
     pub use crate::records::story::attempts::Attempts;
+    pub use crate::records::story::defeat::{Defeat, Denials};
     pub use crate::records::story::event::{
         Content, Entry, Event, EventKind, Loss, Overwrite, Performed, Request, Sender, Step,
         Subject, Votes,
@@ -168,6 +169,12 @@ pub fn edits_of(world: &World, target: EditTarget) -> impl Iterator<Item = &Past
 #[must_use]
 pub fn branch_edits(history: &History) -> &[PastEdit] {
     &history.edits
+}
+
+/// The committed configurations with their indexes, in order. The initial one has no entry, and is not among them.
+#[must_use]
+pub fn committed_configurations(world: &World) -> &[(raft::Index, raft::Configuration)] {
+    &world.cluster.checks.configurations
 }
 
 /// The forced recoveries so far, in order.

@@ -3,7 +3,9 @@
 use super::text::row;
 use playback::clock;
 use playback::internal::{Narrator, with_and};
+use raft::Configuration;
 use scenario::{Language, say};
+use sim::internal::committed_configurations;
 use sim::internal::story::WriteState;
 use sim::{
     ClientOperation, Command, Outcome, Property, RequestLife, RequestStatus, Response, World,
@@ -50,6 +52,8 @@ impl Kind {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Status {
     Succeeded,
+    /// The joint configuration of a membership change is committed, but not the new one.
+    Unfinished,
     Stale,
     NoEffect,
     /// A retry had no effect, which says nothing about the attempts before it.
@@ -67,6 +71,9 @@ impl Status {
             Outcome::Acknowledged { response, .. } if response.is_failure() => {
                 if request.again.is_some() { Self::FailedRetry } else { Self::NoEffect }
             }
+            Outcome::Acknowledged { .. } if open_joint(request, world).is_some() => {
+                Self::Unfinished
+            }
             Outcome::Acknowledged { .. } if is_stale_get(request, world) => Self::Stale,
             Outcome::Read { is_stale: true, .. } => Self::Stale,
             Outcome::Acknowledged { .. } | Outcome::Read { .. } => Self::Succeeded,
@@ -79,6 +86,8 @@ impl Status {
     const fn verb(self, count: usize) -> &'static str {
         match (self, count) {
             (Self::Succeeded, _) => "succeeded",
+            (Self::Unfinished, 1) => "is unfinished",
+            (Self::Unfinished, _) => "are unfinished",
             (Self::Stale, 1) => "was stale",
             (Self::Stale, _) => "were stale",
             (Self::NoEffect, _) => "failed",
@@ -91,6 +100,17 @@ impl Status {
             (Self::Closed, _) => "ended",
         }
     }
+}
+
+/// The joint configuration that a request has committed, if no later configuration is committed yet.
+fn open_joint(request: &RequestLife, world: &World) -> Option<Configuration> {
+    let RequestStatus::Settled { outcome: Outcome::Acknowledged { index, .. }, .. } = request.life
+    else {
+        return None;
+    };
+    let &(latest, configuration) = committed_configurations(world).last()?;
+    let is_own = latest == index && Kind::of(&request.wish) == Some(Kind::Change);
+    if is_own && configuration.is_joint() { Some(configuration) } else { None }
 }
 
 /// True for a read through the log whose reply has violated a property.
@@ -157,7 +177,7 @@ pub(super) fn results(world: &World, narrator: &Narrator<'_>, language: Language
 
 struct NotableResult {
     sentence: String,
-    /// True for a stale read, a failed retry, and a write that was applied twice, or undone after its acknowledgement.
+    /// True for a stale read, a failed retry, an unfinished change, and a write that was applied twice, or undone after its acknowledgement.
     is_alarming: bool,
 }
 
@@ -185,6 +205,15 @@ fn result(
         return None;
     }
 
+    if let Some(joint) = open_joint(request, world) {
+        let sentence = format!(
+            "the change to the voters {} is unfinished: only the joint membership is committed, \
+             which also needs a majority of {}.",
+            joint.voters, joint.outgoing
+        );
+        return Some(NotableResult { sentence, is_alarming: true });
+    }
+
     let mut sentence =
         format!("{} at {} {}", narrator.request(&request.wish), request.server, reply(outcome));
     let earlier_effect = attempts
@@ -197,6 +226,8 @@ fn result(
             ". That was a retry, and an earlier attempt was applied at {}",
             clock::brief(commit.time)
         );
+    } else if let Some(reason) = narrator.rejection(request.id) {
+        sentence += &format!(": {reason}");
     } else if status == Status::Unanswered && kind != Kind::Read && !attempts.entries.is_empty() {
         sentence += if effects > 0 { ", but was committed" } else { ", and is not committed" };
     }

@@ -16,6 +16,7 @@ mod faults;
 mod free_form;
 mod grep;
 mod hashicorp;
+mod journal;
 mod outages;
 mod own;
 mod prints;

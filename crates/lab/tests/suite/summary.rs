@@ -94,3 +94,55 @@ fn a_retry_that_fails_does_not_hide_the_attempt_that_took_effect() {
         "{write}"
     );
 }
+
+#[test]
+fn a_joint_change_is_unfinished_until_its_new_configuration_is_committed() {
+    let start =
+        "servers 5\nnetwork latency 10ms\ndisk sync 1ms\nat 0us timeout S1\nat 1s members S4 S5\n";
+    assert_eq!(rows(start, "requests"), ["1 membership change succeeded"]);
+
+    let lines = format!("{start}at 1025ms drop-all entries\nat 1025ms crash S1 S2 S3\nend 3s\n");
+    assert_eq!(rows(&lines, "requests"), ["1 membership change is unfinished"]);
+    assert!(rows(&lines, "change").concat().ends_with("also needs a majority of S1 S2 S3 S4 S5."));
+}
+
+#[test]
+fn each_rejected_change_has_its_reason() {
+    let lines = three("at 500ms remove S3; at 500ms add S4; at 500ms remove S2");
+    let rejections = rows(&lines, "change");
+    assert_eq!(rejections.len(), 2, "{rejections:?}");
+    for row in rejections {
+        assert!(
+            row.ends_with("was rejected: the change at index 2 is not committed yet."),
+            "{row}"
+        );
+    }
+    assert!(rows(&lines, "S4")[0].starts_with("not a member"));
+}
+
+#[test]
+fn servers_that_are_down_alike_are_all_causes() {
+    let lines =
+        "profile hashicorp-1.7\nservers 6\nat 0us timeout S1\nat 20s crash S2 S3 S4 S5\nend 60s\n";
+    let state = rows(lines, "state").concat();
+    assert!(state.contains("It takes 2 repairs") && !state.contains("Other faults"), "{state}");
+}
+
+#[test]
+fn a_trace_names_each_message_that_is_delivered_by_hand() {
+    let steps =
+        "timeout S1; deliver S1->S2; deliver S2->S1; deliver S1->S3; deliver-all; deliver-all";
+    let steps: String = steps.split("; ").map(|step| format!("step {step}\n")).collect();
+    let text =
+        format!("raft-scenario 1\nservers 3\nmanual on\n{steps}").replace("-all\n", "-all all\n");
+    let trace = scenario::trace(&scenario::parse(&text).expect("a scenario"));
+    for line in [
+        "S2  receives RequestVoteRequest from S1, term 1: log ends at",
+        "S1  receives RequestVoteResponse from S2, term 1: granted",
+        "S3  receives RequestVoteRequest from S1, term 1",
+        // This reply comes too late to change anything.
+        "S1  receives RequestVoteResponse from S3, term 1: granted",
+    ] {
+        assert!(trace.contains(line), "{line}\n{trace}");
+    }
+}

@@ -53,8 +53,8 @@ pub enum Condition {
     Absent { down: NodeSet, frozen: NodeSet, blocked: NodeSet, sites: Vec<Site> },
     /// The leader's own site has a majority.
     LocalMajority(Site),
-    /// The leader's nearest majority needs a site that is this round trip away.
-    RemoteMajority(Site, Span),
+    /// The leader's nearest majority needs one of these sites, which are this round trip away.
+    RemoteMajority(Vec<Site>, Span),
 }
 
 impl Condition {

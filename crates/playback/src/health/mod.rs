@@ -18,8 +18,8 @@
 mod clusters;
 mod condition;
 pub(crate) mod forecast;
+mod membership;
 mod reach;
-mod removed;
 mod repair;
 mod request;
 mod sites;
@@ -27,8 +27,8 @@ mod survey;
 
 pub use clusters::{clusters, founder};
 pub use condition::Condition;
+pub use membership::{ServerState, removed_servers};
 pub use reach::is_cut_off;
-pub use removed::removed_servers;
 pub use repair::Repair;
 pub use request::Wait;
 pub use sites::failed_sites;

@@ -23,14 +23,15 @@ fn has_fault(world: &World, id: NodeId, fault: ServerFault) -> bool {
     world.server(id).is_some_and(|server| ServerFault::of(server).contains(&fault))
 }
 
-/// The farthest site that a leader needs for its nearest majority among the `able` servers, with the round trip
-/// to it. None without sites, or if a slow link or disk may decide instead.
-pub(super) fn awaited_site(
+/// The sites for which a leader's nearest majority among the `able` servers waits, with the round trip to them.
+/// It waits for one of several if they are equally far, and none is indispensable.
+/// None without sites, or if a slow link or disk may decide instead.
+pub(super) fn awaited_sites(
     world: &World,
     configuration: &Configuration,
     leader: NodeId,
     able: NodeSet,
-) -> Option<(Site, Span)> {
+) -> Option<(Vec<Site>, Span)> {
     let sites = &world.settings().sites;
     let home = *sites.of(leader)?;
     let has_slow_disk = able.iter().any(|id| has_fault(world, id, ServerFault::SlowDisk));
@@ -39,15 +40,29 @@ pub(super) fn awaited_site(
     }
 
     let round_trip = |site: &Site| sites.round_trip(home.position(), site.position());
-    let mut nearest_first = sites.among(world.all());
-    sim::ascend(&mut nearest_first, |site| (site.position() != home.position(), round_trip(site)));
+    let has_majority =
+        |servers: NodeSet| Count::of(world, configuration, servers.and(able)).is_majority();
 
-    let mut servers = NodeSet::EMPTY;
-    for site in nearest_first {
-        servers = servers.or(site.servers().and(able));
-        if Count::of(world, configuration, servers).is_majority() {
-            return Some((site, round_trip(&site)));
+    let mut remote = sites.among(world.all());
+    let own = remote.remove(home.position());
+    if has_majority(own.servers()) {
+        return Some((vec![own], round_trip(&own)));
+    }
+
+    remote.retain(|site| site.servers().and(able).iter().any(|id| configuration.is_voter(id)));
+    sim::ascend(&mut remote, round_trip);
+
+    let mut servers = own.servers();
+    for equally_far in remote.chunk_by(|one, next| round_trip(one) == round_trip(next)) {
+        servers = equally_far.iter().fold(servers, |all, site| all.or(site.servers()));
+        if !has_majority(servers) {
+            continue;
         }
+
+        let needed =
+            equally_far.iter().rfind(|site| !has_majority(servers.without(site.servers())));
+        let awaited = needed.map_or(equally_far.to_vec(), |site| vec![*site]);
+        return Some((awaited, round_trip(&equally_far[0])));
     }
     None
 }

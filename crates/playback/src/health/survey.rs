@@ -3,7 +3,7 @@
 use super::clusters::clusters;
 use super::condition::Condition;
 use super::request::{copies, is_stalled};
-use super::sites::awaited_site;
+use super::sites::awaited_sites;
 use raft::Index;
 use raft::{Configuration, NodeId, NodeSet, Role, Rule};
 use scenario::described;
@@ -291,11 +291,13 @@ impl<'a> Survey<'a> {
     fn distance(&self) -> Option<Condition> {
         let leader = self.leader?.node().id();
         let able = self.able(self.reached_by(leader));
-        let (site, round_trip) = awaited_site(self.world, &self.configuration, leader, able)?;
-        if site.servers().contains(leader) {
+        let (sites, round_trip) = awaited_sites(self.world, &self.configuration, leader, able)?;
+        if let [site] = sites[..]
+            && site.servers().contains(leader)
+        {
             return Some(Condition::LocalMajority(site));
         }
-        Some(Condition::RemoteMajority(site, round_trip))
+        Some(Condition::RemoteMajority(sites, round_trip))
     }
 
     fn voters(&self) -> NodeSet {

@@ -11,7 +11,7 @@ use scenario::internal::Circumstances;
 use scenario::internal::typography::join;
 use scenario::{Language, say};
 use sim::internal::quorum::servers_where;
-use sim::internal::{Field, NetworkFault, ServerFault, edits};
+use sim::internal::{NetworkFault, ServerFault};
 use sim::{Span, World};
 
 /// The number of the oldest, and of the newest, pending requests that get a fate.
@@ -174,12 +174,12 @@ impl Wording<'_> {
 
     /// The faults of a cluster without a quorum. No single crash is more to blame than the others.
     fn missing_voters(&self) -> String {
-        if self.forecast.repair.as_ref().is_some_and(|repair| repair.faults.len() > 1) {
-            return self.cause();
-        }
-
         let absent =
             self.health.conditions.iter().find(|it| matches!(it, Condition::Absent { .. }));
+        if self.forecast.repair.as_ref().is_some_and(|repair| repair.faults.len() > 1) {
+            return self.cause_with(absent);
+        }
+
         let sentence = absent.map(|it| it.sentence(self.language)).unwrap_or_default();
         join([sentence, self.other_faults(self.faults_beside(absent))])
     }
@@ -192,11 +192,9 @@ impl Wording<'_> {
 
     fn candidates(&self, servers: NodeSet) -> String {
         let language = self.language;
-        // An edit can make the leader omit a server that nobody has removed.
-        let knows_members = edits(self.world).iter().all(|it| it.edit.field != Field::Members);
         match servers.len() {
             0 => String::new(),
-            1 if knows_members && servers.and(self.world.members()).is_empty() => {
+            1 if servers.without(removed_servers(self.world)).is_empty() => {
                 say!(language, "forecast-removed", servers = servers)
             }
             1 => say!(language, "forecast-candidate", servers = servers),
@@ -207,14 +205,31 @@ impl Wording<'_> {
 
     /// The faults whose repair has helped, and the others. Without that evidence, the faults are listed and not blamed.
     fn cause(&self) -> String {
+        self.cause_with(None)
+    }
+
+    /// The same, where a count already shows that the faults of this condition are causes. The experiments may have
+    /// spent their budget before they tried them all.
+    fn cause_with(&self, condition: Option<&Condition>) -> String {
         let language = self.language;
         let faults = Fault::all(self.world);
         let Some(repair) = &self.forecast.repair else { return self.active_faults(faults) };
-        let causes = [&repair.faults[..], &self.forecast.alternatives].concat();
-        let others = faults.into_iter().filter(|fault| !causes.contains(fault)).collect();
+
+        let mut causes = [&repair.faults[..], &self.forecast.alternatives].concat();
+        let mut others = Vec::new();
+        for fault in faults {
+            if causes.contains(&fault) {
+                continue;
+            }
+            if condition.is_some_and(|condition| implies(condition, fault)) {
+                causes.push(fault);
+            } else {
+                others.push(fault);
+            }
+        }
 
         let faults = phrases(&causes, self.world, language);
-        let sentence = match (repair.faults.len(), self.forecast.alternatives.len()) {
+        let sentence = match (repair.faults.len(), causes.len() - repair.faults.len()) {
             (_, 0) => say!(language, "forecast-cause", faults = faults),
             (1, 1) => say!(language, "forecast-either-cause", faults = faults),
             (1, _) => say!(language, "forecast-any-cause", faults = faults),

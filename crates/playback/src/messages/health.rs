@@ -1,6 +1,6 @@
 //! The sentences about a cluster's health, its repairs and its pending requests.
 
-use crate::health::{Condition, Repair, Wait};
+use crate::health::{Condition, Repair, ServerState, Wait};
 use raft::{NodeId, NodeSet, Term};
 use scenario::internal::counts::{group, share};
 use scenario::internal::typography::{comma, join};
@@ -104,10 +104,19 @@ impl Condition {
                 join([others, say!(language, "health-blocked", servers = list(blocked))])
             }
             Self::LocalMajority(site) => say!(language, "health-local-majority", site = site),
-            Self::RemoteMajority(site, round_trip) => {
+            Self::RemoteMajority(sites, round_trip) => {
+                let site = with_or(sites.iter().map(ToString::to_string).collect(), language);
                 say!(language, "health-remote-majority", site = site, time = round_trip)
             }
         }
+    }
+}
+
+impl ServerState {
+    /// The state in a word or two.
+    #[must_use]
+    pub fn name(self, language: Language) -> &'static str {
+        language.part("standing", self.id(), 0)
     }
 }
 
@@ -207,6 +216,15 @@ pub fn with_and(mut names: Vec<String>, language: Language) -> String {
         return last;
     }
     say!(language, "health-and", others = names.join(comma(language)), last = last)
+}
+
+/// `b, c or d`.
+fn with_or(mut names: Vec<String>, language: Language) -> String {
+    let last = names.pop().unwrap_or_default();
+    if names.is_empty() {
+        return last;
+    }
+    say!(language, "health-or", others = names.join(comma(language)), last = last)
 }
 
 fn shortened(command: &str) -> String {

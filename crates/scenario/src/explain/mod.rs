@@ -7,6 +7,7 @@ pub mod described;
 pub(crate) mod edit;
 pub(crate) mod full_state;
 pub(crate) mod recovery;
+pub(crate) mod rejection;
 pub(crate) mod rules;
 pub(crate) mod sentences;
 pub(crate) mod sites;

@@ -1,5 +1,6 @@
 //! Valid actions that probably mean something other than their author thinks.
 
+use crate::explain::rejection::rejection_in;
 use crate::explain::sentences::refusal_in;
 use crate::language::Language;
 use crate::model::scenario::Scenario;
@@ -13,7 +14,9 @@ use alloc::vec::Vec;
 use core::ops::Range;
 use raft::Rule;
 use sim::internal::{ActKind, ServerVerb, site_folds};
-use sim::{Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, ServerAct, Value, World};
+use sim::{
+    Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, Record, ServerAct, Value, World,
+};
 
 /// A doubt about an action.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,6 +43,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
         let Action::Act(act) = &record.action else { continue };
         let act = act.clone();
         let refusal = refusal_in(record, language);
+        let rejection = rejected_change(record, language);
         let Some((position, timed)) = written.next() else { break };
         let names_role = matches!(
             ActKind::of(&timed.act),
@@ -49,7 +53,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
             .map(|why| if names_role { say!(language, "warn-role", why = why) } else { why })
             .or_else(|| stays_silent(&act, play.world(), language));
         let is_idle = idle.is_some();
-        let why = idle.or_else(|| doubt(&act, play.world(), language));
+        let why = idle.or(rejection).or_else(|| doubt(&act, play.world(), language));
         all.extend(why.map(|why| Warning { position, act, is_idle, why }));
     }
 
@@ -69,6 +73,14 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
         }
     }
     all
+}
+
+/// The warning about a membership change that the leader rejects at once. The rest of the run has other members than
+/// its author may think.
+fn rejected_change(record: &Record, language: Language) -> Option<String> {
+    let ActKind::Member(_) = ActKind::of(record.act()?) else { return None };
+    let why = rejection_in(record, language)?;
+    Some(say!(language, "warn-rejected-change", server = record.followed.server?, why = why))
 }
 
 /// The positions of the actions that apply one verb to every server at one moment.

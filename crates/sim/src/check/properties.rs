@@ -9,7 +9,7 @@ use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary};
 use crate::sorted::Sorted;
 use alloc::vec::Vec;
-use raft::{Chunked, Index, Log, LogPosition, Node, NodeId, Payload, Term};
+use raft::{Chunked, Configuration, Index, Log, LogPosition, Node, NodeId, Payload, Term};
 
 /// An unbroken run of entries of one term, as some server first wrote them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,6 +55,8 @@ pub(crate) struct Checks {
     written: Vec<Stretch>,
     /// The committed entries, from index 1 on.
     committed: Chunked<Committed>,
+    /// The configurations among those entries, with their indexes.
+    pub(crate) configurations: Vec<(Index, Configuration)>,
     /// The last vote of each server, as it was sent to others.
     votes: Sorted<NodeId, (Term, NodeId)>,
     /// The votes that were sent before those.
@@ -348,7 +350,7 @@ impl Checks {
 
         // The survivor commits these entries as the only voter.
         for conflict in &mut self.conflicts[known_conflicts..] {
-            conflict.configuration = raft::Configuration::of([node.id()].into_iter().collect());
+            conflict.configuration = Configuration::of([node.id()].into_iter().collect());
         }
 
         self.on_reset(node);
@@ -394,6 +396,9 @@ impl Checks {
         }
 
         let operation = log.entry(index).map(|entry| entry.payload.clone());
+        if let Some(Payload::Configuration(configuration)) = &operation {
+            self.configurations.push((index, **configuration));
+        }
         let committed = Committed { term, operation, learned_in, by };
         self.committed.push(committed.clone());
 

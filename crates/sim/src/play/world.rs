@@ -266,8 +266,13 @@ impl World {
     #[must_use]
     pub fn configuration(&self) -> (Configuration, Index) {
         let leader = self.leader().and_then(|id| self.server(id));
-        let source = leader
-            .or_else(|| self.servers().iter().max_by_key(|server| server.node().configuration().1));
+        let source = leader.or_else(|| {
+            // A server that has just joined has no configuration yet.
+            self.servers().iter().max_by_key(|server| {
+                let (configuration, index) = server.node().configuration();
+                (index, !configuration.voters.is_empty())
+            })
+        });
         let (configuration, index) = match source {
             Some(server) => server.node().configuration(),
             None => return (Configuration::of(self.all()), Index::ZERO),

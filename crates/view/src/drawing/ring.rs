@@ -42,7 +42,7 @@ impl RingDrawing {
             None => lettered = &details.clusters,
         }
 
-        // Without a border, each server outside the largest group is marked as cut off.
+        // Without a border, each server outside the group with a majority, or else the largest, is marked as cut off.
         let mut minorities = Vec::new();
         match ring.border(&cluster.groups) {
             Some(border) => {
@@ -50,7 +50,8 @@ impl RingDrawing {
             }
             None => {
                 let largest = cluster.groups.iter().max_by_key(|group| group.len());
-                minorities.extend(cluster.groups.iter().filter(|group| Some(*group) != largest));
+                let main = details.majority_group.as_ref().or(largest);
+                minorities.extend(cluster.groups.iter().filter(|group| Some(*group) != main));
                 if minorities.len() > 1 && !ring.has_labels() {
                     lettered = &minorities;
                 }

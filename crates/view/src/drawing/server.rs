@@ -11,6 +11,7 @@ use crate::frame::{Mark as Fault, ServerView};
 use crate::geometry::shapes::CROWN;
 use crate::geometry::{Point, Rect, Ring};
 use crate::state::choice::Composed;
+use playback::internal::ServerState;
 use raft::{NodeId, NodeSet};
 use scenario::{Language, say};
 use sim::RoleKind;
@@ -98,8 +99,7 @@ impl ServerLayout<'_> {
 
     /// True for a removed server that has no role any more. One that has not learned of its removal may still campaign.
     fn is_retired(&self) -> bool {
-        let has_no_role = matches!(self.server.standing, RoleKind::Down | RoleKind::Learner);
-        has_no_role && self.details.removed.contains(self.server.id)
+        self.details.state(self.server) == ServerState::Removed
     }
 
     /// Adds the shape of the role: a circle, or a square for a server without a vote.

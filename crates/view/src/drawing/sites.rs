@@ -87,7 +87,7 @@ fn fault(
     language: Language,
 ) -> Option<&'static str> {
     let is_alone = details.separations(site) + 1 == details.settings.len();
-    let is_minority = 2 * site.servers().len() <= details.settings.servers().len();
+    let is_minority = details.majority != Some(site.position());
     match details.failed.iter().find(|(failed, _)| failed == site) {
         Some((_, ServerFault::Frozen)) => Some(say!(language, "frozen")),
         Some(_) => Some(say!(language, "site-down")),

@@ -214,15 +214,6 @@ fn joint(world: &World) -> Option<Joint> {
     Some(Joint { index, quorums: [configuration.outgoing, configuration.voters].map(quorum) })
 }
 
-/// The role of a server in a word or two. A server that was removed has none.
-pub(crate) fn role(world: &World, server: &Server, language: Language) -> &'static str {
-    let is_member = world.configuration().0.members().contains(server.node().id());
-    let role_kind = server.standing();
-    let has_left = role_kind == RoleKind::Learner && !is_member;
-    let id = if has_left { "no-member" } else { role_kind.id() };
-    language.part("standing", id, 0)
-}
-
 /// A server, as far as every kind of run knows it.
 fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerView {
     ServerView {

@@ -1,16 +1,18 @@
 //! The values that the ring, the role diagram, the logs and the timeline draw beside the released `Frame`.
 
+use super::cluster::ServerView;
 use super::marks::{Mark, isolated, network_faults};
 use super::motion::{Motion, Moving};
 use super::sites::SiteDetails;
 use crate::geometry::diagram::RolePair;
 use crate::state::store::Store;
 use playback::internal::failover::{Period, bracket_label};
-use playback::internal::{Gaps, clusters, deciding_configuration, removed_servers};
+use playback::internal::{Gaps, ServerState, clusters, deciding_configuration};
 use playback::messages::is_usual;
 use raft::{Index, NodeId, NodeSet};
 use scenario::Language;
 use scenario::internal::counts::majority;
+use sim::internal::quorum::Count;
 use sim::internal::{self, Stamped, TransitionCount};
 use sim::{Note, Server, World};
 use std::ops::RangeInclusive;
@@ -31,8 +33,10 @@ pub struct PanelDetails {
     pub sites: SiteDetails,
     /// The servers whose links are all cut, in both directions.
     pub isolated: NodeSet,
-    /// The former members.
-    pub removed: NodeSet,
+    /// The state of each server; empty for an imported log.
+    pub states: Vec<(NodeId, ServerState)>,
+    /// The group of a partition that has a majority of the voters, if one has.
+    pub majority_group: Option<NodeSet>,
     /// The most important fault that all links share, and each such fault in words.
     pub network: Option<(Mark, Vec<String>)>,
     /// `majority: 3 of 5`; empty for an imported log, which may lack some of its cluster's servers.
@@ -84,19 +88,40 @@ impl PanelDetails {
             clusters.clear();
         }
 
+        let servers = world.servers().iter();
+        let states = servers.map(|server| (server.node().id(), ServerState::of(world, server)));
         let bracket = store.compare.trials.shown_bracket(store.timeline());
         Self {
             measured: bracket.map(|it| (it.period, bracket_label(it, store.language))),
             majority: majorities(world, &clusters, store.language),
             clusters,
             sites: SiteDetails::of(store),
-            removed: removed_servers(world),
+            states: states.collect(),
+            majority_group: majority_group(world),
             isolated: isolated(world),
             network: network_faults(world, store.language),
             transitions,
             paused_messages,
             console: console(store),
             ..Self::default()
+        }
+    }
+
+    /// The state of a server, which for an imported log is its role.
+    #[must_use]
+    pub fn state(&self, server: &ServerView) -> ServerState {
+        let state = self.states.iter().find(|(id, _)| *id == server.id);
+        state.map_or(ServerState::Role(server.standing), |(_, state)| *state)
+    }
+
+    /// That state in a word or two. A server that has stopped itself says so.
+    #[must_use]
+    pub fn state_name(&self, server: &ServerView, language: Language) -> &'static str {
+        let state = self.state(server);
+        if server.refuses && state != ServerState::Removed {
+            server.role(language)
+        } else {
+            state.name(language)
         }
     }
 
@@ -118,6 +143,15 @@ impl PanelDetails {
         }
         Some(chars[..14].iter().chain(&['…']).chain(&chars[chars.len() - 6..]).collect())
     }
+}
+
+fn majority_group(world: &World) -> Option<NodeSet> {
+    if world.groups().is_empty() {
+        return None;
+    }
+    let configuration = deciding_configuration(world);
+    let mut groups = world.groups().iter().copied();
+    groups.find(|group| Count::of(world, &configuration, *group).is_majority())
 }
 
 /// The majority of the cluster, or of each of these clusters.

@@ -2,9 +2,10 @@
 
 use crate::state::selection::Selection;
 use crate::state::store::Store;
-use playback::internal::failed_sites;
+use playback::internal::{deciding_configuration, failed_sites};
 use raft::NodeId;
 use sim::internal::ServerFault;
+use sim::internal::quorum::Count;
 use sim::{Site, Sites};
 
 /// The sites at one moment. The default is a cluster without any.
@@ -16,6 +17,8 @@ pub struct SiteDetails {
     pub failed: Vec<(Site, ServerFault)>,
     /// The pairs of positions between which no message passes, the lower first.
     pub separated: Vec<(usize, usize)>,
+    /// The position of the one with a majority of the voters, if any are separated.
+    pub majority: Option<usize>,
     /// The position of the selected one.
     pub selected: Option<usize>,
 }
@@ -32,10 +35,21 @@ impl SiteDetails {
                 .iter()
                 .any(|a| sites[*other].servers().iter().any(|b| is_linked(a, b)))
         };
+        let separated: Vec<_> = Sites::pairs(sites.len()).filter(is_separated).collect();
+
+        let mut majority = None;
+        if !separated.is_empty() {
+            let configuration = deciding_configuration(world);
+            majority = sites
+                .iter()
+                .position(|site| Count::of(world, &configuration, site.servers()).is_majority());
+        }
+
         Self {
             settings,
             failed: failed_sites(world),
-            separated: Sites::pairs(sites.len()).filter(is_separated).collect(),
+            separated,
+            majority,
             selected: if let Some(Selection::Site(position)) = store.selected.what {
                 Some(position)
             } else {

@@ -11,7 +11,7 @@ use crate::text::words::Language;
 use core::fmt::Display;
 use playback::Playback;
 use playback::internal::fault_label;
-use playback::internal::removed_servers;
+use playback::internal::{ServerState, removed_servers};
 use raft::{Index, NodeId};
 use scenario::{key, say};
 use sim::internal::quorum::passes;
@@ -258,20 +258,17 @@ fn remark(
     language: Language,
 ) -> Option<&'static str> {
     let id = actor.id;
-    let is_member = world.configuration().0.members().contains(id);
+    let state = ServerState::of(world, world.server(id)?);
     let is_alone = !world.all().iter().any(|to| to != id && passes(world, id, to));
 
     if actor.lane == Lane::Down {
         None
     } else if removed_servers(world).contains(id) {
-        Some(say!(language, "role-removed"))
-    } else if !is_member && recoveries(world).is_empty() {
-        Some(language.part("standing", "no-member", 0))
-    } else if actor.standing == RoleKind::Learner && world.configuration().0.is_voter(id) {
-        // Its own log lacks its addition, or has a removal that the leader lacks.
-        Some(say!(language, "stage-voter"))
+        Some(ServerState::Removed.name(language))
+    } else if !world.members().contains(id) && recoveries(world).is_empty() {
+        Some(ServerState::NotMember.name(language))
     } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {
-        Some(language.part("standing", actor.standing.id(), 0))
+        Some(state.name(language))
     } else if !has_borders && is_alone {
         Some(say!(language, "stage-cut-off"))
     } else if edits_of(world, EditTarget::Server(id)).next().is_some() {

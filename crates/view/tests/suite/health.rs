@@ -28,7 +28,7 @@ fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
     let one = servers[rng.random_range(0..servers.len())];
     let other = servers[rng.random_range(0..servers.len())];
     let side: NodeSet = servers.iter().copied().filter(|_| rng.random_bool(0.5)).collect();
-    Some(match rng.random_range(0..38) {
+    Some(match rng.random_range(0..40) {
         0..4 => ServerAct::Crash(one).into(),
         4..9 => ServerAct::Restart(one).into(),
         9 => ServerAct::Pause(one).into(),
@@ -43,6 +43,8 @@ fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
         21 => ServerAct::Wipe(one).into(),
         22 => MemberAct::Remove(one).into(),
         23 => MemberAct::Add(world.next_server()?).into(),
+        34 => MemberAct::AddLearner(world.next_server()?).into(),
+        35 => MemberAct::AddLearner(one).into(),
         24 => Recovery { server: one, style: RecoveryStyle::Etcd }.act(),
         25 => set_manual(!world.settings().manual)?,
         26 => set("pre-vote", Amount::Switch(true))?,
@@ -205,6 +207,37 @@ fn judge(sentence: &str, world: &World) -> &'static str {
         ("manual", world.settings().manual && world.messages().count() == waiting)
     } else if has("No server leads") {
         ("leaderless", is_leaderless && is_share(numbers[0], numbers[1], &is_up))
+    } else if has("so writes wait for no other") || has("Every write waits for") {
+        let leader = world.servers().iter().filter(|it| leads(it));
+        let leader = leader.max_by_key(|it| it.node().current_term()).expect("a leader").node();
+        let sites = world.settings().sites.among(world.all());
+        let is_named =
+            |site: &&sim::Site| sentence.split([' ', ',']).take(8).any(|it| it == site.name());
+        let named =
+            sites.iter().filter(is_named).fold(NodeSet::EMPTY, |all, it| all.or(it.servers()));
+        let up: NodeSet =
+            world.servers().iter().filter(|it| is_up(it)).map(|it| it.node().id()).collect();
+        let wins = |servers: NodeSet| {
+            leader.configuration().0.vote_result(servers.and(up), NodeSet::EMPTY)
+                == raft::VoteResult::Won
+        };
+        let home =
+            sites.iter().find(|it| it.servers().contains(leader.id())).expect("a site").servers();
+        (
+            "distance",
+            if has("no other") {
+                named == home && wins(home)
+            } else {
+                !wins(home) && !named.is_empty()
+            },
+        )
+    } else if sentence.starts_with("Site") {
+        let sites = world.settings().sites.among(world.all());
+        let (names, _) = sentence.split_once(" down.").expect("a fault");
+        let mut named =
+            sites.iter().filter(|site| names.split([' ', ',']).any(|it| it == site.name()));
+        let is_down = |id| world.server(id).is_some_and(|it| it.standing() == RoleKind::Down);
+        ("site", named.all(|site| site.servers().iter().all(is_down)))
     } else if has(" down.") || has(" frozen.") {
         let down = sentence.split_once(" down.").map_or(0, |(names, _)| names.matches('S').count());
         let are_down = named[..down].iter().all(|it| it.standing() == RoleKind::Down);
@@ -223,6 +256,10 @@ fn every_sentence_is_true_of_its_state() {
     for seed in 0..scale::count(200) {
         let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed.to_le_bytes(); 4].concat());
         let mut settings = Settings { servers: rng.random_range(1..=5), ..Settings::default() };
+        if seed % 3 == 1 {
+            let text = "raft-scenario 1\nsite a S1 S2\nsite b S3\nsite c S4 S5\nrtt all 10ms";
+            settings = scenario::parse(text).expect("sites").script.settings;
+        }
         settings.raft.paxos = seed % 7 == 0;
         if seed % 5 == 4 {
             settings.raft.off =
@@ -332,7 +369,7 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
 fn a_cluster_that_is_about_to_elect_is_not_called_stuck() {
     let isolated = format!("{FIVE}at 400ms cut S5<->all\nat 5s crash S1\nend 6s");
     let shown = headline(&mut open_at(&isolated, 5_010));
-    assert_eq!(shown.sentence, "No leader yet, so no write commits for now.");
+    assert_eq!(shown.sentence, "No leader now, so no write commits for now.");
     assert!(shown.other.starts_with("S1 is down."), "{shown:?}");
     assert!(shown.other.ends_with("Writes can commit within 1 s."), "{shown:?}");
     assert_eq!([&shown.repairs[0].0, &shown.repairs[1].0], ["Play the election", "Restart S1"]);
@@ -456,7 +493,7 @@ fn an_action_or_an_election_replaces_the_sentence_at_once() {
     let mut store = open_at(&format!("{FIVE}end 2s"), 400);
     store.dispatch(Msg::PlayOrPause);
     store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(1).expect("a server")).into()));
-    assert!(headline(&mut store).sentence.starts_with("No leader yet"));
+    assert!(headline(&mut store).sentence.starts_with("No leader now"));
     store.dispatch(Msg::Speed(30));
     store.dispatch(Msg::Tick(900.0));
     assert!(store.is_moving());

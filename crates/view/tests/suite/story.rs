@@ -41,7 +41,9 @@ fn different_outcomes_do_not_share_a_row() {
     let run = "seed 72\nat 400ms put x 1\nat 700ms partition S1 S2 | S3 S4 S5\nat 1100ms put x 9\n";
     let told = sentences(&played(&(run.to_owned() + &reads.concat().repeat(2)), 1_400));
     assert_eq!(told.iter().filter(|it| it.contains("” with 1")).count(), 4, "{told:?}");
-    assert!(told.last().is_some_and(|it| it.starts_with("S3, S4 and S5 answered 6 reads.")));
+    assert!(
+        told.last().is_some_and(|it| it.starts_with("In total, S3, S4 and S5 answered 6 reads."))
+    );
 
     let failures = "servers 3\nat 0ms timeout S1\nat 400ms restart S2\nat 410ms cas x 5 6\n\
         at 500ms put y 1 to S2\nat 510ms wipe S3\nat 520ms edit S2 role leader\nat 600ms put z 1 to S3";
@@ -253,5 +255,8 @@ fn a_leader_commits_its_removal_before_it_steps_down() {
 fn a_campaign_for_a_term_that_was_won_long_ago_has_its_own_row() {
     let lines = "servers 3\nat 0ms timeout S1\nat 200ms crash S3\nat 210ms timeout S2\n\
         at 500ms restart S3\nat 500ms timeout S3\n";
-    assert_eq!(sentences(&played(lines, 900)).pop().expect("a row"), "S3 failed to win term 2.");
+    assert_eq!(
+        sentences(&played(lines, 900)).pop().expect("a row"),
+        "S3 failed to win term 2. Another server was already the leader."
+    );
 }

@@ -1,5 +1,6 @@
 //! The story of a run in words.
 
+mod defeat;
 mod narrator;
 mod reason;
 mod retry;

@@ -66,6 +66,15 @@ impl<'a> Narrator<'a> {
         with_and(servers.iter().map(|id| self.server(id)).collect(), self.language)
     }
 
+    /// A sentence with a row's count. If the row has several servers, it says that the count is their sum.
+    pub(super) fn in_total(&self, row: &Row<'_>, sentence: String) -> String {
+        if row.servers.len() > 1 {
+            say!(self.language, "story-in-total", sentence = sentence)
+        } else {
+            sentence
+        }
+    }
+
     /// An entry in a sentence: `x = 5`, `“delete x”`, `index 3 of term 2`.
     pub(super) fn entry(&self, entry: &Entry) -> String {
         let language = self.language;

@@ -2,7 +2,7 @@
 
 use super::narrator::Narrator;
 use crate::clock;
-use raft::{Fired, Rule};
+use raft::{Fired, RequestId, Rule};
 use scenario::internal::typography::join;
 use scenario::say;
 use sim::internal::ActKind;
@@ -83,6 +83,17 @@ impl Narrator<'_> {
             });
         }
         RowReason { record, paragraphs, has_more: count > steps.len(), steps }
+    }
+
+    /// The reason, without a full stop, why the membership change with this number was rejected.
+    #[must_use]
+    pub fn rejection(&self, request: RequestId) -> Option<String> {
+        let (position, answer) = self.story.about(Subject::Request(request)).next_back()?;
+        let earlier = (0..position).rev().map_while(|position| self.story.event(position));
+        earlier.take_while(|event| event.record == answer.record).find_map(|event| {
+            let Step::Decided(_, record) = event.step()? else { return None };
+            scenario::internal::rejection_in(record, self.language)
+        })
     }
 
     /// The time, the leader and the reason of the overwrite at this position, as one text.
@@ -235,7 +246,7 @@ impl Narrator<'_> {
                     Some(Rule::WinsElection),
                 ));
             }
-            Step::Campaigned | Step::Won(_) | Step::LostElection => {
+            Step::Campaigned | Step::Won(_) | Step::LostElection(_) => {
                 (say!(language, "story-why-election"), Rule::WinsElection)
             }
             Step::AppliedAgain(_) => (say!(language, "story-why-again"), Rule::RepeatsResponse),

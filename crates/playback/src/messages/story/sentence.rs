@@ -18,8 +18,10 @@ impl Narrator<'_> {
         if let Some(sentence) = self.site_sentence(row) {
             return sentence;
         }
-        let sentence = if row.count > 1 { self.folded(row) } else { self.single(row) };
-        join([sentence, self.split_terms(row)])
+        if row.event.defeat().is_some() {
+            return join([self.lost_elections(row), self.split_terms(row)]);
+        }
+        if row.count > 1 { self.folded(row) } else { self.single(row) }
     }
 
     /// The sentence about the story's limit, if the run has reached it.
@@ -35,14 +37,9 @@ impl Narrator<'_> {
         let language = self.language;
         let count = row.count;
         let servers = self.servers(row.servers);
-        let (first, last) = row.terms;
-        match row.event.step() {
-            Some(Step::LostElection) if first == last => {
-                say!(language, "story-lost", server = servers, term = last)
-            }
-            Some(Step::LostElection) => {
-                say!(language, "story-lost-many", servers = servers, first = first, last = last)
-            }
+        let newest = || self.single(&self.story.single(row.position));
+
+        let total = match row.event.step() {
             Some(Step::LostPreVote) => {
                 say!(language, "story-pre-votes", servers = servers, count = count)
             }
@@ -56,24 +53,24 @@ impl Narrator<'_> {
                     entry = entry
                 )
             }
-            Some(Step::Overwrote(entry, overwrite)) => {
-                self.truncation(row, entry, overwrite.was_committed)
+            Some(Step::Overwrote(_, overwrite)) => {
+                return self.truncation(row, overwrite.was_committed);
             }
             // Reads return different values, so none is “like” the last.
             Some(Step::Answered(_, outcome)) if is_value(outcome) => {
-                let last = self.single(row);
                 say!(
                     language,
                     "story-reads-many",
                     servers = servers,
                     count = count,
-                    sentence = last
+                    sentence = newest()
                 )
             }
             Some(_) | None => {
-                say!(language, "story-many", sentence = self.single(row), count = count - 1)
+                return say!(language, "story-many", sentence = newest(), count = count - 1);
             }
-        }
+        };
+        self.in_total(row, total)
     }
 
     fn single(&self, row: &Row<'_>) -> String {
@@ -169,7 +166,7 @@ impl Narrator<'_> {
             Step::AppliedAgain(entry) => return self.applied_again(entry, row.event.record),
             Step::Skipped(_) => key!("story-skipped"),
             Step::Campaigned => key!("story-campaigned"),
-            Step::LostElection => key!("story-lost"),
+            Step::LostElection(_) => key!("story-lost"),
             Step::LostPreVote => key!("story-pre-vote"),
             Step::Voted(candidate) => {
                 other = self.server(*candidate);

@@ -4,7 +4,7 @@ use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::Term;
 use scenario::say;
-use sim::internal::story::{Row, SplitVote, Step};
+use sim::internal::story::{Defeat, Row, SplitVote};
 
 /// The number of a row's first terms that are examined, and of the split votes that it names.
 const MAX_EXAMINED: usize = 32;
@@ -13,7 +13,7 @@ const MAX_NAMED: usize = 4;
 impl<'a> Narrator<'a> {
     /// The first split votes among a row of lost elections.
     pub(super) fn split_votes(&self, row: &Row<'_>) -> Vec<SplitVote<'a>> {
-        if row.event.step() != Some(&Step::LostElection) {
+        if row.event.defeat().is_none() {
             return Vec::new();
         }
         let (first, last) = row.terms;
@@ -27,9 +27,11 @@ impl<'a> Narrator<'a> {
         let splits = self.split_votes(row);
         let terms =
             with_and(splits.iter().map(|it| it.event.term().to_string()).collect(), language);
+        let is_the_reason =
+            row.terms.0 == row.terms.1 && self.told_defeat(row.event) == Some(Defeat::Unknown);
         match splits.len() {
             0 => String::new(),
-            1 if row.terms.0 == row.terms.1 => say!(language, "story-was-split").to_owned(),
+            1 if is_the_reason => say!(language, "story-was-split").to_owned(),
             1 => say!(language, "story-split-term", term = terms),
             _ => say!(language, "story-split-terms", terms = terms),
         }

@@ -3,6 +3,7 @@
 //! Elections, commits and overwrites come from comparing a server with its previous state, and not from
 //! fired rules. So user servers, which fire none, get the same story.
 
+mod candidacy;
 mod duplicates;
 pub(crate) mod entries;
 mod exchanges;

@@ -1,21 +1,22 @@
 //! A server before a record, and the changes of its role.
 
+use super::candidacy::Candidacy;
 use super::report::Report;
 use crate::cluster::consequences::Consequences;
 use crate::records::story::event::{Sender, Step, Votes};
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Server, Summary, peers};
 use alloc::vec::Vec;
-use raft::{Fired, Index, Log, NodeId, NodeSet, Role};
+use raft::{Fired, Index, Log, NodeId, NodeSet, Role, Tally};
 
 /// A server before the current record.
 #[derive(Clone, Debug)]
 pub(super) struct Previous {
     pub(super) id: NodeId,
     pub(super) summary: Summary,
-    /// A candidate's votes.
-    votes: NodeSet,
-    /// Of those, the ones whose reply was edited.
+    /// A candidate's votes and denials.
+    tally: Tally,
+    /// The votes whose reply was edited.
     edited_votes: NodeSet,
     /// A leader's `nextIndex` for each follower.
     next_indexes: Vec<(NodeId, Index)>,
@@ -29,7 +30,7 @@ impl Previous {
         Self {
             id: node.id(),
             summary: server.summary(),
-            votes: votes(server),
+            tally: tally(server),
             edited_votes: NodeSet::EMPTY,
             next_indexes: next_indexes(server).collect(),
             log: node.log().clone(),
@@ -39,9 +40,9 @@ impl Previous {
     /// Takes the server's state, apart from its log.
     pub(super) fn follow(&mut self, server: &Server, followed: &Consequences) {
         self.summary = server.summary();
-        let votes = votes(server);
-        self.edited_votes = self.edited_after(followed).and(votes);
-        self.votes = votes;
+        let tally = tally(server);
+        self.edited_votes = self.edited_after(followed).and(tally.votes);
+        self.tally = tally;
         self.next_indexes.clear();
         self.next_indexes.extend(next_indexes(server));
     }
@@ -61,7 +62,9 @@ impl Previous {
         if is_new_term || new.standing != old.standing {
             let has_won = new.standing == RoleKind::Leader;
             if old.standing == RoleKind::Candidate && (is_new_term || !has_won) {
-                report.step_in(self.id, old.term, Step::LostElection);
+                let candidacy = Candidacy { term: old.term, tally: self.tally };
+                let defeat = candidacy.defeat(server, report);
+                report.step_in(self.id, old.term, Step::LostElection(defeat));
             }
 
             // Within its term, a leader steps down by a rule that is reported as a decision.
@@ -103,7 +106,7 @@ impl Previous {
         let mut edited = self.edited_votes;
         if followed.is_edited()
             && let Some(message) = &followed.message
-            && !self.votes.contains(message.from)
+            && !self.tally.votes.contains(message.from)
         {
             edited.insert(message.from);
         }
@@ -115,7 +118,7 @@ impl Previous {
         let mut voters = NodeSet::EMPTY;
         for fired in rules {
             if let Fired::CountsVote { from, .. } = fired {
-                voters = voters.or(self.votes);
+                voters = voters.or(self.tally.votes);
                 voters.insert(*from);
             }
         }
@@ -128,9 +131,9 @@ fn next_indexes(server: &Server) -> impl Iterator<Item = (NodeId, Index)> {
     peers(server.node()).iter().map(|peer| (peer.id, peer.next_index))
 }
 
-fn votes(server: &Server) -> NodeSet {
+fn tally(server: &Server) -> Tally {
     match server.node().role() {
-        Role::Candidate(candidate) => candidate.tally.votes,
-        Role::Follower(_) | Role::PreCandidate(_) | Role::Leader(_) => NodeSet::EMPTY,
+        Role::Candidate(candidate) => candidate.tally,
+        Role::Follower(_) | Role::PreCandidate(_) | Role::Leader(_) => Tally::default(),
     }
 }

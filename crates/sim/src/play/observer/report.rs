@@ -2,7 +2,7 @@
 
 use crate::act::action::Action;
 use crate::act::{ActKind, CallerAct, ServerAct};
-use crate::client::request::{ClientOperation, RequestLife};
+use crate::client::request::{ClientOperation, Outcome, RequestLife};
 use crate::cluster::edit::{EditTarget, PastEdit};
 use crate::play::quorum::{Count, reached_by, servers_where};
 use crate::play::world::World;
@@ -16,13 +16,14 @@ use alloc::sync::Arc;
 use raft::{Body, Configuration, Fired, NodeId, Rule, Term};
 
 /// The rules that have a row of their own.
-const DECISIONS: [Rule; 9] = [
+const DECISIONS: [Rule; 10] = [
     Rule::Disregards,
     Rule::LosesQuorum,
     Rule::AbortsTransfer,
     Rule::FailsToCatchUp,
     Rule::OneChangeAtATime,
     Rule::ChangesAfterOwnCommit,
+    Rule::RefusesChange,
     Rule::LostItsIdentity,
     Rule::OldTermNotCounted,
     Rule::SnapshotTooLong,
@@ -149,7 +150,10 @@ impl Report<'_> {
     }
 
     fn decision(&mut self, server: NodeId, fired: Fired) {
-        if !self.story().is_recent_decision(server, &fired) {
+        // Each rejected request needs its reason, even if that is the same as the last one's.
+        let settled = &self.record.followed.settled;
+        let rejects = settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
+        if rejects || !self.story().is_recent_decision(server, &fired) {
             self.step(server, Step::Decided(fired, Arc::new(self.record.clone())));
         }
     }

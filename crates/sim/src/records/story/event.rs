@@ -1,5 +1,6 @@
 //! The events of a story.
 
+use super::defeat::Defeat;
 use crate::act::Act;
 use crate::check::violation::Violation;
 use crate::client::request::{ClientOperation, Outcome};
@@ -68,7 +69,7 @@ pub enum Step {
     /// Became the leader.
     Won(Votes),
     /// Stopped being a candidate of the event's term, without winning.
-    LostElection,
+    LostElection(Defeat),
     /// Timed out as a pre-candidate.
     LostPreVote,
     /// Stopped leading. If a message told it of the event's term, this is its sender.
@@ -275,9 +276,15 @@ impl Event {
                 | Step::Voted(_)
                 | Step::Denied(..)
                 | Step::Won(_)
-                | Step::LostElection
+                | Step::LostElection(_)
         );
         if is_part && self.term() > Term(0) { Some(self.term()) } else { None }
+    }
+
+    /// The reason, if the event is a lost election.
+    #[must_use]
+    pub const fn defeat(&self) -> Option<Defeat> {
+        if let Some(Step::LostElection(defeat)) = self.step() { Some(*defeat) } else { None }
     }
 
     /// The event's mark on the timeline.

@@ -161,7 +161,7 @@ impl Events {
     fn is_told_already(&self, event: &Event) -> bool {
         let previous = self.all.last().map(|it| &it.event).filter(|it| it.record == event.record);
         let subject = match event.step() {
-            Some(Step::LostElection) => Subject::Election(event.term()),
+            Some(Step::LostElection(_)) => Subject::Election(event.term()),
             Some(Step::Answered(request, outcome)) if **outcome == Outcome::Unknown => {
                 if previous.is_none() {
                     return false;
@@ -188,7 +188,7 @@ impl Events {
 /// True if an event is the next state of an earlier one with the same subject.
 fn continues(event: &Event, earlier: &Event) -> bool {
     match (earlier.step(), event.step()) {
-        (Some(Step::Campaigned), Some(Step::Won(_) | Step::LostElection)) => {
+        (Some(Step::Campaigned), Some(Step::Won(_) | Step::LostElection(_))) => {
             earlier.server() == event.server()
         }
         (Some(Step::Received(request)), Some(Step::Appended(..))) => request.retry_of.is_none(),

@@ -81,7 +81,7 @@ impl Lane {
             Step::Won(_) | Step::Stopped(_) => Some(Self::TurningPoint),
             Step::Blocked => Some(Self::Blocked),
             Step::Campaigned => Some(Self::Campaign),
-            Step::LostElection => Some(Self::LostElection),
+            Step::LostElection(_) => Some(Self::LostElection),
             Step::LostPreVote => Some(Self::LostPreVote),
             Step::Received(request) if request.retry_of.is_some() => Some(Self::Retry),
             Step::Received(_) => Some(Self::Request),

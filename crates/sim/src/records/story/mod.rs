@@ -25,6 +25,7 @@
 //! Invariant: the rows at a moment do not depend on later events (`tests/suite/story.rs`).
 
 pub(crate) mod attempts;
+pub(crate) mod defeat;
 pub(crate) mod event;
 pub(crate) mod index;
 mod lane;

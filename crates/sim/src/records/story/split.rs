@@ -24,7 +24,7 @@ impl<'a> Story<'a> {
         if events.iter().any(|(_, event)| matches!(event.step(), Some(Step::Won(_)))) {
             return None;
         }
-        let end = events.iter().position(|(_, event)| event.step() == Some(&Step::LostElection))?;
+        let end = events.iter().position(|(_, event)| event.defeat().is_some())?;
         let events = &events[..end];
 
         let mut votes = Vec::new();

@@ -107,19 +107,25 @@ impl ServerLayout<'_> {
             return words;
         }
         if self.is_retired() && !shows_future {
-            words.insert(0, say!(self.language, "role-removed").to_owned());
+            words.insert(0, self.state_name().to_owned());
         } else if let Some(cut_off) = self.cut_off_words()
             && !self.server.cut_off
             && !shows_future
             && self.ring.has_labels()
         {
             words.insert(0, cut_off);
-        } else if self.is_unknown() {
-            words.insert(0, self.language.part("standing", "unknown", 0).to_owned());
-        } else if !shows_future || words.is_empty() {
-            words.insert(0, self.server.role(self.language).to_owned());
+        } else if self.is_unknown() || !shows_future || words.is_empty() {
+            words.insert(0, self.state_name().to_owned());
         }
         words
+    }
+
+    fn state_name(&self) -> &'static str {
+        if self.is_unknown() {
+            self.language.part("standing", "unknown", 0)
+        } else {
+            self.details.state_name(self.server, self.language)
+        }
     }
 
     /// `cut off, with S5`.
@@ -149,8 +155,7 @@ impl ServerLayout<'_> {
 
     pub(super) fn description(&self) -> String {
         let Self { server, details, language, .. } = *self;
-        let role = if self.is_unknown() { "unknown" } else { server.standing.id() };
-        let mut words = vec![server.id.to_string(), language.part("standing", role, 0).to_owned()];
+        let mut words = vec![server.id.to_string(), self.state_name().to_owned()];
         if !details.gaps.term.contains(server.id) {
             words.push(say!(language, "term", term = server.term.0));
         }

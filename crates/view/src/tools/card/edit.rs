@@ -2,9 +2,10 @@
 
 use crate::state::selection::{CardEdit, Selection};
 use crate::state::store::Store;
+use playback::internal::ServerState;
 use scenario::internal::typography::join;
 use scenario::internal::{did_in, why_not_act};
-use scenario::{by_weight, explain_violation, say};
+use scenario::{Language, by_weight, explain_violation, say};
 use sim::internal::{EditTarget, Field, edits_of};
 use sim::{Act, MessageAct, World};
 
@@ -98,7 +99,9 @@ fn present(world: &World, target: EditTarget, field: Field) -> Option<Editable> 
         }
     };
     let value = match (field, target) {
-        (Field::Role, EditTarget::Server(id)) => world.server(id)?.standing().id().to_owned(),
+        (Field::Role, EditTarget::Server(id)) => {
+            ServerState::of(world, world.server(id)?).name(Language::ENGLISH).to_lowercase()
+        }
         (_, _) => field.show(number),
     };
 

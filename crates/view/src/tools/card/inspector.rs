@@ -3,12 +3,11 @@
 use super::menu::MenuBuilder;
 use super::site::sites;
 use crate::frame::clock::clock;
-use crate::frame::cluster::role;
 use crate::frame::menu_items::Item;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
-use playback::internal::with_and;
+use playback::internal::{ServerState, with_and};
 use playback::messages::is_usual;
 use playback::{Observed, OpenLog, Seen};
 use raft::{Index, NodeId, Role, Term};
@@ -152,7 +151,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         title: id.to_string(),
         server: Some(id),
         term: node.current_term(),
-        state: role(store.timeline().world(), server, language).to_owned(),
+        state: ServerState::of(store.timeline().world(), server).name(language).to_owned(),
         fields,
         peers,
         doings: doings(&MenuBuilder { store }.main_server_actions(server), keys),

@@ -9,6 +9,7 @@ use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::state::user_code::lacks;
 use crate::text::fields::message_field_list;
+use playback::internal::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
 use scenario::{say, say_amount};
 use sim::internal::{Recovery, RecoveryStyle};
@@ -188,7 +189,7 @@ impl MenuBuilder<'_> {
         rows.push(self.destructive_row("W", ServerAct::Wipe(id)));
         let hint = say!(language, "several-means").to_owned();
         rows.push(compose("g", say!(language, "several"), hint, Composed::Several));
-        let state = self.part("standing", role.id(), 0);
+        let state = ServerState::of(self.store.timeline().world(), server).name(language);
         let mut menu = MenuView {
             title: id.to_string(),
             state: format!("{state} · {}", say!(language, "term", term = node.current_term().0)),
@@ -229,10 +230,17 @@ impl MenuBuilder<'_> {
             let refusal = if is_on { None } else { item.refusal };
             Item { is_on, refusal, key: if is_on { "" } else { key }, ..item }
         };
-        let out = Item {
-            is_harm: true,
-            ..state(!votes && !listens, say!(language, "no-member"), "R", MemberAct::Remove(id))
+
+        // The last choice is an action while the server is a member, and its state afterwards.
+        let is_member = votes || listens;
+        let label = if is_member {
+            say!(language, "menu-remove", server = id)
+        } else if removed_servers(world).contains(id) {
+            ServerState::Removed.name(language).to_owned()
+        } else {
+            ServerState::NotMember.name(language).to_owned()
         };
+        let out = Item { is_harm: true, ..state(!is_member, &label, "R", MemberAct::Remove(id)) };
         let now = vec![
             state(votes, say!(language, "votes"), "V", MemberAct::Add(id)),
             state(listens, say!(language, "listens"), "O", MemberAct::AddLearner(id)),

@@ -1,10 +1,11 @@
 //! A server's full status.
 
 use crate::frame::clock::span;
-use crate::frame::cluster::{role, waiting_for};
+use crate::frame::cluster::waiting_for;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::tools::status::metrics::MetricsView;
+use playback::internal::ServerState;
 use playback::internal::{fault_label, network_labels};
 use playback::messages::entry;
 use raft::{NodeId, NodeSet, Role, Rule, Term};
@@ -229,7 +230,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     let network = if network.is_empty() { NONE.to_owned() } else { network.join(comma(language)) };
     vec![
         (say!(language, "status-health"), well),
-        (say!(language, "status-role"), role(world, server, language).to_owned()),
+        (say!(language, "status-role"), ServerState::of(world, server).name(language).to_owned()),
         ("currentTerm", summary.term.to_string()),
         ("votedFor", name(summary.voted_for)),
         (say!(language, "status-leader"), name(leader.map(|id| id.to_string()))),

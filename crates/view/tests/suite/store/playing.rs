@@ -258,11 +258,11 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     let frame = Frame::of(&store);
     assert!(view::frame::Annex::of(&store).has_left);
     assert_eq!(frame.cluster.servers[2].role(Language::ENGLISH), "Not a member");
-    assert_eq!(frame.inspector.map(|it| it.state).as_deref(), Some("Not a member"));
+    assert_eq!(frame.inspector.map(|it| it.state).as_deref(), Some("Removed"));
     let Some(Content::Status(Some(status))) = frame.drawer.map(|it| it.content) else {
         panic!("the status is open")
     };
-    assert!(status.facts.iter().any(|(_, value)| value == "Not a member"), "{:?}", status.facts);
+    assert!(status.facts.iter().any(|(_, value)| value == "Removed"), "{:?}", status.facts);
 }
 
 #[test]

@@ -75,7 +75,7 @@ impl StepFocus {
             Step::Campaigned
             | Step::Voted(_)
             | Step::Denied(..)
-            | Step::LostElection
+            | Step::LostElection(_)
             | Step::LostPreVote
             | Step::SteppedDown(_)
             | Step::Received(_)

@@ -76,7 +76,7 @@ impl Priority {
             Step::Campaigned
             | Step::Voted(_)
             | Step::Denied(..)
-            | Step::LostElection
+            | Step::LostElection(_)
             | Step::LostPreVote
             | Step::Skipped(_)
             | Step::AdvancedCommit

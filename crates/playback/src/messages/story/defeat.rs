@@ -1,0 +1,169 @@
+//! Lost elections in words. Each sentence is true of each server that it names.
+
+use super::narrator::Narrator;
+use crate::messages::health::with_and;
+use raft::{NodeId, NodeSet, Term};
+use scenario::internal::typography::join;
+use scenario::{key, say};
+use sim::internal::story::{Defeat, Denials, Event, Row};
+
+/// The most elections in a row that are told by their terms.
+const MAX_EXAMINED: usize = 256;
+/// The most sentences about candidates in a row, and the most terms or ranges of terms in each.
+const MAX_GROUPS: usize = 4;
+const MAX_RANGES: usize = 4;
+
+/// Candidates that have each lost the same terms for the same reason.
+struct Group {
+    servers: NodeSet,
+    /// The first and the last term of each unbroken range, in order.
+    ranges: Vec<(Term, Term)>,
+    defeat: Defeat,
+}
+
+impl Group {
+    fn add(&mut self, term: Term) {
+        match self.ranges.last_mut() {
+            Some((_, last)) if last.next() == term => *last = term,
+            Some(_) | None => self.ranges.push((term, term)),
+        }
+    }
+
+    /// True if one sentence fits both. Most reasons speak of a single candidate.
+    fn can_join(&self, other: &Self) -> bool {
+        let fits_several =
+            matches!(self.defeat, Defeat::NoReply | Defeat::FewVotes | Defeat::Unknown);
+        fits_several && self.defeat == other.defeat && self.ranges == other.ranges
+    }
+}
+
+impl Narrator<'_> {
+    /// The sentences of a row of lost elections: who lost which terms, and why.
+    pub(super) fn lost_elections(&self, row: &Row<'_>) -> String {
+        if let Some(groups) = self.groups(row) {
+            return join(groups.iter().map(|group| self.group(group)));
+        }
+
+        let (first, last) = row.terms;
+        let total = say!(
+            self.language,
+            "story-lost-count",
+            servers = self.servers(row.servers),
+            count = row.count,
+            first = first,
+            last = last
+        );
+        let newest = self.group_of_event(row.event).map(|group| self.group(&group));
+        join([self.in_total(row, total), newest.unwrap_or_default()])
+    }
+
+    /// The elections of a row, grouped in the order of their first losses. None if they are too many to list.
+    fn groups(&self, row: &Row<'_>) -> Option<Vec<Group>> {
+        if row.count > MAX_EXAMINED {
+            return None;
+        }
+
+        let mut by_server: Vec<Group> = Vec::new();
+        for position in self.story.members(row, row.count).into_iter().rev() {
+            let event = self.story.event(position)?;
+            let own = self.group_of_event(event)?;
+            let known = by_server
+                .iter_mut()
+                .find(|group| group.servers == own.servers && group.defeat == own.defeat);
+            match known {
+                Some(group) => group.add(event.term()),
+                None => by_server.push(own),
+            }
+        }
+
+        let mut groups: Vec<Group> = Vec::new();
+        for own in by_server {
+            match groups.iter_mut().find(|group| group.can_join(&own)) {
+                Some(group) => group.servers = group.servers.or(own.servers),
+                None => groups.push(own),
+            }
+        }
+
+        let are_short = groups.iter().all(|group| group.ranges.len() <= MAX_RANGES);
+        if are_short && groups.len() <= MAX_GROUPS { Some(groups) } else { None }
+    }
+
+    fn group_of_event(&self, event: &Event) -> Option<Group> {
+        let server: NodeId = event.server()?;
+        let term = event.term();
+        let defeat = self.told_defeat(event)?;
+        Some(Group { servers: NodeSet::from_iter([server]), ranges: vec![(term, term)], defeat })
+    }
+
+    /// The reason to tell for a lost election. A split vote has a sentence of its own, which replaces it.
+    pub(super) fn told_defeat(&self, event: &Event) -> Option<Defeat> {
+        let defeat = event.defeat()?;
+        if let Defeat::Denied(denials) = defeat
+            && denials.taken == denials.voters()
+            && self.story.split_vote(event.term()).is_some()
+        {
+            return Some(Defeat::Unknown);
+        }
+        Some(defeat)
+    }
+
+    fn group(&self, group: &Group) -> String {
+        let language = self.language;
+        let servers = self.servers(group.servers);
+        let loss = match group.ranges[..] {
+            [(first, last)] if first == last => {
+                say!(language, "story-lost", server = servers, term = first)
+            }
+            _ => {
+                let terms = self.terms(&group.ranges);
+                say!(language, "story-lost-many", servers = servers, terms = terms)
+            }
+        };
+        join([loss, self.defeat(group.defeat)])
+    }
+
+    /// `2 to 5, 7 and 8`.
+    fn terms(&self, ranges: &[(Term, Term)]) -> String {
+        let mut names = Vec::new();
+        for &(first, last) in ranges {
+            if first.next() < last {
+                names.push(say!(self.language, "story-term-range", first = first, last = last));
+            } else {
+                names.extend((first.0..=last.0).map(|term| term.to_string()));
+            }
+        }
+        with_and(names, self.language)
+    }
+
+    /// The reason for a lost election; empty if it is not known.
+    fn defeat(&self, defeat: Defeat) -> String {
+        let line = match defeat {
+            Defeat::Denied(denials) => return self.denials(denials),
+            Defeat::Down => key!("story-lost-down"),
+            Defeat::HigherTerm => key!("story-lost-higher-term"),
+            Defeat::OtherLeader => key!("story-lost-other-leader"),
+            Defeat::NoReply => key!("story-lost-no-reply"),
+            Defeat::FewVotes => key!("story-lost-few-votes"),
+            Defeat::Unknown => return String::new(),
+        };
+        self.language.say(line).to_owned()
+    }
+
+    fn denials(&self, Denials { ahead, taken, loyal }: Denials) -> String {
+        let behind = if ahead.len() == 1 {
+            key!("story-lost-behind-one")
+        } else {
+            key!("story-lost-behind")
+        };
+        let reasons =
+            [(ahead, behind), (taken, key!("story-lost-taken")), (loyal, key!("story-lost-loyal"))];
+
+        let mut sentences = Vec::new();
+        for (voters, line) in reasons {
+            if !voters.is_empty() {
+                sentences.push(self.language.say_of(line, &[("servers", &self.servers(voters))]));
+            }
+        }
+        join(sentences)
+    }
+}

@@ -1,0 +1,101 @@
+//! The replies that a candidate has received, and the reason if it loses.
+
+use super::report::Report;
+use crate::cluster::edit::EditTarget;
+use crate::records::story::defeat::{Defeat, Denials};
+use crate::records::story::event::{Step, Subject};
+use crate::server::role_kind::RoleKind;
+use crate::server::state::Server;
+use raft::{Body, NodeId, NodeSet, Rule, Tally, Term, VoteResult};
+
+/// An election that ends in the current record without a win.
+pub(super) struct Candidacy {
+    pub(super) term: Term,
+    /// The replies that the candidate has counted.
+    pub(super) tally: Tally,
+}
+
+impl Candidacy {
+    /// The reason for the loss. `server` is the candidate after the record.
+    pub(super) fn defeat(&self, server: &Server, report: &Report<'_>) -> Defeat {
+        if let Some(denials) = self.decisive_denials(server, report) {
+            return Defeat::Denied(denials);
+        }
+        if server.standing() == RoleKind::Down {
+            return Defeat::Down;
+        }
+
+        let followed = &report.record.followed;
+        let is_campaigning =
+            matches!(server.standing(), RoleKind::Candidate | RoleKind::PreCandidate);
+        let Some(message) = &followed.message else {
+            // An edit can end a candidacy too, and a user server does not show its denials.
+            let has_user_servers = report.world.settings().own.is_some();
+            if !is_campaigning || report.edit().is_some() || has_user_servers {
+                return Defeat::Unknown;
+            }
+
+            let mut replied = self.tally.votes.or(self.tally.denied);
+            replied.remove(server.node().id());
+            return if replied.is_empty() { Defeat::NoReply } else { Defeat::FewVotes };
+        };
+
+        let is_from_leader = matches!(
+            message.body,
+            Body::AppendEntriesRequest { .. } | Body::InstallSnapshotRequest { .. }
+        );
+        if followed.is_edited() {
+            Defeat::Unknown
+        } else if message.term > self.term {
+            Defeat::HigherTerm
+        } else if message.term == self.term && is_from_leader {
+            Defeat::OtherLeader
+        } else {
+            Defeat::Unknown
+        }
+    }
+
+    /// The denials in this election, if the candidate has no majority without them, and one with them.
+    fn decisive_denials(&self, server: &Server, report: &Report<'_>) -> Option<Denials> {
+        // A voter that denies an edited request has not judged the candidate's own log.
+        let mut edits = report.world.cluster.edits.past.iter();
+        if edits.any(|past| matches!(past.edit.target, EditTarget::Message(_))) {
+            return None;
+        }
+
+        let candidate = server.node().id();
+        let mut granted = self.tally.votes;
+        granted.insert(candidate);
+        let mut denials = Denials::default();
+        for (_, event) in report.story().about(Subject::Election(self.term)) {
+            let Some((voter, step)) = event.server().zip(event.step()) else { continue };
+            if *step == Step::Voted(candidate) {
+                granted.insert(voter);
+            } else if let Step::Denied(denied, fired, _) = step
+                && *denied == candidate
+            {
+                add_denial(&mut denials, voter, fired.rule());
+            }
+        }
+
+        // A voter may deny one copy of a request, and grant the next.
+        denials.ahead = denials.ahead.without(granted);
+        denials.taken = denials.taken.without(granted);
+        denials.loyal = denials.loyal.without(granted);
+
+        let (configuration, _) = server.node().configuration();
+        let wins = |votes| configuration.vote_result(votes, NodeSet::EMPTY) == VoteResult::Won;
+        if !wins(granted) && wins(granted.or(denials.voters())) { Some(denials) } else { None }
+    }
+}
+
+/// Adds a voter under its reason. One in a later term has none here, because its reply ends the election.
+fn add_denial(denials: &mut Denials, voter: NodeId, rule: Rule) {
+    if rule == Rule::LogNotUpToDate {
+        denials.ahead.insert(voter);
+    } else if rule == Rule::VotedForAnother {
+        denials.taken.insert(voter);
+    } else if matches!(rule, Rule::HeardFromLeader | Rule::MayHaveHeard) {
+        denials.loyal.insert(voter);
+    }
+}
