@@ -11,7 +11,7 @@ pub mod diagnosis {
     pub use crate::diagnosis::*;
 }
 pub use crate::file::{Limit, Note, Skipped};
-pub use crate::format::symptom::{ConnectionError, Symptom};
+pub use crate::format::symptom::{ConnectionError, Exit, Symptom};
 pub use crate::log::{Log, Options, most};
 pub use crate::text::path::{is_log, oldest_first};
 pub use crate::text::scan::unescaped;

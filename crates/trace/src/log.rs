@@ -368,7 +368,10 @@ fn read_line(
         return true;
     }
 
-    let why = match reader.read(file.count, line, above, file.next_offset()) {
+    let reports_before = reader.reports.len();
+    let Some(rest) = reader.read_exit(file, line) else { return true };
+    let begins = file.next_offset() + line.len() - rest.len();
+    let why = match reader.read(file.count, rest, above, begins) {
         // A report refers to its line.
         Ok(()) => return true,
         Err(why) => why,
@@ -381,7 +384,9 @@ fn read_line(
     if needs_pattern {
         file.unread.push(file.count);
     }
-    is_example || needs_pattern || heading.is_some()
+    // The first line after a reboot gives that its time.
+    let has_reports = reader.reports.len() > reports_before;
+    is_example || needs_pattern || heading.is_some() || has_reports
 }
 
 /// True if a line names a role, and was left out because its wording is unknown.

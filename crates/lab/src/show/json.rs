@@ -117,6 +117,7 @@ struct Trigger<'a> {
 struct Finding<'a> {
     event: &'static str,
     error: Option<&'static str>,
+    exit: Option<&'static str>,
     server: Option<&'a str>,
     peer: Option<&'a str>,
     leader: Option<&'a str>,
@@ -340,6 +341,7 @@ fn finding<'a>(
     Finding {
         event: finding.symptom.id(),
         error: finding.error.map(trace::internal::ConnectionError::id),
+        exit: finding.exit.map(trace::internal::Exit::id),
         server: finding.reporter.as_deref(),
         peer: finding.peer.as_deref(),
         leader: finding.leader.as_deref(),

@@ -8,6 +8,7 @@ use scenario::internal::typography::{comma, parenthesized};
 use scenario::{Language, lessons, say};
 use sim::Span;
 use trace::Trace;
+use trace::internal::Exit;
 use trace::internal::diagnosis::{findings, lost_contact, symptoms};
 use trace::internal::{Details, Finding, Opening, Outage, Status, Symptom};
 
@@ -283,7 +284,8 @@ pub fn lesson(trace: &Trace, outage: &Outage) -> Option<&'static str> {
     let old = outage.previous.and_then(|place| trace.leaders().get(place));
     let is_old = |it: &Finding| it.is_failure() && it.peer.as_ref() == old.map(|it| &it.server);
     let is_shutdown = |it: &Finding| {
-        it.symptom == Symptom::Stop && it.quote == outage.shown_by && !it.is_free_form
+        let is_orderly = !it.is_free_form && it.exit.is_none_or(|exit| exit == Exit::Clean);
+        it.symptom == Symptom::Stop && it.quote == outage.shown_by && is_orderly
     };
     let has_crashed = !findings(outage).any(is_shutdown)
         && (outage.opening == Opening::Stopped || old.is_some() && findings(outage).any(is_old));

@@ -2,8 +2,9 @@
 
 use super::quote::{Quoted, named, noun, range};
 use scenario::internal::typography::{comma, join};
-use scenario::{Language, say};
+use scenario::{Language, key, say};
 use trace::Trace;
+use trace::internal::Exit;
 use trace::internal::{Finding, Opening, Outage, Symptom};
 
 /// The server that reports a finding, as the subject of a sentence.
@@ -59,6 +60,16 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, language: La
     }
     if (symptom, finding.count) == (Symptom::Asked, 1) {
         return say!(language, "finding-unanswered", server = server, peer = peer);
+    }
+    if let Some(exit) = finding.exit {
+        let line = match exit {
+            Exit::Reboot => key!("finding-rebooted"),
+            Exit::Clean => key!("finding.stop"),
+            Exit::Failed => key!("finding-failed"),
+            Exit::Killed => key!("finding-killed"),
+            Exit::OutOfMemory => key!("finding-out-of-memory"),
+        };
+        return language.say_of(line, &[("server", &server)]);
     }
     if symptom == Symptom::Stop && finding.is_free_form {
         return say!(language, "finding-down", server = server);

@@ -472,6 +472,7 @@ fn statement<'a>(
     Some(Statement {
         symptom,
         error: report.error,
+        exit: report.exit,
         quote: Quote { line: report.line, time },
         server,
         reporter: report.server.or(report.writer).map(|name_id| reader.names.get(name_id)),

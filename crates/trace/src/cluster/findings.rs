@@ -4,7 +4,7 @@
 //! ends when a line shows that the peer answers, restarts or follows that server. Failures that are
 //! more than 30 seconds apart do not add up to a lost majority.
 
-use crate::format::symptom::{ConnectionError, Symptom};
+use crate::format::symptom::{ConnectionError, Exit, Symptom};
 use alloc::collections::VecDeque;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -28,6 +28,8 @@ pub struct Finding {
     pub symptom: Symptom,
     /// The last error that these lines state.
     pub error: Option<ConnectionError>,
+    /// The way in which a stopped server's process ended, if its system says so.
+    pub exit: Option<Exit>,
     /// The server that reports it, if the log shows its state.
     pub server: Option<NodeId>,
     /// The name of that server, or else of the host or file of the line.
@@ -57,6 +59,7 @@ pub struct Finding {
 pub(crate) struct Statement<'a> {
     pub(crate) symptom: Symptom,
     pub(crate) error: Option<ConnectionError>,
+    pub(crate) exit: Option<Exit>,
     pub(crate) quote: Quote,
     pub(crate) server: Option<NodeId>,
     pub(crate) reporter: Option<&'a str>,
@@ -183,15 +186,9 @@ impl Statement<'_> {
         let symptom = if is_lasting { Symptom::Unreachable } else { self.symptom };
 
         // A server that shuts down closes its connections, which says nothing about its peers.
-        let stop = findings
-            .iter_mut()
-            .find(|finding| finding.symptom == Symptom::Stop && self.has_reporter_of(finding));
-        if let Some(stop) = stop {
-            // A start ends the stop, so this server's failed connections count again.
-            stop.is_over |= symptom == Symptom::Start;
-            if symptom == Symptom::Unreachable && !stop.is_over {
-                return;
-            }
+        let is_stopping = self.update_stops(findings, symptom);
+        if is_stopping && symptom == Symptom::Unreachable {
+            return;
         }
 
         self.end_refuted(findings, symptom, scope);
@@ -200,6 +197,7 @@ impl Statement<'_> {
             finding.symptom == symptom
                 && self.has_servers_of(finding)
                 && finding.leader.as_deref() == self.leader
+                && finding.exit == self.exit
         });
         if let Some(known) = known {
             let previous_error = if known.is_over { None } else { known.error };
@@ -210,6 +208,22 @@ impl Statement<'_> {
             make_room(findings);
             findings.push(self.new_finding(symptom, is_lasting));
         }
+    }
+
+    /// Ends the stops of this line's server if the line shows that it runs again. True if one still holds.
+    fn update_stops(&self, findings: &mut [Finding], symptom: Symptom) -> bool {
+        let mut is_stopping = false;
+        for stop in findings {
+            if stop.symptom != Symptom::Stop || !self.has_reporter_of(stop) {
+                continue;
+            }
+
+            // A server goes on writing while it shuts down, but not after its process has ended.
+            let is_new_process = stop.exit.is_some() && symptom != Symptom::Stop;
+            stop.is_over |= symptom == Symptom::Start || is_new_process;
+            is_stopping |= !stop.is_over;
+        }
+        is_stopping
     }
 
     /// True if the finding was reported by the server of this line.
@@ -251,6 +265,7 @@ impl Statement<'_> {
         Finding {
             symptom,
             error: self.error,
+            exit: self.exit,
             server: self.server,
             reporter: self.reporter.map(String::from),
             peer: self.peer.map(String::from),

@@ -18,7 +18,9 @@ pub(super) fn gone(trace: &Trace, status: Status) -> Vec<(NodeId, Time)> {
         let Some(last) = trace.life(*id).last() else { continue };
         let since = match last.state.standing {
             RoleKind::Down => None,
-            RoleKind::Leader => deposed_at(trace, status, name, last),
+            RoleKind::Leader => {
+                deposed_at(trace, status, name, last).or_else(|| stopped_at(trace, last))
+            }
             RoleKind::Follower
             | RoleKind::Learner
             | RoleKind::PreCandidate
@@ -67,12 +69,17 @@ fn unreachable_since(trace: &Trace, status: Status, name: &str, last: &Moment) -
         is_credible && finding.peer.as_deref() == Some(name) && finding.last.time > last.time
     });
 
+    failures_to_reach.map(|finding| finding.quote.time).chain(stopped_at(trace, last)).min()
+}
+
+/// The time at which the server of this moment stopped, if it has not been back since.
+fn stopped_at(trace: &Trace, last: &Moment) -> Option<Time> {
     let stops = trace.symptoms.iter().filter(|finding| {
         finding.symptom == Symptom::Stop
             && finding.server == Some(last.server)
             && ends_its_log(trace, finding)
     });
-    failures_to_reach.chain(stops).map(|finding| finding.quote.time).min()
+    stops.map(|finding| finding.quote.time).min()
 }
 
 /// True if a server shut down or found its log damaged, and has not been back since.
@@ -80,5 +87,8 @@ pub(crate) fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
     const SHUTDOWN: Span = Span::ms(10_000);
     let is_fatal = matches!(finding.symptom, Symptom::Stop | Symptom::Corrupt) && !finding.is_over;
     let last = finding.server.and_then(|id| trace.life(id).last());
-    is_fatal && last.is_some_and(|moment| moment.time <= finding.last.time + SHUTDOWN)
+
+    // A server goes on writing while it shuts down, but not after its process has ended.
+    let end = if finding.exit.is_some() { finding.last.time } else { finding.last.time + SHUTDOWN };
+    is_fatal && last.is_some_and(|moment| moment.time <= end)
 }

@@ -7,7 +7,9 @@ use crate::text::field::Field;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Index, NodeSet, Term};
-use sim::internal::story::{Content, Entry, Event, EventKind, Overwrite, Performed, Step, Votes};
+use sim::internal::story::{
+    Content, Defeat, Entry, Event, EventKind, Overwrite, Performed, Step, Votes,
+};
 use sim::internal::{Transition, Trigger, add_transition, diagram_role};
 use sim::internal::{add_change, add_event, story};
 use sim::{Edge, RoleChange, RoleKind, ServerAct, Violation};
@@ -97,7 +99,8 @@ impl Line<'_> {
     fn add_role_change(&mut self, from: RoleKind, old_term: Term) {
         let State { standing: to, term, .. } = self.now.state;
         if from == RoleKind::Candidate && to != RoleKind::Leader && old_term > Term(0) {
-            self.add(EventKind::Server(self.now.server, old_term, Step::LostElection));
+            let step = Step::LostElection(Defeat::Unknown);
+            self.add(EventKind::Server(self.now.server, old_term, step));
         }
         if from == RoleKind::Leader && !matches!(to, RoleKind::Leader | RoleKind::Down) {
             self.add_step(Step::SteppedDown(None));

@@ -101,13 +101,14 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         Symptom::LostLeadership => !of_same_server.any(|other| {
             matches!(other.symptom, Symptom::LostQuorum | Symptom::Transfer | Symptom::Stop)
         }),
+        // systemd tells one exit in several lines.
+        Symptom::Stop => !of_same_server.any(|other| tells_more_of_exit(other, finding)),
         Symptom::Corrupt
         | Symptom::NoSpace
         | Symptom::LostQuorum
         | Symptom::WrongCluster
         | Symptom::NotMember
         | Symptom::Transfer
-        | Symptom::Stop
         | Symptom::HigherVote
         | Symptom::HigherTerm
         | Symptom::Unreachable
@@ -131,6 +132,13 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
         | Symptom::ElectionTimeout
         | Symptom::RequestTimeout => true,
     }
+}
+
+/// True if one finding is about the same exits as another, and says better how they came about.
+fn tells_more_of_exit(one: &Finding, other: &Finding) -> bool {
+    let is_simultaneous =
+        one.last.time <= other.last.time + AFTERMATH && other.last.time <= one.last.time;
+    other.exit.is_some() && one.exit > other.exit && one.count >= other.count && is_simultaneous
 }
 
 /// The symptoms that continue at the end of the log: those of the open period, or else the recent ones.

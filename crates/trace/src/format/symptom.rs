@@ -223,6 +223,35 @@ impl Symptom {
     }
 }
 
+/// The way in which a process ended, as its system reports it. A later one tells more.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Exit {
+    /// Its host was rebooted.
+    Reboot,
+    /// It was stopped, or exited without an error.
+    Clean,
+    /// It crashed, or exited with an error.
+    Failed,
+    /// A signal killed it.
+    Killed,
+    /// It was killed because memory ran out.
+    OutOfMemory,
+}
+
+impl Exit {
+    /// The name in JSON.
+    #[must_use]
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Reboot => "reboot",
+            Self::Clean => "clean",
+            Self::Failed => "failed",
+            Self::Killed => "killed",
+            Self::OutOfMemory => "out-of-memory",
+        }
+    }
+}
+
 /// The error that a line gives for a failed connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConnectionError {

@@ -82,6 +82,7 @@ impl Reader {
             origin: values.origin,
             symptom: values.symptom,
             error: values.error,
+            exit: None,
             took_ms: symptom::took_ms(values.symptom, line.text),
             peer,
             follows_reset: false,

@@ -6,6 +6,7 @@
 mod assemble;
 pub(crate) mod context;
 mod cut;
+mod journal;
 pub(crate) mod likeness;
 mod merge;
 pub(crate) mod message;
@@ -22,6 +23,7 @@ use crate::format::pattern::Pattern;
 use crate::format::shape::{Reading, ReadingCache, Shape};
 use crate::format::symptom::ConnectionError;
 use crate::line::context::{read_spans, split_at_object, writer};
+use crate::line::journal::Journal;
 use crate::line::message::Message;
 use crate::line::names::{NameId, Names};
 use crate::line::parts::Parts;
@@ -77,6 +79,7 @@ pub(crate) struct Reader {
     /// The pairs of names that a line ties to one server. They are only shown.
     pub(crate) aliases: Vec<(String, String)>,
     pub(crate) messages: Vec<Message>,
+    journal: Journal,
     /// True if the file says that its leaders are elected as in Paxos.
     pub(crate) is_paxos: bool,
     /// True if the file is a trace from `raft-lab`, which is one run and omits no change.

@@ -1,6 +1,6 @@
 //! A report: the facts that one line states about one server.
 
-use crate::format::symptom::{ConnectionError, Symptom};
+use crate::format::symptom::{ConnectionError, Exit, Symptom};
 use crate::line::names::NameId;
 use crate::text::stamp::Timestamp;
 use core::ops::Range;
@@ -45,6 +45,8 @@ pub(crate) struct Report {
     pub(crate) origin: Origin,
     pub(crate) symptom: Option<Symptom>,
     pub(crate) error: Option<ConnectionError>,
+    /// The way in which the server's process ended, if the line is the system's and not the server's own.
+    pub(crate) exit: Option<Exit>,
     /// The milliseconds that a slow operation took before this line; 0 if none are stated.
     pub(crate) took_ms: u32,
     /// The other server in the symptom.

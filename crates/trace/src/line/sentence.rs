@@ -16,6 +16,7 @@ use crate::text::date::Date;
 use crate::text::field::Field;
 use crate::text::scan::Value;
 use crate::text::words::has_digit;
+use alloc::string::String;
 
 /// The most patterns that are guessed.
 const MAX_PATTERNS: usize = 8;
@@ -159,11 +160,12 @@ impl Reader {
         fields: &Values<'a>,
         matched: Match<'a>,
     ) -> Result<(), Unread> {
-        if let Some(name) = matched.get(Capture::Peer)
-            && let Some(alias) = matched.get(Capture::Alias)
-        {
-            self.note_alias(name, alias);
-            return Ok(());
+        if let Some(alias) = matched.get(Capture::Alias) {
+            let name = matched.get(Capture::Peer).map(String::from);
+            if let Some(name) = name.or_else(|| self.server_of_writer(line)) {
+                self.note_alias(&name, alias);
+                return Ok(());
+            }
         }
 
         // Port probes cause rejections without a TLS error.
@@ -238,6 +240,25 @@ impl Reader {
             }
         }
         self.build_report(line, &values, line_kind, writer)
+    }
+
+    /// The server whose role the recent lines of this line's writer state, if there is only one.
+    fn server_of_writer(&self, line: Line<'_>) -> Option<String> {
+        const MAX_SEARCHED: usize = 64;
+        let writer = match writer_of(line) {
+            Some(name) => self.names.find(name),
+            None => self.parts.writer(),
+        };
+
+        let recent = self.reports.iter().rev().take(MAX_SEARCHED);
+        let own = recent.filter(|report| report.writer == writer && report.role.is_some());
+        let mut servers = own.filter_map(|report| report.server);
+        let server = servers.next()?;
+        if servers.all(|other| other == server) {
+            Some(self.names.get(server).into())
+        } else {
+            None
+        }
     }
 
     /// Remembers another name of a server, without the scheme of a URL.

@@ -9,5 +9,6 @@ pub(crate) mod path;
 pub(crate) mod plain;
 pub(crate) mod scan;
 pub(crate) mod stamp;
+pub(crate) mod syslog;
 mod table;
 pub(crate) mod words;

@@ -8,6 +8,7 @@ use crate::text::stamp::unix_date;
 use crate::text::table::{SOURCES, Table};
 use alloc::borrow::Cow;
 use alloc::borrow::ToOwned;
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -17,6 +18,8 @@ pub(crate) struct Decoder {
     wrapper: Option<Wrapper>,
     /// The pieces of a long line that a container runtime has split.
     pieces: String,
+    /// The host and the boot id of the journal's last entry.
+    boot: Option<(String, String)>,
 }
 
 #[derive(Clone, Debug)]
@@ -50,16 +53,17 @@ impl Decoder {
             return text;
         }
 
-        let pieces = &mut self.pieces;
-        match self.wrapper.get_or_insert_with(|| Wrapper::of(&text)) {
+        let Self { wrapper, pieces, boot } = self;
+        let mut unwrap = |line: &str, pieces: &mut String| {
+            let text = unwrapped(line, pieces).unwrap_or(line.into());
+            if has_rebooted(line, boot) { ["-- Reboot --", &text].join(" ") } else { text }
+        };
+        match wrapper.get_or_insert_with(|| Wrapper::of(&text)) {
             Wrapper::None => text,
-            Wrapper::Indented => each_line(&join_objects(&text), |line| {
-                unwrapped(line, pieces).unwrap_or(line.into())
-            })
-            .into(),
-            Wrapper::Json => {
-                each_line(&text, |line| unwrapped(line, pieces).unwrap_or(line.into())).into()
+            Wrapper::Indented => {
+                each_line(&join_objects(&text), |line| unwrap(line, pieces)).into()
             }
+            Wrapper::Json => each_line(&text, |line| unwrap(line, pieces)).into(),
             Wrapper::Cri => each_line(&text, |line| joined_cri(line, pieces)).into(),
             Wrapper::Table(table) => each_line(&text, |line| table.rewrite(line)).into(),
         }
@@ -82,6 +86,19 @@ impl Wrapper {
             Self::None
         }
     }
+}
+
+/// True if a journal's entry has another boot id than the last one of the same host. Updates `last`.
+fn has_rebooted(line: &str, last: &mut Option<(String, String)>) -> bool {
+    if !line.contains("\"_BOOT_ID\"") {
+        return false;
+    }
+    let field = |name| Value(line.trim_start()).member(name).map(|value| value.text().to_owned());
+    let Some(boot) = field("_HOSTNAME").zip(field("_BOOT_ID")) else { return false };
+
+    let has_rebooted = last.as_ref().is_some_and(|(host, id)| *host == boot.0 && *id != boot.1);
+    *last = Some(boot);
+    has_rebooted
 }
 
 /// Splits a CRI line into its timestamp, true if the line continues, and its text.
@@ -183,6 +200,8 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
     let mut text = None;
     let mut time = None;
     let mut source = None;
+    let mut program = None;
+    let mut pid = None;
     let mut has_collector_field = false;
     for (name, value) in members {
         match name {
@@ -196,7 +215,12 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
                 let label = SOURCES.into_iter().find_map(|name| value.member(name));
                 source = source.or(label.map(Value::text));
             }
-            "Action" | "_PID" | "PRIORITY" | "id" | "date" | "tsNs" => has_collector_field = true,
+            "SYSLOG_IDENTIFIER" => program = Some(value.text()),
+            "_PID" => {
+                has_collector_field = true;
+                pid = Some(value.text());
+            }
+            "Action" | "PRIORITY" | "id" | "date" | "tsNs" => has_collector_field = true,
             _ => {}
         }
     }
@@ -226,7 +250,16 @@ fn unwrapped(line: &str, pieces: &mut String) -> Option<String> {
     let text = without_colours(&core::mem::take(pieces));
     let date = time.and_then(Value::number).and_then(unix_date);
     let time = date.as_deref().or(time.map(Value::text));
-    Some(prefixed(source, time, text.trim_end_matches(['\n', '\r'])))
+    let text = text.trim_end_matches(['\n', '\r']);
+
+    // An entry of the journal becomes the line that `journalctl` prints, in which an exit finds its program.
+    // The lines of all containers have Docker's name there, so they keep that of their container.
+    let is_of_container = object.contains("\"CONTAINER_NAME\"");
+    if let (Some(time), Some(host), Some(program), false) = (time, source, program, is_of_container)
+    {
+        return Some(format!("{time} {host} {program}[{}]: {text}", pid.unwrap_or("0")));
+    }
+    Some(prefixed(source, time, text))
 }
 
 /// Returns a line with the writer and the timestamp from its wrapper in front.

@@ -1,0 +1,129 @@
+//! The end of a server's process, as systemd, the kernel and the journal report it.
+
+use crate::outages::{assert_says, diagnosis, report};
+
+const ETCD: &str = "Mar 03 10:00:00 kv-a etcd[900]: 7a1c0e55d2b94f10 became leader at term 8\n";
+const VAULT: &str = "Mar 03 10:00:00 kv-a vault[900]: 2026-03-03T10:00:00.120Z [INFO]  storage.raft: \
+    entering candidate state: node=\"Node at 10.0.0.1:8201 [Candidate]\" term=8\n\
+    Mar 03 10:00:00 kv-a vault[900]: 2026-03-03T10:00:00.140Z [INFO]  storage.raft: \
+    entering leader state: leader=\"Node at 10.0.0.1:8201 [Leader]\"\n";
+const LEADS: &str = "is the last known leader";
+const UNKNOWN: &str = "Cannot tell whether there is a leader";
+
+fn later(lines: &[&str]) -> String {
+    lines.iter().map(|line| format!("Mar 03 10:04:00 kv-a {line}\n")).collect()
+}
+
+#[test]
+fn a_leader_whose_process_has_ended_leads_nothing() {
+    let killed = "systemd[1]: UNIT.service: Main process exited, code=killed, status=9/KILL";
+    let oom = "systemd[1]: UNIT.service: Failed with result 'oom-kill'.";
+    let by_signal = "systemd[1]: UNIT.service: Failed with result 'signal'.";
+    let endings: [(&[&str], &str); 8] = [
+        (&[killed, by_signal], "was killed."),
+        (&[killed, oom], "memory ran out"),
+        (
+            &["kernel: Out of memory: Killed process 900 (UNIT) total-vm:9kB", killed],
+            "memory ran out",
+        ),
+        (
+            &[
+                "systemd[1]: UNIT.service: Main process exited, code=exited, status=2/INVALIDARGUMENT",
+            ],
+            "with an error",
+        ),
+        (
+            &["systemd[1]: UNIT@2.service: main process exited, code=dumped, status=11/SEGV"],
+            "with an error",
+        ),
+        (&["systemd[1]: UNIT-server.service: Deactivated successfully."], "shut down"),
+        (&["systemd[1]: Stopped UNIT.service - A store."], "shut down"),
+        (&["systemd[1]: Stopped UNIT."], "shut down"),
+    ];
+    for (log, unit) in [(ETCD, "etcd"), (VAULT, "vault")] {
+        assert_says(&report(log), &[LEADS], &[]);
+        for (lines, cause) in endings {
+            let text = report(&(log.to_owned() + &later(lines).replace("UNIT", unit)));
+            assert_says(&text, &[UNKNOWN, cause, "then unknown"], &[LEADS]);
+            assert!(!text.contains("was killed.") || !text.contains("memory"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_end_of_another_process_changes_nothing() {
+    let exit = "service: Main process exited, code=killed, status=9/KILL";
+    for line in [
+        later(&[&format!("systemd[1]: nginx.{exit}")]),
+        later(&[&format!("systemd[1]: etcd-backup.{exit}")]),
+        later(&["kernel: Out of memory: Killed process 901 (etcdctl) total-vm:9kB"]),
+        later(&[
+            "systemd[1]: Stopped etcd-defrag.timer - Defragment.",
+            "systemd[1]: Stopped etcd backup.",
+        ]),
+        format!("Mar 03 10:04:00 kv-b systemd[1]: etcd.{exit}\n"),
+        "-- Reboot --\nMar 03 10:04:00 kv-b systemd[1]: Starting etcd...\n".to_owned(),
+    ] {
+        assert_says(&report(&(ETCD.to_owned() + &line)), &[LEADS], &["killed", "unknown"]);
+    }
+}
+
+#[test]
+fn an_exit_says_nothing_if_the_host_runs_several_servers_of_that_program() {
+    let second = "Mar 03 10:00:00 kv-a etcd[901]: 1b2c0e55d2b94f22 became follower at term 8\n";
+    let exit =
+        later(&["systemd[1]: etcd@2.service: Main process exited, code=killed, status=9/KILL"]);
+    assert_says(&report(&[ETCD, second, &exit].concat()), &[LEADS], &["killed"]);
+}
+
+#[test]
+fn a_reboot_and_a_shutdown_without_its_prefix_end_a_leadership() {
+    for marker in ["-- Reboot --", "-- Boot 5f1c0e55d2b94f10aa0e55d2b94f10bb --"] {
+        let log = format!("{ETCD}{marker}\n{}", later(&["systemd[1]: Starting etcd..."]));
+        assert_says(&report(&log), &[UNKNOWN, "was rebooted"], &[LEADS]);
+    }
+
+    let log =
+        ETCD.to_owned() + &later(&["etcd[900]: received terminated signal, shutting down..."]);
+    assert_says(&report(&log), &[UNKNOWN, "shut down"], &[LEADS]);
+}
+
+#[test]
+fn a_server_that_wins_after_its_restart_leads_again() {
+    let log = format!(
+        "{ETCD}{}Mar 03 10:04:05 kv-a etcd[950]: 7a1c0e55d2b94f10 became follower at term 8\n\
+         Mar 03 10:04:06 kv-a etcd[950]: 7a1c0e55d2b94f10 became leader at term 9\n",
+        later(&["systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL"])
+    );
+    assert_says(&report(&log), &["last known leader, in term 9", "was killed"], &["unknown"]);
+}
+
+#[test]
+fn the_journal_as_json_gives_the_same_diagnosis() {
+    let entry = |second: u64, program: &str, boot: &str, message: &str| {
+        let time = (1_772_532_000 + second) * 1_000_000;
+        format!(
+            "{{\"__REALTIME_TIMESTAMP\":\"{time}\",\"_BOOT_ID\":\"{boot}\",\"_HOSTNAME\":\"kv-a\",\
+             \"SYSLOG_IDENTIFIER\":\"{program}\",\"_PID\":\"900\",\"MESSAGE\":\"{message}\"}}\n"
+        )
+    };
+    let wins = entry(0, "etcd", "a1", "7a1c0e55d2b94f10 became leader at term 8");
+    let killed = entry(240, "systemd", "a1", "etcd.service: Failed with result 'oom-kill'.");
+    let rebooted = entry(240, "systemd", "b2", "Starting etcd...");
+
+    for (ending, exit) in [(killed, "out-of-memory"), (rebooted, "reboot")] {
+        let log = wins.clone() + &ending;
+        assert_says(&report(&log), &[UNKNOWN], &[LEADS]);
+        assert!(diagnosis(&log).to_string().contains(&format!("\"exit\":\"{exit}\"")), "{exit}");
+    }
+}
+
+#[test]
+fn a_member_goes_by_the_name_that_it_publishes_as_text() {
+    let line = "etcd[900]: published {Name:kv-1 ClientURLs:[http://192.0.2.1:2379]} to cluster 5c2f11aa90d3e7b4";
+    assert_says(
+        &report(&(ETCD.to_owned() + &later(&[line]))),
+        &["kv-1 is the last known leader"],
+        &[],
+    );
+}
