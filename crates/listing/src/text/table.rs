@@ -157,7 +157,7 @@ pub(super) const APPEND_REPLY: &[Item] = &[
     Own(Line::new("stranger", "if sender is no member: return", Rule::StaleResponse).rare()),
     Own(Line::new("failed", "if not success:", Rule::StepsBack)),
     Own(Line::new("outdated", "  if the rejection is outdated: return", Rule::StaleResponse)),
-    Own(Line::new("back", "  lower nextIndex[sender]", Rule::StepsBack).switch()),
+    Own(Line::new("back", "  lower nextIndex[sender] to at most rejected", Rule::StepsBack).switch()),
     Own(Line::new("back-off", "  nextIndex[sender] ← rejected + 1", Rule::StepsBack).replacement()),
     Own(Line::new("retry", "  send from nextIndex[sender]; return", Rule::StepsBack)),
     Own(Line::new("news", "if match > matchIndex[sender]:", Rule::CountsAcknowledgement)),
