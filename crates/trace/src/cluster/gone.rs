@@ -6,7 +6,7 @@ use crate::cluster::findings::Finding;
 use crate::cluster::state::Moment;
 use crate::cluster::status::Status;
 use crate::cluster::trace::Trace;
-use crate::format::symptom::Symptom;
+use crate::format::symptom::{Exit, Symptom};
 use alloc::vec::Vec;
 use raft::NodeId;
 use sim::{RoleKind, Span, Time};
@@ -89,6 +89,12 @@ pub(crate) fn ends_its_log(trace: &Trace, finding: &Finding) -> bool {
     let last = finding.server.and_then(|id| trace.life(id).last());
 
     // A server goes on writing while it shuts down, but not after its process has ended.
-    let end = if finding.exit.is_some() { finding.last.time } else { finding.last.time + SHUTDOWN };
-    is_fatal && last.is_some_and(|moment| moment.time <= end)
+    // A reboot has the time of the first line after it, which may be the server's own.
+    let stop = finding.last.time;
+    let is_before_end = |moment: &Moment| match finding.exit {
+        None => moment.time <= stop + SHUTDOWN,
+        Some(Exit::Reboot) => moment.time < stop,
+        Some(Exit::Clean | Exit::Failed | Exit::Killed | Exit::OutOfMemory) => moment.time <= stop,
+    };
+    is_fatal && last.is_some_and(is_before_end)
 }
