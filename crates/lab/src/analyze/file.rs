@@ -5,7 +5,8 @@ use crate::input::Source;
 use playback::internal::paste;
 use scenario::Language;
 use scenario::internal::{NoTable, Pasted, TableReading, read_table};
-use sim::{InitialLogs, Script, Settings};
+use sim::{InitialLogs, Script, Settings, Time};
+use trace::Trace;
 
 /// The run that starts from the table in a source; none if that holds no table. `reading` counts from 1.
 pub(super) fn read(
@@ -20,7 +21,15 @@ pub(super) fn read(
     }
 
     let name = &source.name;
-    let rows = match read_table(&text) {
+    let table = read_table(&text);
+    if !matches!(table, Pasted::Certain(_)) && is_cluster_log(&text) {
+        return Err(format!(
+            "{name}: expected a table of logs or a run, found the log of a cluster; \
+             `raft-lab show` reads that"
+        ));
+    }
+
+    let rows = match table {
         Pasted::Certain(rows) => rows,
         // Without a separator of cells, it is more likely a damaged link or a scenario.
         Pasted::Refused(NoTable::Empty) if !text.contains([',', '\t', '|']) => return Ok(None),
@@ -48,6 +57,12 @@ pub(super) fn read(
         settings: sim::internal::with_needed_revision(settings),
         ..Script::default()
     }))
+}
+
+/// True if a text has timed lines of a known format, in which servers report their terms.
+fn is_cluster_log(text: &str) -> bool {
+    let trace = Trace::read(text.to_owned(), &[], None);
+    trace.patterns().is_empty() && trace.has_terms() && trace.end() > Time::ZERO
 }
 
 /// The possible readings of a table, each indented below the option that chooses it.

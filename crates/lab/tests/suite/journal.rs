@@ -127,3 +127,18 @@ fn a_member_goes_by_the_name_that_it_publishes_as_text() {
         &[],
     );
 }
+
+#[test]
+fn the_first_line_after_a_reboot_is_of_the_new_process() {
+    let after = later(&["etcd[990]: 7a1c0e55d2b94f10 became follower at term 8"]);
+    let text = report(&format!("{ETCD}-- Reboot --\n{after}"));
+    assert_says(&text, &["Follower, term 8"], &["then unknown", LEADS]);
+}
+
+#[test]
+fn analyze_recognizes_the_log_of_a_cluster() {
+    let log = ETCD.to_owned() + &later(&["etcd[900]: 7a1c0e55d2b94f10 became follower at term 9"]);
+    let (code, _, errors) = crate::command::lab(&["analyze", "-"], &log);
+    assert_eq!(code, 2);
+    assert_says(&errors, &["found the log of a cluster", "raft-lab show"], &[]);
+}
