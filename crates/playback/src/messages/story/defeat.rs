@@ -100,7 +100,8 @@ impl Narrator<'_> {
         let defeat = event.defeat()?;
         if let Defeat::Denied(denials) = defeat
             && denials.taken == denials.voters()
-            && self.story.split_vote(event.term()).is_some()
+            && let Some(split) = self.story.split_vote(event.term())
+            && split.votes.iter().any(|(candidate, _)| event.server() == Some(*candidate))
         {
             return Some(Defeat::Unknown);
         }

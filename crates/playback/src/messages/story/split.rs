@@ -18,7 +18,13 @@ impl<'a> Narrator<'a> {
         }
         let (first, last) = row.terms;
         let terms = (first.0..=last.0).take(MAX_EXAMINED).map(Term);
-        terms.filter_map(|term| self.story.split_vote(term)).take(MAX_NAMED).collect()
+        let splits = terms.filter_map(|term| self.story.split_vote(term));
+
+        // A candidate that came after the votes were split had no part in that.
+        let has_part = |split: &SplitVote<'_>| {
+            split.votes.iter().any(|(candidate, _)| row.servers.contains(*candidate))
+        };
+        splits.filter(has_part).take(MAX_NAMED).collect()
     }
 
     /// The sentence that names those; empty if there are none.
