@@ -19,6 +19,10 @@ impl Narrator<'_> {
             matches!(decisive.entry.content.command(), Some(Command::CompareAndSet { .. }));
         Some(match attempts.effects().count() {
             1 if attempts.is_retried || is_unconfirmed => self.applied_once(attempts, &entry)?,
+            // A forced recovery can lose the attempt that was applied, and keep the one that was skipped.
+            0 if decisive.is_skipped && attempts.acknowledged.is_some() => {
+                self.applied_once(attempts, &entry)?
+            }
             0 if decisive.is_skipped => say!(language, "write-skipped", entry = entry),
             0 | 1 => self.write(&decisive),
             // The second comparison usually fails, because the first has changed the value.
