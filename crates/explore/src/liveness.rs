@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
-use sim::internal::{ActKind, broadcast_time, elects_reliably};
+use sim::internal::{ActKind, back_offs, broadcast_time, elects_reliably};
 use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
@@ -103,6 +103,13 @@ impl LivenessWatch {
         // A sync that began under a fault still takes its time.
         let mut disks = world.servers().iter().map(Server::disk).zip(&self.syncs);
         if disks.any(|(disk, first)| disk.is_syncing() && disk.syncs() == *first) {
+            calm_from = calm_from.max(world.now());
+            self.calm_from = Some(calm_from);
+        }
+
+        // A back-off from a running follower ends by itself.
+        let mut back_offs = world.servers().iter().flat_map(|server| back_offs(world, server));
+        if back_offs.any(|(id, _)| running(world).any(|server| server.node().id() == id)) {
             calm_from = calm_from.max(world.now());
             self.calm_from = Some(calm_from);
         }

@@ -20,7 +20,7 @@ pub struct Options {
     pub servers: Option<u8>,
     /// The random seed of a new cluster.
     pub seed: Option<u32>,
-    /// A preset with a real system's settings, such as `etcd-3.6` or `hashicorp-1.7`.
+    /// A preset with a real system's settings, such as `etcd-3.6` or `vault-1.19`.
     pub profile: Option<String>,
     /// The settings of a new cluster, in scenario syntax: `{ "network loss": "5%" }`.
     pub settings: Option<BTreeMap<String, String>>,

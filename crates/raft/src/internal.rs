@@ -3,6 +3,7 @@
 pub use crate::node::inspect::Inspect;
 pub use crate::node::variants::Variants;
 pub use crate::quorum::quorum_index;
+pub use crate::replication::back_off::{BackOff, MAX_BACK_OFF};
 
 use crate::io::Out;
 use crate::node::Node;
@@ -31,6 +32,20 @@ pub fn lease_left(node: &Node, now: LocalTime) -> Option<LocalSpan> {
 #[must_use]
 pub const fn is_probing(progress: &Progress) -> bool {
     progress.probing
+}
+
+/// The state of a leader's back-off from this follower.
+#[must_use]
+pub const fn back_off(progress: &Progress) -> &BackOff {
+    &progress.back_off
+}
+
+/// Tells a leader the followers whose hosts refuse its connections now.
+pub fn report_refusals(node: &mut Node, refusing: NodeSet) {
+    let Role::Leader(leader) = &mut node.role else { return };
+    for peer in &mut leader.peers {
+        peer.back_off.is_refused = refusing.contains(peer.id);
+    }
 }
 
 /// The request for which a leader has appended the entry at this index, until it is answered.

@@ -123,6 +123,21 @@ pub fn is_healthy(server: &Server) -> bool {
     liveness::is_healthy(server)
 }
 
+/// The followers to which this leader sends no entries for now, each with the rest of its back-off.
+pub fn back_offs<'a>(
+    world: &World,
+    leader: &'a Server,
+) -> impl Iterator<Item = (raft::NodeId, Span)> + use<'a> {
+    world.cluster.sleeps(leader)
+}
+
+/// The time until the last of all present back-offs ends.
+#[must_use]
+pub fn back_off_left(world: &World) -> Span {
+    let sleeps = world.servers().iter().flat_map(|server| world.cluster.sleeps(server));
+    sleeps.map(|(_, left)| left).max().unwrap_or_default()
+}
+
 /// The longest time from a request to its reply, with a disk write on each side (§5.6).
 #[must_use]
 pub fn broadcast_time(world: &World) -> Span {

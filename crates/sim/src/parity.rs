@@ -41,7 +41,9 @@ const UNFORCED: u64 = 262;
 const UNEDITED: u64 = 266;
 /// The last run without the mechanisms of real systems. Those after it start with all of them, and end with none.
 const IDEALIZED: u64 = 272;
-const RUNS: u64 = 278;
+/// The last run without a back-off. Those after it start with one, and end without.
+const EAGER: u64 = 278;
+const RUNS: u64 = 284;
 const REAL_MECHANISMS: [(&str, Amount); 5] = [
     ("disk tail", Amount::Share(100_000)),
     ("disk tail-length", Amount::Span(Span::ms(120))),
@@ -84,6 +86,8 @@ fn script(seed: u64) -> Script {
         }
         let act = if seed <= WRITTEN {
             Some(act(run.world(), count, draw))
+        } else if seed > EAGER && count == 90 {
+            crate::internal::set("raft back-off", Amount::Switch(false))
         } else if seed > IDEALIZED {
             match count
                 .checked_sub(80)
@@ -150,6 +154,7 @@ fn settings(seed: u64) -> Settings {
         early_vote: false,
         polling: false,
         fast_step_down: false,
+        back_off: false,
         start: InitialLogs::default(),
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
@@ -214,6 +219,7 @@ fn any_settings(seed: u64) -> Settings {
     }
     if seed > IDEALIZED {
         settings.raft.check_quorum = true;
+        settings.back_off = seed > EAGER;
         for (setting, amount) in real_mechanisms() {
             setting.set(&mut settings, amount);
         }

@@ -199,6 +199,7 @@ fn missing_feature(timeline: &Timeline) -> Option<Obstacle> {
         batch_wait: _,
         polling: _,
         fast_step_down: _,
+        back_off: _,
         repairs_losses: _,
         revision: _,
         manual: _,

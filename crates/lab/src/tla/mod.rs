@@ -41,6 +41,7 @@ fn unmet_requirements(settings: Settings) -> Vec<&'static str> {
         raft,
         leader_noop,
         ignore_stale,
+        back_off,
         start,
         // These change only the timing, or need a setting or a step that is refused.
         election_timeout: _,
@@ -76,6 +77,7 @@ fn unmet_requirements(settings: Settings) -> Vec<&'static str> {
         (raft.snapshot_every != 0, "raft snapshot-every 0"),
         (!leader_noop, "raft leader-noop on"),
         (ignore_stale, "raft ignore-stale off"),
+        (back_off, "raft back-off off"),
         (!start.is_empty(), "no log or term lines"),
         (raft.off != RuleSet::NONE, "every rule on"),
     ];

@@ -52,7 +52,7 @@ const MODES: &[Mode] = &[
     },
     Mode {
         name: "real mechanisms",
-        settings: "raft polling on\nraft fast-step-down on\ndisk blocking on\ndisk tail 10%\ndisk tail-length 60ms",
+        settings: "raft polling on\nraft fast-step-down on\nraft back-off on\ndisk blocking on\ndisk tail 10%\ndisk tail-length 60ms",
         actions: &[],
         causes: &[],
     },

@@ -78,6 +78,7 @@ impl Feature {
             clients: _,
             polling: _,
             fast_step_down: _,
+            back_off: _,
             repairs_losses: _,
             revision: _,
             manual: _,

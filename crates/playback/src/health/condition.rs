@@ -36,6 +36,8 @@ pub enum Condition {
     Wiped(NodeSet),
     /// These followers have lost entries that they acknowledged, which the leader never sends again.
     Emptied(NodeSet),
+    /// The leader reaches these followers, but holds back their entries for a while. It may need them for a majority.
+    BackedOff { leader: NodeId, servers: NodeSet, is_needed: bool },
     /// Only these voters reach a majority, and their logs are too old to get its votes.
     Outdated(NodeSet),
     /// A joint configuration, with the numbers of its old and its new voters.
@@ -84,6 +86,7 @@ impl Condition {
             | Self::Joint { .. }
             | Self::Manual(_)
             | Self::Leaderless(_)
+            | Self::BackedOff { .. }
             | Self::Apart { .. }
             | Self::Leads { .. }
             | Self::LocalMajority(_)

@@ -77,6 +77,7 @@ impl Repair {
             | Condition::Disagree(_)
             | Condition::Joint { .. }
             | Condition::Leaderless(_)
+            | Condition::BackedOff { .. }
             | Condition::StillHeard
             | Condition::LocalMajority(_)
             | Condition::RemoteMajority(..)

@@ -8,7 +8,7 @@ use raft::Index;
 use raft::{Configuration, NodeId, NodeSet, Role, Rule};
 use scenario::described;
 use sim::internal::quorum::{Count, passes, reached_by, runs, servers_where};
-use sim::internal::{Field, edits};
+use sim::internal::{Field, back_offs, edits};
 use sim::{ClientOperation, RoleKind, Server, World};
 
 /// The servers of a world, sorted by what they can do.
@@ -182,9 +182,17 @@ impl<'a> Survey<'a> {
             return conditions;
         }
 
+        let backed_off: NodeSet = back_offs(self.world, server).map(|(id, _)| id).collect();
+        let backed_off = backed_off.and(reached);
+        let served = self.able(reached).without(emptied).without(backed_off);
+        let is_needed = !self.count(served).is_majority();
+
         conditions.extend(self.modes());
-        if stale.is_empty() {
+        if stale.is_empty() && !is_needed {
             conditions.push(Condition::Leads { leader, term, up: self.count(self.running) });
+        }
+        if !backed_off.is_empty() {
+            conditions.push(Condition::BackedOff { leader, servers: backed_off, is_needed });
         }
         if !emptied.is_empty() {
             conditions.push(Condition::Emptied(emptied));

@@ -83,7 +83,9 @@ impl Wording<'_> {
         report.other = self.harmless_faults();
 
         let has_failure_ahead = seen.last_failure.is_some_and(|time| time >= self.world.now());
-        let lacks_voters = matches!(self.obstacle(), Some(Condition::Wiped(_)));
+        let mut conditions = self.health.conditions.iter();
+        let lacks_voters = matches!(self.obstacle(), Some(Condition::Wiped(_)))
+            || conditions.any(|it| matches!(it, Condition::BackedOff { is_needed: true, .. }));
         if let Situation::Leads(leader, term) = self.situation
             && !has_failure_ahead
             && !lacks_voters

@@ -55,6 +55,9 @@ impl Condition {
             Self::Emptied(servers) => {
                 say!(language, "health-emptied", servers = list(servers))
             }
+            Self::BackedOff { leader, servers, .. } => {
+                say!(language, "health-backed-off", leader = leader, servers = list(servers))
+            }
             Self::Wiped(servers) => say!(language, "health-wiped", servers = list(servers)),
             Self::Outdated(servers) => say!(language, "health-outdated", servers = list(servers)),
             Self::Disagree([(one, first), (other, second)]) => {

@@ -2,6 +2,7 @@
 //!
 //! Invariant: `match_index` counts only entries that the follower has acknowledged in this term.
 
+use crate::replication::back_off::BackOff;
 use crate::storage::Snapshot;
 use crate::types::{Index, LocalTime, LogPosition, NodeId, Round};
 use alloc::sync::Arc;
@@ -31,6 +32,8 @@ pub struct Progress {
     pub(crate) round: Round,
     /// The time of its last response, which only `fast_step_down` records.
     pub(crate) responded_at: Option<LocalTime>,
+    /// The attempts to reach it, which only the variant `back_off` records.
+    pub(crate) back_off: BackOff,
     /// The snapshot that is being sent to it.
     pub(crate) outgoing: Option<OutgoingSnapshot>,
 }
@@ -70,6 +73,7 @@ impl Progress {
             sent_commit,
             round: Round::NONE,
             responded_at: None,
+            back_off: BackOff::IDLE,
             outgoing: None,
         }
     }

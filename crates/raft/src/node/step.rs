@@ -9,6 +9,7 @@ use crate::io::{Answer, Effect, Input, Out, Timer};
 use crate::node::Node;
 use crate::node::pending::Appended;
 use crate::node::role::{Follower, Role};
+use crate::replication::back_off::BackOff;
 use crate::rule::{Fired, Rule};
 use crate::types::node_set::NodeSet;
 use crate::types::{LocalTime, NodeId, Term};
@@ -251,6 +252,9 @@ impl Node {
                 if let Some(catch_up) = &mut leader.catch_up {
                     catch_up.round_start = now;
                 }
+                for peer in &mut leader.peers {
+                    peer.back_off.on_clock_set_back(now);
+                }
             }
             Role::Follower(follower) => {
                 for read in &mut follower.reads {
@@ -275,6 +279,12 @@ impl Node {
         } else if was_checking && !config.check_quorum && leader.transfer.is_none() {
             // Without check-quorum, only a transfer needs this timer.
             out.effect(Effect::Stop(Timer::Election));
+        }
+
+        if !self.variants.back_off {
+            for peer in &mut leader.peers {
+                peer.back_off = BackOff::IDLE;
+            }
         }
 
         // The new settings may allow more messages or a commit at once.

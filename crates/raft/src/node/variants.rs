@@ -14,4 +14,7 @@ pub struct Variants {
     /// True if check-quorum counts from the last contact with a majority, as in hashicorp/raft. The caller shortens a
     /// leader's election timer by the age of that contact.
     pub fast_step_down: bool,
+    /// True if a leader holds back a follower's entries after a failed attempt, as in hashicorp/raft. The caller
+    /// reports refused connections before each heartbeat.
+    pub back_off: bool,
 }

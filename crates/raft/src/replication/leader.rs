@@ -65,6 +65,9 @@ impl Node {
             if self.config.lease_reads {
                 self.start_round();
             }
+            if self.variants.back_off {
+                self.advance_back_offs();
+            }
             self.broadcast_heartbeat(out);
         }
     }
@@ -142,6 +145,7 @@ impl Node {
         leader.recent_active.insert(from);
         let peer = leader.peers.iter_mut().find(|peer| peer.id == from)?;
         peer.responded_at = responded_at;
+        peer.back_off.on_response();
         Some((sender, peer))
     }
 

@@ -60,6 +60,9 @@ impl Sender<'_> {
         appended: Appended<'_>,
         out: &mut impl Out,
     ) {
+        if peer.back_off.is_sleeping() {
+            return;
+        }
         if peer.next_index <= self.log.compacted().index {
             // This only starts a snapshot. Responses and heartbeats continue it.
             if peer.outgoing.is_none() {
@@ -101,6 +104,9 @@ impl Sender<'_> {
     /// Sends one request at `nextIndex`, to find where the logs match. If it is lost, the next heartbeat probes
     /// the same index.
     pub(crate) fn send_probe(&self, peer: &mut Progress, out: &mut impl Out) {
+        if peer.back_off.is_sleeping() {
+            return;
+        }
         if peer.next_index <= self.log.compacted().index {
             self.send_snapshot(peer, out);
             return;
@@ -122,6 +128,7 @@ impl Sender<'_> {
     /// Sends a heartbeat. A follower that needs compacted entries gets the current snapshot chunk instead.
     pub(crate) fn send_heartbeat(&self, peer: &mut Progress, out: &mut impl Out) {
         if peer.next_index <= self.log.compacted().index
+            && !peer.back_off.is_sleeping()
             && !self.config.disregards(Rule::SnapshotWhenBehind, out)
         {
             // The chunk may have been lost, and it resets the follower's election timer too.
@@ -155,6 +162,10 @@ impl Sender<'_> {
     /// Sends the next chunk of the snapshot to `peer`, or repeats one.
     pub(crate) fn send_snapshot(&self, peer: &mut Progress, out: &mut impl Out) {
         let Some(newest) = self.snapshot else { return };
+        if peer.back_off.is_sleeping() {
+            return;
+        }
+
         let start =
             || OutgoingSnapshot { snapshot: Arc::clone(newest), offset: 0, may_rewind: false };
         let outgoing = peer.outgoing.get_or_insert_with(start);
@@ -175,8 +186,9 @@ impl Sender<'_> {
 
     /// Sends an AppendEntries with these entries, which start at the peer's `nextIndex`.
     fn send_append(&self, peer: &mut Progress, entries: Entries, out: &mut impl Out) {
-        // If that entry is compacted, prevLogIndex is 0, which always matches.
-        let previous = self.log.position(peer.next_index.previous()).unwrap_or_default();
+        // If that entry is compacted, or during a back-off, prevLogIndex is 0, which always matches.
+        let previous = self.log.position(peer.next_index.previous());
+        let previous = previous.filter(|_| !peer.back_off.is_sleeping()).unwrap_or_default();
         let leader_commit = self.commit_index;
         let round = self.round;
         peer.sent_commit = leader_commit;

@@ -52,7 +52,7 @@ impl Change {
     pub fn amounts(&self, settings: &Settings) -> Vec<(&'static Setting, Amount)> {
         let all = match self {
             Self::Setting(setting, amount) => [(*setting, *amount)].into(),
-            Self::Profile(profile) => profile.in_full().collect::<Vec<_>>(),
+            Self::Profile(profile) => profile.replacing(settings).collect::<Vec<_>>(),
         };
         if !self.is_possible(settings) {
             return Vec::new();

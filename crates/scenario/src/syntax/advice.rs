@@ -123,6 +123,21 @@ fn limit(line: &str, found: &str) -> Option<Phrase> {
     Some(match first {
         "every" | "repeat" | "loop" => phrase!("hint-repeat"),
         "sleep" | "wait" | "after" => phrase!("hint-absolute"),
+        "profile" if found.starts_with("nomad") => {
+            phrase!("hint-examples", examples = "profile vault-1.19; election timeout 1s..2s")
+        }
+        "profile" if ["consul", "vault", "hashicorp"].iter().any(|it| found.starts_with(it)) => {
+            phrase!("hint-write", word = "profile vault-1.19")
+        }
+        "servers" if words.len() > 2 => {
+            phrase!("hint-examples", examples = "servers 3; label S1 (a); label S2 (b)")
+        }
+        _ if found == "reboot" => {
+            phrase!("hint-examples", examples = "at 1s crash S2; at 5s restart S2")
+        }
+        _ if has("add") && servers > 1 => {
+            phrase!("hint-examples", examples = "at 1s add S6; at 2s add S7")
+        }
         _ if ["question", "quiz"].contains(&found) => {
             phrase!("hint-examples", examples = "at 1s; ask Who leads?; right leader; wrong S3")
         }
@@ -166,6 +181,12 @@ mod tests {
             ("at 1s restart S2 empty", "wipe S2"),
             ("at 1s deliver S1->S2 vote-request", "deliver-all"),
             ("at 700ms question Who leads?", "ask Who leads?"),
+            ("at 1s reboot S2", "crash S2; at 5s restart S2"),
+            ("profile nomad", "vault-1.19; election timeout 1s..2s"),
+            ("profile consul-1.20", "write profile vault-1.19"),
+            ("profile vault", "vault-1.19"),
+            ("servers A B C", "label S1"),
+            ("at 1s add S6 S7", "at 2s add S7"),
             ("at 1s force-new-cluster S1", "force-recovery S1 etcd"),
         ] {
             let error = crate::parse(&format!("raft-scenario 1\n{line}")).unwrap_err();

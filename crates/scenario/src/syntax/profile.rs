@@ -74,7 +74,7 @@ macro_rules! last {
 /// The profiles of each system, from the scaled one to the most faithful.
 const SYSTEMS: [&[&str]; 3] = [
     &["etcd", "etcd-real", "etcd-3.6"],
-    &["consul", "consul-real", "hashicorp-1.7"],
+    &["consul", "consul-real", "hashicorp-1.7", "vault-1.19"],
     &["tikv", "tikv-real"],
 ];
 
@@ -184,6 +184,32 @@ impl Profile {
             "raft fast-step-down" = "on", "after 2500ms, the leader lease timeout",
                 "hashicorp/raft @1837036 raft.go:1037";
         }
+        "vault-1.19" {
+            "election timeout" = "5s..10s", "5000ms..10000ms, five times the library's",
+                "hashicorp/raft @1837036 config.go:329; hashicorp/consul agent/consul/config.go";
+            "heartbeat" = "100ms", "100ms at most: an idle leader replicates every 50 to 100 ms",
+                "hashicorp/raft @1837036 replication.go, CommitTimeout";
+            "raft pre-vote" = "on", "on, since hashicorp/raft 1.7.0",
+                "hashicorp/raft @1837036 raft.go:297";
+            "raft check-quorum" = "on", "on",
+                "hashicorp/raft @1837036 raft.go:1037";
+            "raft stickiness" = "on", "on",
+                "hashicorp/raft @1837036 raft.go:1673";
+            "raft batch" = "64", "64 entries",
+                "hashicorp/raft @1837036 config.go";
+            "raft snapshot-every" = "16384", "16384 entries",
+                "hashicorp/consul agent/consul/config.go";
+            "raft snapshot-tail" = "10240", "10240 entries",
+                "hashicorp/raft @1837036 config.go";
+            "raft polling" = "on", "contact does not restart the timer",
+                "hashicorp/raft @1837036 raft.go, runFollower";
+            "raft fast-step-down" = "on", "after 2500ms, the leader lease timeout",
+                "hashicorp/raft @1837036 raft.go:1037";
+            "raft back-off" = "on", "10ms after a failure, doubling up to 10240ms",
+                "hashicorp/raft @1837036 replication.go:17, 211";
+            "raft parallel-disk" = "off", "the leader stores its entries before it replicates them",
+                "hashicorp/raft @1837036 raft.go:1270";
+        }
     };
 
     /// The one of this name.
@@ -261,12 +287,31 @@ impl Profile {
         say!(language, "warn-scaled", profile = self.id, slower = self.slower, real = real)
     }
 
-    /// The sentence for a cluster that has Consul's settings without its way of detecting a failure.
+    /// The sentence for a cluster that has Consul's settings without its way of detecting a failure, or without its
+    /// back-off.
     #[doc(hidden)]
     #[must_use]
     pub fn too_fast_warning(settings: &Settings, language: Language) -> Option<&'static str> {
-        let is_consul = Self::base_of(settings)?.scaled().id == "consul";
-        if is_consul && !settings.polling { Some(say!(language, "profile-too-fast")) } else { None }
+        if Self::base_of(settings)?.scaled().id != "consul" {
+            None
+        } else if !settings.polling {
+            Some(say!(language, "profile-too-fast"))
+        } else if !settings.back_off {
+            Some(say!(language, "profile-no-back-off"))
+        } else {
+            None
+        }
+    }
+
+    /// The same for a cluster that has just this profile's settings.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn own_warning(&self, language: Language) -> Option<&'static str> {
+        let mut settings = Setting::unsaid();
+        for (setting, amount) in self.amounts() {
+            setting.set(&mut settings, amount);
+        }
+        Self::too_fast_warning(&settings, language)
     }
 
     /// The settings.
@@ -278,16 +323,36 @@ impl Profile {
         })
     }
 
-    /// All settings that any profile names. Those that this one does not name have their default.
+    /// All settings that any profile names. Those that this one does not name have their default, except for
+    /// `raft parallel-disk`, which a user's cluster keeps.
     pub fn in_full(&self) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
+        self.with_defaults(false)
+    }
+
+    /// The settings that turn a cluster into one of this profile. If it has the back-off of `vault-1.19`, it loses
+    /// that profile's `raft parallel-disk` too.
+    #[doc(hidden)]
+    pub fn replacing(
+        &self,
+        settings: &Settings,
+    ) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
+        self.with_defaults(settings.back_off)
+    }
+
+    fn with_defaults(
+        &self,
+        resets_disk: bool,
+    ) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
         let profile = *self;
-        let about = |setting: &&Setting| {
-            let figures = || Self::ALL.iter().flat_map(|profile| profile.figures);
-            figures().any(|figure| figure.setting == setting.name)
-        };
-        Setting::ALL.iter().filter(about).map(move |setting| {
+        Setting::ALL.iter().filter_map(move |setting| {
+            let mut figures = Self::ALL.iter().flat_map(|profile| profile.figures);
+            if !figures.any(|figure| figure.setting == setting.name) {
+                return None;
+            }
+
             let own = profile.amounts().find(|(other, _)| *other == setting);
-            own.unwrap_or((setting, setting.unsaid))
+            let is_reset = resets_disk || setting.name != "raft parallel-disk";
+            own.or(is_reset.then_some((setting, setting.unsaid)))
         })
     }
 

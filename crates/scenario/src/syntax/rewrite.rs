@@ -44,7 +44,7 @@ const CERTAIN: &[(&str, &str)] = &[
 
 const GUESSES: &[(&str, &str)] = &[
     ("kill|stop|shutdown", "crash"),
-    ("start|reboot|recover|revive", "restart"),
+    ("start|recover|revive", "restart"),
     ("freeze|suspend", "pause"),
     ("unfreeze|unpause", "resume"),
     ("disconnect $", "cut $<->all"),
@@ -71,8 +71,8 @@ const GUESSES: &[(&str, &str)] = &[
     ("stall disk $", "disk $ stalled"),
     ("slow disk $", "disk $ slow"),
     ("transfer leadership|to", "transfer"),
-    ("^ profile vault|vault-real|nomad|hashicorp", "profile hashicorp-1.7"),
-    ("^ profile consul real", "profile hashicorp-1.7"),
+    ("^ profile vault|vault-real|hashicorp", "profile vault-1.19"),
+    ("^ profile consul real", "profile vault-1.19"),
     ("^ profile etcd real|3.6", "profile etcd-3.6"),
     ("^ profile $ real", "profile $-real"),
     ("^ name", "title"),

@@ -62,11 +62,13 @@ fn profiles() -> String {
         for figure in profile.figures {
             let line = format!("{} {}", figure.setting, figure.value);
             let scaled = profile.scaled().figures.iter().find(|it| it.setting == figure.setting);
+            let row = Setting::ALL.iter().find(|it| it.name == figure.setting).expect("a setting");
+            let usual = code(&said(row.unsaid, row));
             let (real, source) = (figure.real.to_owned(), figure.source.to_owned());
             rows.push(vec![
                 code(&format!("profile {}", profile.id)),
                 code(&line),
-                code(scaled.map_or("off", |it| it.value)),
+                scaled.map_or(usual, |it| code(it.value)),
                 real,
                 source,
             ]);

@@ -73,7 +73,7 @@ fn a_line_with_one_meaning_is_accepted_and_formatted_to_the_same() {
 #[test]
 fn any_other_line_is_corrected_to_one_that_parses() {
     for (typed, meant) in [
-        ("profile vault", "profile hashicorp-1.7"),
+        ("profile vault", "profile vault-1.19"),
         ("profile etcd real", "profile etcd-3.6"),
         ("raft_multiplier = 5", "election timeout 5s..10s"),
         ("heartbeat-interval: 500", "heartbeat 500ms"),

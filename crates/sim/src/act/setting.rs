@@ -35,11 +35,13 @@ impl SettingAct {
         let Self::Set((setting, amount)) = self;
         let before = cluster.settings.config();
         let was_manual = cluster.settings.manual;
+        let had_back_off = cluster.settings.back_off;
         setting.set(&mut cluster.settings, *amount);
         if cluster.settings.manual != was_manual {
             cluster.switch_manual();
         }
-        let changed = cluster.settings.config() != before;
+        let changed =
+            cluster.settings.config() != before || cluster.settings.back_off != had_back_off;
         cluster.links.read(&cluster.settings);
         // A server that is down reads its settings when it starts.
         if changed {

@@ -6,6 +6,7 @@ use crate::check::liveness::{ClusterView, is_healthy};
 use crate::server::state::Server;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
+use raft::internal::back_off;
 use raft::{Index, NodeId, Role};
 
 /// The number of election timeouts without an action before the watch begins, and for which a member may
@@ -75,7 +76,9 @@ impl AgreementWatch {
         let Role::Leader(state) = leader.node.role() else { return None };
         let mut stalled = None;
         for peer in &state.peers {
-            let Some(follower) = lagging_follower(cluster, leader, peer.id) else {
+            // A back-off ends by itself, and the time limit starts only then.
+            let follower = lagging_follower(cluster, leader, peer.id);
+            let Some(follower) = follower.filter(|_| !back_off(peer).is_sleeping()) else {
                 self.lagging.retain(|lagging| lagging.server != peer.id);
                 continue;
             };

@@ -34,6 +34,9 @@ impl Cluster {
     /// Lets a server's timer expire now.
     pub(crate) fn fire_timer(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
         self.stop_timer(id, timer);
+        if self.settings.back_off && timer == Timer::Heartbeat {
+            self.report_refusals(id);
+        }
         self.step_server(id, Input::Timeout(timer), consequences);
     }
 

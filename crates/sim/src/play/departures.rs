@@ -134,6 +134,7 @@ impl Reversible {
             clients: _,
             polling: _,
             fast_step_down: _,
+            back_off: _,
             repairs_losses: _,
             revision: _,
             manual: _,

@@ -210,6 +210,7 @@ impl Setting {
         13 "raft stickiness" Mechanisms Live Switch = false => raft.stickiness;
         47 "raft polling" Mechanisms Live Switch = false => polling;
         48 "raft fast-step-down" Mechanisms Live Switch = false => fast_step_down;
+        49 "raft back-off" Mechanisms Live Switch = false => back_off;
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
         27 "raft clock-drift" Mechanisms Live Share = 10_000 => raft.clock_drift_ppm;
         28 "raft catch-up-rounds" Mechanisms Live Number(0, 1_000) = 0 => raft.catch_up_rounds;
@@ -417,6 +418,7 @@ mod tests {
             sites: _,
             polling: _,
             fast_step_down: _,
+            back_off: _,
             repairs_losses: _,
             revision: _,
             manual: _,
@@ -450,7 +452,7 @@ mod tests {
                     catch_up_rounds: _,
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 47, "twenty-five of the world and twenty-two of Raft");
+        assert_eq!(Setting::ALL.len(), 48, "twenty-five of the world and twenty-three of Raft");
     }
 
     #[test]

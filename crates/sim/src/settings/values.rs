@@ -56,6 +56,8 @@ pub struct Settings {
     pub polling: bool,
     /// True if check-quorum deposes a leader after half the shortest election timeout without a majority.
     pub fast_step_down: bool,
+    /// True if a leader that fails to reach a follower waits ever longer before it sends it entries again.
+    pub back_off: bool,
     /// The logs and terms with which the servers start.
     pub start: InitialLogs,
     /// The sites. If there are any, they have exactly the initial servers.
@@ -100,6 +102,7 @@ impl Default for Settings {
             early_vote: false,
             polling: false,
             fast_step_down: false,
+            back_off: false,
             start: InitialLogs::default(),
             sites: Sites::default(),
             own: None,
@@ -113,11 +116,15 @@ impl Settings {
         node.repair_losses(self.repairs_losses);
         node.use_noop(self.leader_noop);
         node.track_every_vote(0 < self.revision);
-        let Self { early_step_down, ignore_stale, early_vote, polling, fast_step_down, .. } = *self;
-        use_variants(
-            node,
-            Variants { early_step_down, ignore_stale, early_vote, polling, fast_step_down },
-        );
+        let variants = Variants {
+            early_step_down: self.early_step_down,
+            ignore_stale: self.ignore_stale,
+            early_vote: self.early_vote,
+            polling: self.polling,
+            fast_step_down: self.fast_step_down,
+            back_off: self.back_off,
+        };
+        use_variants(node, variants);
     }
 
     /// All servers.
@@ -178,8 +185,9 @@ impl Settings {
             // These are in the longest timeout and the step-down timeout.
             polling: _,
             fast_step_down: _,
-            // A blocked server restarts the time limits.
+            // A blocked server restarts the time limits, and a back-off restarts its follower's.
             disk_blocking: _,
+            back_off: _,
             // These are in the broadcast time.
             disk_sync: _,
             group_wait: _,

@@ -324,6 +324,7 @@ pub(crate) fn with_real_mechanisms(settings: Settings, seed: u64) -> Settings {
         disk_blocking: dice.below(3) > 0,
         disk_tail_ppm: dice.one_of(&[0, 20_000, 100_000]),
         disk_tail: Span::ms(dice.one_of(&[30, 80, 400])),
+        back_off: dice.below(3) > 0,
         ..settings
     }
 }

@@ -151,7 +151,7 @@ fn judge_elections(text: &str, row: &Row<'_>, facts: &Facts) -> Vec<&'static str
 
 /// Panics unless each named server has lost as many of the row's entries as its sentence says.
 fn judge_overwrites(text: &str, entries: &BTreeSet<LogPosition>, facts: &Facts) {
-    for sentence in text.split(". ").filter(|it| !it.starts_with("In total")) {
+    for sentence in text.split(". ").filter(|it| !it.starts_with("Together")) {
         let Some((subject, rest)) = sentence.split_once(" overwritten on ") else { continue };
         let count = subject.split(' ').next().and_then(|it| it.parse().ok()).unwrap_or(1);
         let servers = rest.split(':').next().and_then(|it| it.split(", the last").next());
@@ -198,7 +198,7 @@ fn every_folded_row_is_true_of_each_of_its_servers() {
                 if !lines.contains("paxos") {
                     judge_overwrites(&text, &entries.collect(), &facts);
                 }
-            } else if row.count > 1 && row.servers.len() > 1 && !text.starts_with("In total") {
+            } else if row.count > 1 && row.servers.len() > 1 && !text.starts_with("Together") {
                 // Any other row tells its newest event, and counts the rest.
                 let newest = narrator.sentence(&narrator.story.single(row.position));
                 assert_eq!(text, format!("{newest} ({} more like it)", events.len() - 1));

@@ -42,7 +42,7 @@ fn different_outcomes_do_not_share_a_row() {
     let told = sentences(&played(&(run.to_owned() + &reads.concat().repeat(2)), 1_400));
     assert_eq!(told.iter().filter(|it| it.contains("” with 1")).count(), 4, "{told:?}");
     assert!(
-        told.last().is_some_and(|it| it.starts_with("In total, S3, S4 and S5 answered 6 reads."))
+        told.last().is_some_and(|it| it.starts_with("Together, S3, S4 and S5 answered 6 reads."))
     );
 
     let failures = "servers 3\nat 0ms timeout S1\nat 400ms restart S2\nat 410ms cas x 5 6\n\

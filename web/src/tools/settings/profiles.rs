@@ -74,8 +74,8 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
             if profile.slower > 1 {
                 <p>{ say!(language, "profile-slower", slower = profile.slower) }</p>
             }
-            if system == "consul" && profile.real() != Some(profile) {
-                <p>{ say!(language, "profile-too-fast") }</p>
+            if let Some(warning) = profile.own_warning(language) {
+                <p>{ warning }</p>
             }
             <p class="hint">{ language.part("profile", system, 1) }</p>
             if system == "etcd" {

@@ -6,7 +6,7 @@
 use crate::health::request::is_doomed;
 use raft::{NodeId, NodeSet, RequestId, Term};
 use sim::internal::story::{Sequel, Story, WriteState};
-use sim::internal::wait_until;
+use sim::internal::{back_off_left, wait_until};
 use sim::{
     CallerAct, ClientAct, ClientId, ClientOperation, Command, Event, RequestLife, RequestStatus,
     RoleKind, Settings, Span, Target, Time, World,
@@ -243,10 +243,12 @@ impl Experiments {
 
 impl Future {
     fn new(world: &World) -> Self {
+        // Whole seconds do not count down while they are read.
+        let back_off = Span(back_off_left(world).0.next_multiple_of(Span::ms(1_000).0));
         Self {
             world: world.clone(),
             start: world.now(),
-            horizon: Span(HORIZON * time_unit(world.settings()).0),
+            horizon: Span(HORIZON * time_unit(world.settings()).0 + back_off.0),
             events: 0,
             campaigns: Vec::new(),
             wins: Vec::new(),

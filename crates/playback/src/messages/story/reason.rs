@@ -207,6 +207,9 @@ impl Narrator<'_> {
         let (text, rule) = match step {
             Step::Decided(fired, record) => return Some(self.rule(record, fired)),
             Step::Blocked => return Some((say!(language, "story-why-blocked").to_owned(), None)),
+            Step::BackedOff(..) => {
+                return Some((say!(language, "story-why-backed-off").to_owned(), None));
+            }
             Step::Stopped(record) => {
                 return Some((record.followed.fault.as_ref()?.says.clone(), None));
             }

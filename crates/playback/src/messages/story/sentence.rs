@@ -2,6 +2,7 @@
 
 use super::narrator::Narrator;
 use super::write::late_commit;
+use crate::clock;
 use crate::messages::lines::says;
 use raft::{NodeId, Term};
 use scenario::internal::did_in;
@@ -164,6 +165,15 @@ impl Narrator<'_> {
             Step::Decided(fired, record) => return did_in(record, id, fired, language),
             Step::Answered(request, outcome) => return self.answer(id, request, outcome),
             Step::AppliedAgain(entry) => return self.applied_again(entry, row.event.record),
+            Step::BackedOff(follower, left) => {
+                return say!(
+                    language,
+                    "story-backed-off",
+                    server = self.server(id),
+                    follower = self.server(*follower),
+                    time = clock::span(*left)
+                );
+            }
             Step::Skipped(_) => key!("story-skipped"),
             Step::Campaigned => key!("story-campaigned"),
             Step::LostElection(_) => key!("story-lost"),

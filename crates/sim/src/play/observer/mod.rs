@@ -83,6 +83,7 @@ impl Observer {
         report.answers();
         report.exception();
         report.blocked_servers();
+        report.back_off();
         violation::report_all(&mut report);
     }
 }

@@ -12,7 +12,9 @@ use crate::records::record::Record;
 use crate::records::story::event::{Event, EventKind, Performed, Request, Step};
 use crate::records::story::rows::Story;
 use crate::server::fault::ServerFault;
+use crate::server::state::peers;
 use alloc::sync::Arc;
+use raft::internal::back_off;
 use raft::{Body, Configuration, Fired, NodeId, Rule, Term};
 
 /// The rules that have a row of their own.
@@ -208,6 +210,30 @@ impl Report<'_> {
         }
         for server in self.world.servers().iter().filter(|server| server.blocked_in() == record) {
             self.step(server.node.id(), Step::Blocked);
+        }
+    }
+
+    /// Adds the first response of a follower during a back-off, unless that ends with the next heartbeat.
+    pub(super) fn back_off(&mut self) {
+        let world = self.world;
+        let followed = &self.record.followed;
+        if !world.settings().back_off {
+            return;
+        }
+        let Some(message) = &followed.message else { return };
+        let Some(leader) = followed.server.and_then(|id| world.server(id)) else { return };
+
+        let is_response = matches!(message.body, Body::AppendEntriesResponse { .. })
+            && message.term == leader.node().current_term();
+        let is_first = peers(leader.node())
+            .iter()
+            .any(|peer| peer.id == message.from && back_off(peer).has_one_response());
+        if is_response
+            && is_first
+            && let Some((_, left)) = world.cluster.sleeps(leader).find(|it| it.0 == message.from)
+            && left > world.settings().heartbeat
+        {
+            self.step(message.to, Step::BackedOff(message.from, left));
         }
     }
 }

@@ -34,11 +34,12 @@ pub(super) enum Lane {
     SavedSnapshot,
     InstalledSnapshot,
     Blocked,
+    BackOff,
     Decision,
 }
 
 impl Lane {
-    pub(super) const ALL: [Self; 25] = [
+    pub(super) const ALL: [Self; 26] = [
         Self::TurningPoint,
         Self::Campaign,
         Self::LostElection,
@@ -63,6 +64,7 @@ impl Lane {
         Self::SavedSnapshot,
         Self::InstalledSnapshot,
         Self::Blocked,
+        Self::BackOff,
         Self::Decision,
     ];
 
@@ -106,6 +108,7 @@ impl Lane {
             }
             Step::SavedSnapshot(_) => Some(Self::SavedSnapshot),
             Step::InstalledSnapshot(_) => Some(Self::InstalledSnapshot),
+            Step::BackedOff(..) => Some(Self::BackOff),
             Step::SteppedDown(_) | Step::Decided(..) => Some(Self::Decision),
             Step::AppliedAgain(entry) if Self::of_commit(&entry.content).is_some() => {
                 Some(Self::AppliedAgain)

@@ -44,7 +44,8 @@ impl Handler for Settings {
             DrawerMsg::Dial(ways, dial, typed) => update::turn(store, ways, dial, typed),
             DrawerMsg::Same(ways) => update::copy_link_settings(store, ways),
             DrawerMsg::Profile(profile) => {
-                for (setting, amount) in profile.in_full() {
+                let settings = *store.timeline().world().settings();
+                for (setting, amount) in profile.replacing(&settings) {
                     update::set(store, setting, amount);
                 }
             }

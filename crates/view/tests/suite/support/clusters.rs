@@ -67,6 +67,7 @@ pub(crate) fn random_cluster(seed: u64) -> String {
 
     match seed % 7 {
         2 => lines += "raft polling on; raft fast-step-down on; ",
+        3 | 5 => lines += "raft back-off on; ",
         4 => lines += "disk blocking on; ",
         6 => lines += "disk blocking on; disk tail 10%; disk tail-length 60ms; ",
         _ => {}

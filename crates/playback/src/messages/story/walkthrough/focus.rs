@@ -84,6 +84,7 @@ impl StepFocus {
             | Step::SavedSnapshot(_)
             | Step::InstalledSnapshot(_)
             | Step::Decided(..)
+            | Step::BackedOff(..)
             | Step::Blocked
             | Step::Stopped(_) => {}
         }

@@ -61,7 +61,7 @@ impl Priority {
                 Self::Loss
             }
             Step::Won(_) | Step::Stopped(_) => Self::TurningPoint,
-            Step::Blocked => Self::Leadership,
+            Step::BackedOff(..) | Step::Blocked => Self::Leadership,
             Step::SteppedDown(_) => Self::Deposition,
             Step::Decided(fired, _)
                 if matches!(fired.rule(), Rule::LosesQuorum | Rule::RemovedLeaderStepsDown) =>

@@ -1,0 +1,42 @@
+//! The simulator's part in a leader's back-off: it reports the connections that are refused.
+//!
+//! A crashed server's host refuses them at once. Behind a cut link, or with a paused server, an attempt times out.
+
+use crate::cluster::state::Cluster;
+use crate::server::state::{Server, peers};
+use crate::time::Span;
+use raft::internal::{back_off, report_refusals};
+use raft::{NodeId, NodeSet};
+
+const ALL_LOST_PPM: u32 = 1_000_000;
+
+impl Cluster {
+    /// Tells a leader which of its followers are down, and have a host that it can reach.
+    pub(super) fn report_refusals(&mut self, leader: NodeId) {
+        let passes = |from, to| {
+            self.connects(from, to)
+                && self.links.of(from, to, &self.settings).loss_ppm < ALL_LOST_PPM
+        };
+        let down = self.servers.iter().filter(|server| server.running().is_none());
+        let down = down.map(|server| server.node.id());
+        let refusing: NodeSet =
+            down.filter(|id| passes(leader, *id) && passes(*id, leader)).collect();
+
+        if let Some(slot) = self.slot(leader) {
+            report_refusals(&mut self.servers[slot].node, refusing);
+        }
+    }
+
+    /// The followers to which this server sends no entries for now, each with the rest of that sleep.
+    pub(crate) fn sleeps<'a>(
+        &self,
+        leader: &'a Server,
+    ) -> impl Iterator<Item = (NodeId, Span)> + use<'a> {
+        let now = leader.clock.shows(self.now);
+        let sleeping = peers(&leader.node).iter().filter(|peer| back_off(peer).is_sleeping());
+        sleeping.map(move |peer| {
+            let left = back_off(peer).sleep_left(now);
+            (peer.id, leader.clock.until(Span(left.0)))
+        })
+    }
+}
