@@ -40,6 +40,7 @@ mod own;
 mod page;
 mod parallel;
 mod puzzle;
+mod records;
 mod render;
 mod run;
 mod shiviz;

@@ -1,6 +1,8 @@
 //! A run as a log for ShiViz (<https://bestchai.bitbucket.io/shiviz/>): each event with the vector clock
 //! of its server, which shows what can have caused what.
 
+use crate::Result;
+use crate::records::check_limit;
 use scenario::{Language, Scenario};
 use sim::{Action, Event, MessageId, Run};
 use std::collections::BTreeMap;
@@ -10,13 +12,15 @@ use std::fmt::Write;
 type Clock = BTreeMap<String, u64>;
 
 /// The log. Two lines for each event: its text, then its server and clock.
-pub(crate) fn log(scenario: &Scenario) -> String {
+pub(crate) fn log(scenario: &Scenario) -> Result<String> {
     let mut text = String::new();
     let mut clocks: BTreeMap<String, Clock> = BTreeMap::new();
     let mut sent: BTreeMap<MessageId, Clock> = BTreeMap::new();
 
     let mut run = Run::new(&scenario.script);
-    while let Some(record) = run.step(&scenario.script, scenario.end) {
+    while run.step(&scenario.script, scenario.end).is_some() {
+        check_limit(run.world())?;
+        let record = run.world().record();
         let Some(server) = record.followed.server.map(|server| server.to_string()) else {
             continue;
         };
@@ -45,5 +49,5 @@ pub(crate) fn log(scenario: &Scenario) -> String {
             clock.join(", ")
         );
     }
-    text
+    Ok(text)
 }

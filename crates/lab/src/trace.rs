@@ -2,6 +2,7 @@
 
 use crate::arguments::Trace;
 use crate::input::Source;
+use crate::records::too_long;
 use crate::{Result, algorithm, own, print, shiviz, tla};
 use listing::internal::{LineId, Listing};
 use playback::clock;
@@ -59,7 +60,7 @@ pub(crate) fn trace(args: &Trace) -> Result<ExitCode> {
 
     own::with_server(server.as_ref(), &scenario, |scenario| {
         if args.shiviz {
-            print(&shiviz::log(scenario))
+            print(&shiviz::log(scenario)?)
         } else if args.tla {
             print(&tla::behaviour(scenario)?)
         } else if args.story {
@@ -100,10 +101,6 @@ fn print_story(scenario: &Scenario, language: Language) -> Result<()> {
         note!("{limit}");
     }
     if has_ended { Ok(()) } else { Err(too_long()) }
-}
-
-fn too_long() -> String {
-    format!("the run has more than {MAX_RECORDS} records")
 }
 
 fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result<()> {

@@ -3,11 +3,13 @@
 use super::pair;
 use crate::Result;
 use crate::parallel::Workers;
+use crate::records::seek_within_limit;
 use crate::table::aligned;
 use playback::internal::failover::{Options, percentile_rank};
 use scenario::{Comparison, Scenario};
 use sim::internal::Edit;
 use sim::{Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
+use std::sync::OnceLock;
 
 /// A row of the table.
 struct Figure {
@@ -50,9 +52,15 @@ impl Replays {
     ) -> Result<Self> {
         let script = &scenario.script;
         let seeds = options.seeds as usize;
+        // After one run has reached the limit of records, the others are not played.
+        let failure = OnceLock::new();
         let by_seed = workers.map(seeds, |position| {
+            if let Some(why) = failure.get() {
+                return Err(String::clone(why));
+            }
             let seed = script.seed.wrapping_add(position as u64);
-            replay(Script { seed, ..script.clone() }, end, options)
+            let replays = replay(Script { seed, ..script.clone() }, end, options);
+            replays.map_err(|why| failure.get_or_init(|| why).clone())
         });
 
         let mut variants = vec![(options.original_name(&script.settings), Vec::new())];
@@ -106,7 +114,7 @@ impl Replays {
 fn replay(script: Script, end: Time, options: &Options) -> Result<Vec<Replay>> {
     if options.changes.is_empty() {
         let mut timeline = Timeline::new(script);
-        timeline.seek(end);
+        seek_within_limit(&mut timeline, end)?;
         return Ok(vec![Replay::of(&timeline, &Baseline::default())]);
     }
 

@@ -1,6 +1,7 @@
 //! A run beside the same run with one difference.
 
 use crate::arguments::Compare;
+use crate::records::seek_within_limit;
 use crate::table::aligned;
 use crate::{Result, print};
 use scenario::internal::{edit_label, why_not_act};
@@ -102,11 +103,17 @@ pub(super) fn play(
     comparison: &Comparison,
 ) -> Result<(Timeline, Baseline)> {
     let mut timeline = Timeline::new(script);
+    if let Some(from) = comparison.from {
+        seek_within_limit(&mut timeline, from)?;
+    }
     let baseline = comparison.begin(&mut timeline).map_err(|_| "there are too many branches")?;
 
     // The changed run follows the original to its end.
-    timeline.seek(end.max(timeline.now()));
-    timeline.follow(usize::MAX);
+    let end = end.max(timeline.now());
+    seek_within_limit(&mut timeline, end)?;
+    timeline.turn();
+    seek_within_limit(&mut timeline, end)?;
+    timeline.turn();
     Ok((timeline, baseline))
 }
 

@@ -3,6 +3,7 @@
 use super::run_state::{Reader, RunState, index, spec_id};
 use super::spec::{Body, Id, SERVERS, Spec, State, Step};
 use crate::Result;
+use crate::records::check_limit;
 use scenario::{Language, Scenario};
 use sim::{Action, Event, MessageKind, Record, RoleKind, Run, World};
 
@@ -13,6 +14,7 @@ pub(super) fn steps(scenario: &Scenario) -> Result<Vec<Step>> {
     let mut run = Run::new(&scenario.script);
     while run.step(&scenario.script, scenario.end).is_some() {
         let world = run.world();
+        check_limit(world)?;
         let record = world.record();
         behaviour.translate_record(record, world).map_err(|why| {
             let text = scenario::headline(record, Language::ENGLISH);
