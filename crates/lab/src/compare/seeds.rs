@@ -7,8 +7,8 @@ use crate::parallel::Workers;
 use crate::table::aligned;
 use crate::{Result, print, processors, stream};
 use playback::internal::failover::{
-    Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, measure_name,
-    obstacle_reason, step_columns,
+    Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, failure_headline,
+    measure_name, obstacle_reason, step_columns,
 };
 use scenario::internal::typography::join;
 use scenario::{Language, Scenario};
@@ -38,11 +38,15 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
         series.trials = workers.map(seeds, |position| series.plan.play(position, needs_links));
     }
     let replays =
-        if args.is_text() { as_written(scenario, &study, &workers, language)? } else { None };
+        if args.is_text() { as_written(scenario, &study, &workers, language) } else { None };
     drop(workers);
 
     let report = Report::of(&study, language);
+    let limit = args.max_outage.map(|time| Span(time.0));
     if args.is_text() {
+        if let Some(headline) = limit.and_then(|limit| failure_headline(&study, limit, language)) {
+            print(&format!("{headline}\n"))?;
+        }
         print(&text(&study, &report, replays, home, language))?;
     } else if args.svg {
         print(&picture::internal::plot_file(&report, Theme::Light, language))?;
@@ -57,8 +61,8 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
         stream(|out| write(out, &study, home))?;
     }
 
-    Ok(match args.max_outage {
-        Some(time) => limit::check(&study, Span(time.0), home),
+    Ok(match limit {
+        Some(limit) => limit::check(&study, limit, home),
         None => ExitCode::SUCCESS,
     })
 }
@@ -69,19 +73,22 @@ fn as_written(
     study: &Study,
     workers: &Workers,
     language: Language,
-) -> Result<Option<String>> {
+) -> Option<String> {
     // All variants run equally long, and the slowest has time for an election after the last action.
     let timeout =
         study.variants().iter().map(|series| series.plan.timeout()).max().unwrap_or_default();
     let last_action = scenario.script.acts.last().map(|timed| timed.at).unwrap_or_default();
     let end = study.options.until.unwrap_or(scenario.end).max(last_action + Span(2 * timeout.0));
 
-    let replays = Replays::play(scenario, &study.options, end, workers)?;
+    let replays = match Replays::play(scenario, &study.options, end, workers) {
+        Ok(replays) => replays,
+        Err(why) => return Some(scenario::say!(language, "trials-plain-too-long", reason = why)),
+    };
     if replays.lack_leader() {
-        return Ok(None);
+        return None;
     }
     let heading = scenario::say!(language, "trials-plain", time = end);
-    Ok(Some(format!("{heading}\n{}", replays.table())))
+    Some(format!("{heading}\n{}", replays.table()))
 }
 
 fn jobs(args: &Compare, scenario: &Scenario) -> usize {

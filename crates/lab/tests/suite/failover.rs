@@ -149,9 +149,9 @@ fn an_outage_starts_at_its_step() {
     for (lines, fault_ms, outcome) in [
         ("at 400ms crash S2; at 600ms crash S1; at 2s restart S1", 600, "resumed"),
         ("at 400ms crash S2; at 600ms crash S3 S4", 600, "stuck"),
-        ("at 0us crash S2; end 100ms", 600, "resumed"),
+        ("at 0us crash S2; end 100ms", 0, "resumed"),
         ("raft lease-reads on; at 0us timeout S3; at 200ms crash S3", 200, "resumed"),
-        ("at 0us crash S2; at 400ms crash S2", 400, "resumed"),
+        ("at 400ms restart S2", 400, "resumed"),
         ("at 0us crash S1 S2 S3; at 400ms crash S4", 400, "skipped"),
     ] {
         let variant = original(&format!("seed 7; {lines}"));

@@ -3,6 +3,7 @@
 mod advisories;
 mod algorithm;
 mod answers;
+mod back_off;
 mod combinations;
 mod command;
 mod diagnosis;
@@ -25,6 +26,7 @@ mod profiles;
 mod properties;
 mod puzzles;
 mod readings;
+mod runbooks;
 mod show;
 mod sites;
 mod summary;

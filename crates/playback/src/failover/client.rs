@@ -54,6 +54,8 @@ pub(super) struct Client {
     leader: Option<NodeId>,
     /// The time of one of that leader's heartbeats.
     heartbeat_at: Time,
+    /// After a start with a fault, the time before which a first leader comes from an ordinary first election.
+    first_election_end: Option<Time>,
     pause: Span,
     /// The number of the world's ended requests that were read.
     seen: usize,
@@ -69,6 +71,7 @@ impl Client {
             next: None,
             leader: None,
             heartbeat_at: Time::ZERO,
+            first_election_end: None,
             pause: PAUSE.max(Span(end.0 / MAX_ROUTINE_WRITES)),
             seen: 0,
         };
@@ -89,6 +92,13 @@ impl Client {
     /// Schedules the write that follows a step. It replaces any other of that moment.
     pub(super) const fn on_step(&mut self, at: Time) {
         self.next = Some((at, Trigger::Step));
+    }
+
+    /// Schedules a write at time 0, for a cluster that starts with a fault and without a leader. That write is
+    /// forgotten if the first election is won before `election_end`, because then the fault has not delayed it.
+    pub(super) const fn on_faulty_start(&mut self, election_end: Time) {
+        self.on_step(Time::ZERO);
+        self.first_election_end = Some(election_end);
     }
 
     /// Begins the scheduled write, and returns its action.
@@ -129,10 +139,17 @@ impl Client {
     }
 
     fn follow_leader(&mut self, world: &World) {
-        if world.leader() != self.leader {
-            self.leader = world.leader();
-            self.heartbeat_at = world.now();
-            self.next = Some((world.now(), Trigger::Change));
+        if world.leader() == self.leader {
+            return;
+        }
+        self.leader = world.leader();
+        self.heartbeat_at = world.now();
+        self.next = Some((world.now(), Trigger::Change));
+
+        // So far, no write has reached a server.
+        if self.first_election_end.take().is_some_and(|end| world.now() < end) {
+            self.writes.retain(|write| write.at > Time::ZERO);
+            self.on_step(world.now());
         }
     }
 

@@ -21,10 +21,12 @@
 //! (`downtime.rs` beside it).
 
 mod client;
+mod limit;
 mod needless;
 mod options;
 mod outages;
 mod plan;
+mod progress;
 mod runner;
 mod site;
 mod step;
@@ -32,9 +34,10 @@ mod study;
 mod summary;
 mod trial;
 
+pub use limit::Failure;
 pub use options::{Measure, Options};
 pub use outages::CLIENT_TIMEOUT;
 pub use plan::{Obstacle, Plan, SiteCrash};
-pub use study::{Series, Study};
+pub use study::{IdleLine, Series, Study};
 pub use summary::{Distribution, percentile_rank};
 pub use trial::{Bracket, BracketKind, Outage, Outcome, Period, Skip, Trial};

@@ -19,6 +19,10 @@ impl Wait {
         self.ended_by.map_or(Time::NEVER, |acknowledgement| acknowledgement.at)
     }
 
+    fn length(&self) -> Span {
+        self.end().since(self.from)
+    }
+
     /// The part that was observed by `now`.
     pub(super) fn period(&self, now: Time) -> Period {
         Period::new(self.from, self.end().min(now))
@@ -32,6 +36,8 @@ pub(super) struct Waits {
     pub(super) outages: Vec<Wait>,
     /// The waits of the writes that followed steps, whether they failed or not.
     after_steps: Vec<Wait>,
+    /// The longest wait of any write.
+    pub(super) slowest: Option<Wait>,
 }
 
 impl Waits {
@@ -39,6 +45,7 @@ impl Waits {
     pub(super) fn of(writes: &[Write], end: Time) -> Self {
         let mut failures = Vec::new();
         let mut after_steps: Vec<Wait> = Vec::new();
+        let mut slowest: Option<Wait> = None;
 
         // Going backwards, the first later acknowledgement and the next step are known.
         let mut wait = Wait { from: Time::NEVER, ended_by: None };
@@ -61,15 +68,20 @@ impl Waits {
             if write.trigger == Trigger::Step {
                 after_steps.push(wait);
             }
+
+            let is_observed = wait.from <= end || wait.ended_by.is_some();
+            if is_observed && slowest.is_none_or(|slowest| slowest.length() <= wait.length()) {
+                slowest = Some(wait);
+            }
         }
 
-        Self { outages: merged(failures.into_iter().rev(), end), after_steps }
+        Self { outages: merged(failures.into_iter().rev(), end), after_steps, slowest }
     }
 
     /// The longest outage, or the longest wait after a step if that is longer.
     pub(super) fn longest(&self) -> Option<Wait> {
         let all = self.after_steps.iter().chain(self.outages.iter().rev());
-        all.max_by_key(|wait| wait.end().since(wait.from)).copied()
+        all.max_by_key(|wait| wait.length()).copied()
     }
 }
 

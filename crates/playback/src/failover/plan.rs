@@ -1,12 +1,13 @@
 //! The part of a trial that does not depend on its seed.
 
+use raft::internal::MAX_BACK_OFF;
 use raft::{Configuration, NodeId};
 use scenario::Change;
 use scenario::limits::MAX_RECORDS;
 use sim::internal::{ActKind, Edit, switches_manual};
 use sim::{
-    Act, LEADER, Run, Script, ServerAct, SettingAct, Settings, Site, Span, Time, TimedAction,
-    Value, World,
+    Act, Amount, LEADER, LinkAct, Run, Script, ServerAct, Setting, SettingAct, Settings, Site,
+    Span, Time, TimedAction, Value, World,
 };
 
 /// The number of the longest election timeouts for which a trial waits for its last outage to end.
@@ -15,6 +16,7 @@ const TIMEOUTS_TO_WAIT: u64 = 10;
 const TIMEOUTS_TO_SETTLE: u64 = 2;
 /// The longest time before a fault at which a changed setting only prepares it.
 const SAME_STEP: Span = Span::ms(1);
+pub(super) const ALL_LOST_PPM: u32 = 1_000_000;
 
 const FIRST_SERVER: NodeId = NodeId::new(1).unwrap();
 
@@ -165,13 +167,14 @@ impl Plan {
     /// The time after that at which a trial with an open outage is stuck.
     #[must_use]
     pub fn longest_wait(&self) -> Span {
-        Span(TIMEOUTS_TO_WAIT * self.timeout().0)
+        let back_off = if self.settings().back_off { MAX_BACK_OFF.0 } else { 0 };
+        Span(TIMEOUTS_TO_WAIT * self.timeout().0 + back_off)
     }
 
     /// True if an action is part of a step. Those that prepare a site's crash or another step are not.
     pub(super) fn is_step(&self, timed: &TimedAction) -> bool {
         let is_preparation = self.crash.is_some() && timed.at < self.last_step;
-        timed.at > Time::ZERO
+        (timed.at > Time::ZERO || !is_set_up(timed))
             && timed.act.asks().is_none()
             && !is_preparation
             && !self.prepares_step(timed)
@@ -198,6 +201,15 @@ impl Plan {
         duration.0 / settings.heartbeat.0.max(1) * 2 * u64::from(settings.servers)
     }
 
+    /// The time before which an ordinary first election is won: no timer has had to expire after its start.
+    pub(super) fn first_election_end(&self) -> Time {
+        let is_timeout = |timed: &&TimedAction| {
+            matches!(ActKind::of(&timed.act), ActKind::Server(ServerAct::ElectionTimeout(_)))
+        };
+        let own = self.script.acts.iter().find(is_timeout).filter(|_| self.first_leader.is_none());
+        own.map_or(Time::ZERO, |timed| timed.at) + self.script.settings.election_timeout.least
+    }
+
     /// The action that starts the first election, unless the script does. A smaller variant may lack its server.
     pub(super) fn first_election(&self) -> Option<Act> {
         let leader = self.first_leader?;
@@ -211,14 +223,24 @@ fn last_action(script: &Script) -> Time {
     script.acts.last().map_or(Time::ZERO, |last| last.at)
 }
 
-/// True for the actions that a script has even if it tests nothing: initial ones, requests, settings and timeouts.
-fn is_set_up(timed: &TimedAction) -> bool {
-    timed.at == Time::ZERO
-        || timed.act.asks().is_some()
-        || matches!(
-            ActKind::of(&timed.act),
-            ActKind::Setting(_) | ActKind::Server(ServerAct::ElectionTimeout(_))
-        )
+/// True for the actions that a script has even if it tests nothing: requests, settings, timeouts, and the initial
+/// settings of links. A loss of all messages from the start is a fault.
+pub(super) fn is_set_up(timed: &TimedAction) -> bool {
+    let is_initial = timed.at == Time::ZERO;
+    let loses_all = |(setting, amount): &(&'static Setting, Amount)| {
+        let mut settings = Settings::default();
+        setting.set(&mut settings, *amount);
+        settings.link.loss_ppm == ALL_LOST_PPM
+    };
+
+    let kind = ActKind::of(&timed.act);
+    if let ActKind::Link(LinkAct::Turn(_, change)) = kind {
+        is_initial && !loses_all(change)
+    } else if let ActKind::Setting(SettingAct::Set(change)) = kind {
+        !is_initial || !loses_all(change)
+    } else {
+        timed.act.asks().is_some() || matches!(kind, ActKind::Server(ServerAct::ElectionTimeout(_)))
+    }
 }
 
 fn first_winner(script: &Script, deadline: Time) -> Option<NodeId> {

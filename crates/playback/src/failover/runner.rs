@@ -3,13 +3,15 @@
 use super::client::{Acknowledgement, Client};
 use super::needless::{NeedlessElections, is_awaited_step_down};
 use super::outages::{Wait, Waits, writes_around};
-use super::plan::{Plan, starts_with_leader};
+use super::plan::{ALL_LOST_PPM, Plan, starts_with_leader};
+use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
-use raft::{RequestId, Rule};
+use raft::{NodeId, NodeSet};
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
 use sim::internal::ActKind;
-use sim::{Act, Amount, Property, Refusal, Run, Script, Span, Time, TimedAction};
+use sim::internal::quorum::{Count, servers_where};
+use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction};
 
 impl Plan {
     /// Plays the trial at this position.
@@ -18,6 +20,14 @@ impl Plan {
         let mut runner = Runner::new(self, self.seed(position));
         runner.play();
         runner.into_trial(needs_link)
+    }
+
+    /// The link to the end of the trial at this position, without its `#`; none if it cannot hold the run.
+    #[must_use]
+    pub fn link_to_end(&self, position: usize) -> Option<String> {
+        let mut runner = Runner::new(self, self.seed(position));
+        runner.play();
+        runner.into_link(None)
     }
 
     /// The script of the first trial, and its end.
@@ -48,22 +58,10 @@ struct Runner<'a> {
     needless: NeedlessElections,
     violation: Option<(u64, u8)>,
     has_waited_for_step_down: bool,
+    /// The servers that were restarted since there last was a leader.
+    restarted: NodeSet,
+    has_needed_restart: bool,
     skip: Option<Skip>,
-}
-
-/// The fate of the plan's actions so far. Positions and times are those in the plan's script.
-#[derive(Default)]
-struct Progress {
-    /// The position of the next action.
-    next: usize,
-    /// The times of the steps of which some action was possible.
-    steps: Vec<Time>,
-    /// The positions of the actions that were impossible, or that the leader rejected.
-    without_effect: Vec<usize>,
-    /// The membership changes that await their reply, each with its position.
-    changes: Vec<(RequestId, usize)>,
-    /// True if a server could not be added. Its absence is then a result of the trial, and no reason to skip it.
-    has_failed_to_add: bool,
 }
 
 impl<'a> Runner<'a> {
@@ -85,6 +83,8 @@ impl<'a> Runner<'a> {
             needless: NeedlessElections::new(run.world()),
             violation: None,
             has_waited_for_step_down: false,
+            restarted: NodeSet::EMPTY,
+            has_needed_restart: false,
             skip: None,
             script,
             run,
@@ -96,7 +96,11 @@ impl<'a> Runner<'a> {
     }
 
     fn play(&mut self) {
+        let has_leader = self.run.world().leader().is_some();
         self.perform_moment(Time::ZERO, Time::ZERO);
+        if self.has_fault() && !has_leader && self.run.world().leader().is_none() {
+            self.client.on_faulty_start(self.plan.first_election_end());
+        }
         if let Some(act) = self.plan.first_election() {
             self.perform_if_possible(Time::ZERO, act);
         }
@@ -119,6 +123,15 @@ impl<'a> Runner<'a> {
         } else if self.client.writes.iter().all(|write| write.acknowledgement.is_none()) {
             self.skip.get_or_insert(Skip::NoWrite);
         }
+    }
+
+    /// True if the cluster has a fault, at time 0: that of a step, a server that is down, or the loss of all messages.
+    fn has_fault(&self) -> bool {
+        let world = self.run.world();
+        let mut initial = self.plan.script.acts[..self.progress.next].iter();
+        initial.any(|timed| self.plan.is_step(timed))
+            || world.servers().iter().any(|server| server.running().is_none())
+            || world.settings().link.loss_ppm == ALL_LOST_PPM
     }
 
     fn is_at_limit(&self) -> bool {
@@ -176,27 +189,33 @@ impl<'a> Runner<'a> {
             self.progress.steps.push(timed.at);
         }
 
-        let consequences = &self.run.world().record().followed;
-        if consequences.rules.iter().any(|fired| fired.rule() == Rule::RefusesTransfer) {
-            self.progress.without_effect.push(self.progress.next);
-        }
-        if let ActKind::Member(_) = ActKind::of(&timed.act)
-            && let Some(request) = consequences.request
-        {
-            self.progress.changes.push((request, self.progress.next));
+        self.progress.on_performed(&timed.act, self.run.world());
+        if let ActKind::Server(ServerAct::Restart(id)) = ActKind::of(&timed.act) {
+            self.observe_restart(*id);
         }
         self.observe();
     }
 
+    /// Notes a restart without a leader, and whether the servers that have kept running could elect one.
+    fn observe_restart(&mut self, id: NodeId) {
+        let world = self.run.world();
+        if world.leader().is_some() {
+            return;
+        }
+        self.restarted.insert(id);
+
+        let running = servers_where(world, |server| server.running().is_some());
+        let others = Count::of(world, &world.configuration().0, running.without(self.restarted));
+        self.has_needed_restart |= !others.is_majority();
+    }
+
     fn leave_out(&mut self, act: &Act, refusal: &Refusal) {
-        let progress = &mut self.progress;
         let lacks_server =
             matches!(refusal, Refusal::NoSuchServer(id) if !sim::roles().contains(*id));
-        if lacks_server && !progress.has_failed_to_add {
+        if lacks_server && !self.progress.has_failed_to_add {
             self.skip = Some(Skip::MissingServer);
         }
-        progress.has_failed_to_add |= act.joins().is_some();
-        progress.without_effect.push(progress.next);
+        self.progress.leave_out(act);
     }
 
     fn write(&mut self, at: Time) {
@@ -236,8 +255,9 @@ impl<'a> Runner<'a> {
         self.needless.update(world);
         self.client.update(world);
         self.has_waited_for_step_down |= is_awaited_step_down(world);
-        for (request, outcome) in &world.record().followed.settled {
-            self.progress.on_reply(*request, outcome);
+        self.progress.update(world);
+        if !self.restarted.is_empty() && world.leader().is_some() {
+            self.restarted = NodeSet::EMPTY;
         }
 
         if self.violation.is_none()
@@ -273,12 +293,14 @@ impl<'a> Runner<'a> {
             outages: outages.collect(),
             wait: longest.period(now),
             step: self.step_before(longest.from, timeout),
+            slowest_write: waits.slowest.unwrap_or(longest).period(now),
             write_before,
             write_after,
             leader: longest.ended_by.map(|it| it.server.number()),
-            without_effect: core::mem::take(&mut self.progress.without_effect),
+            without_effect: self.progress.finish(self.run.world()),
             has_waited_for_step_down: self.has_waited_for_step_down,
             has_bypassed_disk: self.client.has_bypassed_disk,
+            has_needed_restart: self.has_needed_restart,
             needless_elections: self.needless.count,
             first_needless_election: self.needless.first.map(|time| time.0),
             violation: self.violation,
@@ -289,9 +311,10 @@ impl<'a> Runner<'a> {
 
     /// The planned time of the last step that came at most `within` before this time.
     fn step_before(&self, time: Time, within: Span) -> Option<u64> {
+        let performed_at = |step: Time| if step == Time::ZERO { step } else { step + self.phase };
         let steps = &self.progress.steps;
-        let step = *steps[..steps.partition_point(|step| *step + self.phase <= time)].last()?;
-        if time.since(step + self.phase) <= within { Some(step.0) } else { None }
+        let step = *steps[..steps.partition_point(|step| performed_at(*step) <= time)].last()?;
+        if time.since(performed_at(step)) <= within { Some(step.0) } else { None }
     }
 
     /// The link to an acknowledgement, or else to the end.
@@ -303,15 +326,5 @@ impl<'a> Runner<'a> {
             link.digest = digest.0 as u32;
         }
         link::encode(&link).ok()
-    }
-}
-
-impl Progress {
-    fn on_reply(&mut self, request: RequestId, outcome: &sim::Outcome) {
-        let Some(place) = self.changes.iter().position(|(id, _)| *id == request) else { return };
-        let (_, position) = self.changes.swap_remove(place);
-        if matches!(outcome, sim::Outcome::Refused | sim::Outcome::Failed { .. }) {
-            self.without_effect.push(position);
-        }
     }
 }

@@ -31,6 +31,19 @@ pub struct Series {
     pub trials: Vec<Trial>,
 }
 
+/// A line of a scenario that had no effect in some trials.
+#[derive(Clone, Debug)]
+pub struct IdleLine {
+    /// The time of its step.
+    pub time: Time,
+    /// The line, without that time.
+    pub text: String,
+    /// The position of the first of those trials.
+    pub first_trial: usize,
+    /// Their number.
+    pub count: usize,
+}
+
 impl Study {
     /// Plans a study. It has no trials yet.
     ///
@@ -109,7 +122,7 @@ impl Study {
             return None;
         }
 
-        let moment = Time(self.series[0].plan.last_step.0 - 1);
+        let moment = Time(self.series[0].plan.last_step.0.saturating_sub(1));
         let mut run = Run::new(&self.original);
         while run.step(&self.original, moment).is_some() {
             if run.world().record().number > scenario::limits::MAX_RECORDS {
@@ -137,6 +150,29 @@ impl Series {
     #[must_use]
     pub fn count(&self, outcome: Outcome) -> usize {
         self.trials.iter().filter(|trial| trial.outcome == outcome).count()
+    }
+
+    /// The lines that had no effect in measured trials, by their time.
+    #[must_use]
+    pub fn idle_lines(&self) -> Vec<IdleLine> {
+        let mut lines: Vec<IdleLine> = Vec::new();
+        for (position, trial) in self.trials.iter().enumerate().filter(|it| !it.1.is_skipped()) {
+            let mut own = self.plan.lines_without_effect(trial);
+            own.dedup();
+            for (time, text) in own {
+                match lines.iter_mut().find(|line| line.time == time && line.text == text) {
+                    Some(line) => line.count += 1,
+                    None => {
+                        let place = lines.partition_point(|line| line.time <= time);
+                        lines.insert(
+                            place,
+                            IdleLine { time, text, first_trial: position, count: 1 },
+                        );
+                    }
+                }
+            }
+        }
+        lines
     }
 
     /// The number of skipped trials.

@@ -55,8 +55,24 @@ impl Distribution {
     }
 }
 
-/// The position of a percentile among so many sorted values.
+/// The position of a percentile among so many sorted values: the first that covers at least this share of them.
 #[must_use]
 pub const fn percentile_rank(count: usize, percent: usize) -> usize {
-    count.saturating_sub(1) * percent / 100
+    (count * percent).div_ceil(100).saturating_sub(1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_percentile_covers_at_least_its_share_and_no_earlier_value_does() {
+        for count in 1..=1_000 {
+            for percent in [50, 95, 99, 100] {
+                let covered = percentile_rank(count, percent) + 1;
+                assert!(100 * covered >= percent * count, "{percent}% of {count}");
+                assert!(100 * (covered - 1) < percent * count, "{percent}% of {count}");
+            }
+        }
+    }
 }

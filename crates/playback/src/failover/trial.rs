@@ -15,6 +15,8 @@ pub struct Trial {
     pub wait: Period,
     /// The planned time of the step that this wait follows.
     pub step: Option<u64>,
+    /// The longest time from any write until that write or a later one was acknowledged.
+    pub slowest_write: Period,
     /// The last acknowledged routine write before the wait.
     pub write_before: Option<Period>,
     /// The first one after it.
@@ -27,6 +29,8 @@ pub struct Trial {
     pub has_waited_for_step_down: bool,
     /// True if a leader acknowledged a write while its own disk took none.
     pub has_bypassed_disk: bool,
+    /// True if an election needed a server that was restarted while nobody led.
+    pub has_needed_restart: bool,
     /// The number of times that a working leader was deposed.
     pub needless_elections: u32,
     /// The first of those times.

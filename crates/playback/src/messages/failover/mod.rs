@@ -8,6 +8,7 @@ mod numbers;
 mod report;
 mod sentence;
 mod steps;
+mod verdict;
 
 pub use csv::{csv_header, csv_row};
 pub use notes::{Example, Note, skip_reason};
@@ -15,3 +16,4 @@ pub use numbers::{bracket_label, exact_time, grouped, rounded_time};
 pub use report::{Curve, Plot, Report, Row, measure_name};
 pub use sentence::{obstacle_reason, step_phrase};
 pub use steps::{StepRow, step_columns};
+pub use verdict::failure_headline;

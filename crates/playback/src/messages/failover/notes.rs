@@ -2,7 +2,7 @@
 
 use super::numbers::{grouped, long_time, rounded_time};
 use super::sentence::lacks_majority;
-use crate::failover::{Outcome, Plan, Series, Skip, Study};
+use crate::failover::{IdleLine, Outcome, Plan, Series, Skip, Study};
 use raft::NodeSet;
 use scenario::internal::typography::colon;
 use scenario::{Language, say};
@@ -123,38 +123,16 @@ impl Subject<'_> {
 
     /// The notes about the scenario's lines that had no effect in measured trials.
     pub(super) fn lines_without_effect(&self) -> Vec<Note> {
-        let Series { plan, trials, .. } = self.series;
-        let mut affected: Vec<_> = trials.iter().enumerate().collect();
-        affected.retain(|(_, trial)| !trial.is_skipped() && !trial.without_effect.is_empty());
-        if affected.is_empty() {
-            return Vec::new();
-        }
-
         let mut notes = Vec::new();
-        for moment in plan.script.acts.chunk_by(|one, next| one.at == next.at) {
-            let time = moment[0].at;
-            for (line, actions) in plan.lines_at(time) {
-                let mut examples = affected.clone();
-                examples.retain(|(_, trial)| {
-                    actions.clone().all(|it| trial.without_effect.contains(&it))
-                });
-                let Some(&(first, _)) = examples.first() else { continue };
-
-                if notes.len() == MAX_LINES_WITHOUT_EFFECT {
-                    let text = say!(self.language, "trials-no-effect-more");
-                    notes.push(self.note(text, first, Some(time.0)));
-                    return notes;
-                }
-                let text = say!(
-                    self.language,
-                    "trials-no-effect",
-                    acts = line,
-                    time = time,
-                    count = grouped(examples.len()),
-                    all = grouped(trials.len())
-                );
-                notes.push(self.note(&text, first, Some(time.0)));
+        for line in self.series.idle_lines() {
+            let at = Some(line.time.0);
+            if notes.len() == MAX_LINES_WITHOUT_EFFECT {
+                let text = say!(self.language, "trials-no-effect-more");
+                notes.push(self.note(text, line.first_trial, at));
+                break;
             }
+            let text = no_effect(&line, self.series, self.language);
+            notes.push(self.note(&text, line.first_trial, at));
         }
         notes
     }
@@ -194,6 +172,18 @@ impl Subject<'_> {
         let text = say!(self.language, "trials-needless", rate = rate);
         Some(self.note(&text, first, trials[first].first_needless_election))
     }
+}
+
+/// The sentence about a line that had no effect in some trials of a series.
+pub(super) fn no_effect(line: &IdleLine, series: &Series, language: Language) -> String {
+    say!(
+        language,
+        "trials-no-effect",
+        acts = line.text,
+        time = line.time,
+        count = grouped(line.count),
+        all = grouped(series.trials.len())
+    )
 }
 
 /// The number of needless elections, with the time in which they were counted: `3 in 88 min`.

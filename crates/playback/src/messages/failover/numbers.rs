@@ -19,6 +19,17 @@ pub fn rounded_time(microseconds: u64) -> String {
     }
 }
 
+/// Like [`rounded_time`], but never less than the value, which so stays an upper bound.
+pub(super) fn rounded_bound(microseconds: u64) -> String {
+    let step = match microseconds {
+        0..=10_000 => MILLISECOND / 10,
+        10_001..=1_000_000 => MILLISECOND,
+        1_000_001..=10_000_000 => SECOND / 100,
+        _ => SECOND / 10,
+    };
+    rounded_time(microseconds.next_multiple_of(step))
+}
+
 /// The time of one trial: `14.2 ms`, `2.710 s`.
 #[must_use]
 pub fn exact_time(microseconds: u64) -> String {
@@ -75,6 +86,9 @@ mod tests {
         let times = [0, 2_850, 9_950, 999_499, 999_500, 1_325_000, 9_995_000];
         let texts = ["0.0 ms", "2.9 ms", "10 ms", "999 ms", "1.00 s", "1.33 s", "10.0 s"];
         assert_eq!(times.map(rounded_time), texts);
+        let bounds = [2_801, 9_901, 10_001, 999_001, 1_320_000, 1_320_001, 9_990_001, 10_000_001];
+        let texts = ["2.9 ms", "10 ms", "11 ms", "1.00 s", "1.32 s", "1.33 s", "10.0 s", "10.1 s"];
+        assert_eq!(bounds.map(rounded_bound), texts);
         assert_eq!([999, 1_000, 1_002_030].map(grouped), ["999", "1,000", "1,002,030"]);
         assert_eq!(milliseconds(1_000_007), "1000.007");
     }

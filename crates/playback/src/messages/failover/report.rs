@@ -3,7 +3,7 @@
 use super::conditions;
 use super::limits::limits;
 use super::notes::{self, Example, Note, Subject};
-use super::numbers::{grouped, rounded_time};
+use super::numbers::{grouped, rounded_bound, rounded_time};
 use super::sentence;
 use super::steps::{self, StepRow};
 use crate::failover::{Distribution, Measure, Outcome, Series, Study};
@@ -233,6 +233,7 @@ impl Row {
 
 fn percentile(times: &Distribution, percent: usize, language: Language) -> String {
     match times.percentile(percent) {
+        Some(time) if percent > 50 => rounded_bound(time),
         Some(time) => rounded_time(time),
         None if times.total == 0 => NONE.to_owned(),
         None => say!(language, "trials-cell-stuck").to_owned(),

@@ -1,6 +1,6 @@
 //! The sentence that answers a study.
 
-use super::numbers::{grouped, rounded_time};
+use super::numbers::{grouped, rounded_bound, rounded_time};
 use crate::failover::{
     CLIENT_TIMEOUT, Distribution, Measure, Obstacle, Outcome, Plan, Series, Trial,
 };
@@ -115,10 +115,10 @@ fn longest_outage(plan: &Plan, step: Option<u64>, language: Language) -> String 
 
 /// The sentence about the typical and the slow trials, of which none is stuck.
 fn resumption(times: &Distribution, series: &Series, language: Language) -> String {
-    // With fewer runs, the 99th percentile covers less than 99% of them.
+    // With fewer runs, the 99th percentile is the slowest of all.
     let percent = if times.total < 100 { 100 } else { 99 };
     let median = rounded_time(times.percentile(50).unwrap_or_default());
-    let time = rounded_time(times.percentile(percent).unwrap_or_default());
+    let time = rounded_bound(times.percentile(percent).unwrap_or_default());
 
     if series.skipped() > 0 {
         say!(language, "trials-resume-measured", median = median, time = time, percent = percent)

@@ -1,7 +1,7 @@
 //! The table of the steps that the original's outages follow.
 
 use super::notes::Example;
-use super::numbers::{grouped, rounded_time};
+use super::numbers::{grouped, rounded_bound, rounded_time};
 use super::sentence::QUOTED_LINES;
 use crate::failover::{Plan, Series, percentile_rank};
 use scenario::{Language, say};
@@ -89,12 +89,13 @@ impl Group {
     fn row(mut self, plan: &Plan, language: Language) -> StepRow {
         self.lengths.sort_unstable();
         let (median, _) = self.lengths[percentile_rank(self.lengths.len(), 50)];
-        let [median, longest] = [median, self.longest].map(|length| match length {
+        let cell = |length, rounded: fn(u64) -> String| match length {
             ENDLESS => say!(language, "trials-cell-stuck").to_owned(),
-            length => rounded_time(length),
-        });
+            length => rounded(length),
+        };
 
-        let cells = [grouped(self.lengths.len()), median, longest];
+        let count = grouped(self.lengths.len());
+        let cells = [count, cell(median, rounded_time), cell(self.longest, rounded_bound)];
         StepRow { name: self.name(plan, language), cells, worst: self.worst }
     }
 

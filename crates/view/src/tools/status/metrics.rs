@@ -4,6 +4,7 @@ use crate::frame::clock::{moment_of, span};
 use crate::geometry::shapes::TERM_COLOURS;
 use crate::state::store::Store;
 use crate::text::words::Language;
+use playback::internal::failover::percentile_rank;
 use raft::Term;
 use scenario::say;
 use sim::{Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Span, Time};
@@ -314,8 +315,7 @@ fn ascending(values: Vec<u64>) -> Vec<u64> {
 
 /// The smallest value that is not less than this percentage of the sorted values.
 fn percentile(values: &[u64], of_hundred: usize) -> Option<u64> {
-    let place = (values.len() * of_hundred).div_ceil(100).checked_sub(1)?;
-    values.get(place).copied()
+    values.get(percentile_rank(values.len(), of_hundred)).copied()
 }
 
 fn latency(store: &Store, bars: &Bars) -> Plot {

@@ -1,0 +1,158 @@
+//! `compare --max-outage` passes only with evidence, and every command stops at the limit of events.
+#![allow(clippy::float_arithmetic, reason = "JSON has milliseconds as floats")]
+
+use crate::command::lab;
+use crate::failover::{compare, json, list};
+use crate::outages::assert_says;
+use sim::{Outcome, RequestStatus, Timeline};
+
+const ETCD: &str = "profile etcd-3.6; servers 3; network latency 1ms";
+
+struct Checked {
+    code: i32,
+    headline: String,
+    errors: String,
+}
+
+impl Checked {
+    fn of(lines: &str, limit: &str) -> Self {
+        let text = format!("raft-scenario 1; {lines}").replace("; ", "\n");
+        let (code, out, errors) =
+            lab(&["compare", "-", "--seeds", "4", "--max-outage", limit], &text);
+        Self { code, headline: out.lines().next().unwrap_or_default().to_owned(), errors }
+    }
+
+    /// The run of the printed link, at its moment.
+    fn run(&self) -> Timeline {
+        let link = self.errors.lines().find(|line| line.starts_with('#')).expect(&self.errors);
+        let scenario::Run::Link(link) = scenario::open(link.as_bytes()).unwrap().run else {
+            panic!("{link}")
+        };
+        let mut timeline = Timeline::new(link.script.clone());
+        timeline.seek_moment(link.moment.time, link.moment.record);
+        timeline
+    }
+}
+
+#[test]
+fn a_line_without_effect_fails_the_check() {
+    for (steps, line) in [
+        ("at 2s restart S2", "restart S2"),
+        ("at 2s crash S2; at 3s restart S2 S3", "restart S3"),
+        ("at 2s restart all", "restart S1"),
+        ("at 2s crash S2; at 3s crash S2", "crash S2"),
+        ("at 2s heal", "heal"),
+        ("at 2s resume S2", "resume S2"),
+        ("at 2s transfer S1", "transfer S1"),
+        ("at 2s crash S2; at 3s transfer S2; end 10s", "transfer S2"),
+        ("at 2s add S4; at 2s add S5", "add S5"),
+        ("at 2s crash S2 S3; at 2.1s add S4", "add S4"),
+        ("at 2s crash leader; at 2.1s crash leader", "crash leader"),
+        ("at 2s isolate S1; at 2.1s remove S3; at 8s heal", "remove S3"),
+        ("at 0s restart S2; at 2s crash S3", "restart S2"),
+    ] {
+        let checked = Checked::of(&format!("{ETCD}; at 0us timeout S1; {steps}"), "60s");
+        assert_eq!(checked.code, 1, "{steps}: {}", checked.errors);
+        assert_says(
+            &checked.headline,
+            &["The check fails.", &format!("“{line}” at"), "no effect"],
+            &[],
+        );
+        assert!(checked.run().now() > sim::Time::ZERO);
+    }
+}
+
+#[test]
+fn a_procedure_whose_lines_all_take_effect_passes() {
+    let sites = "profile etcd-3.6; site a S1; site b S2 S3; site c S4 S5; rtt all 2ms";
+    for (cluster, steps) in [
+        (ETCD, "at 2s crash S2; at 3s restart all"),
+        (ETCD, "at 2s transfer follower; at 4s crash S1; at 6s restart S1"),
+        (ETCD, "at 2s add S4; at 4s remove S1; at 9s crash S1"),
+        (ETCD, "at 2s add S4 learner; at 3s members S2 S3 S4"),
+        (ETCD, "at 2s isolate S1; at 8s heal"),
+        (sites, "at 2s crash S2; at 3s restart b"),
+    ] {
+        let checked = Checked::of(&format!("{cluster}; at 0us timeout S1; {steps}"), "10s");
+        assert_eq!(checked.code, 0, "{steps}: {}", checked.errors);
+        assert_says(&checked.headline, &[], &["check fails"]);
+    }
+}
+
+#[test]
+fn lost_writes_fail_the_check_with_a_link_to_them() {
+    let steps = "at 2s crash S3; at 5s crash S1 S2; at 7s force-recovery S3 etcd; end 12s";
+    let checked = Checked::of(&format!("{ETCD}; at 0us timeout S1; {steps}"), "60s");
+    assert_eq!(checked.code, 1);
+    assert_says(&checked.headline, &["A property is violated in 4 of 4 runs"], &["longer than"]);
+    assert!(!checked.run().world().broken().is_empty());
+}
+
+#[test]
+fn a_limit_below_the_client_timeout_applies_to_every_write() {
+    let lines = format!(
+        "{ETCD}; disk tail 5%; disk tail-length 300ms; at 0us timeout S1; at 1s crash S3; end 60s"
+    );
+    assert_eq!(Checked::of(&lines, "700ms").code, 0);
+
+    let checked = Checked::of(&lines, "200ms");
+    assert_says(&checked.headline, &["Writes wait longer than 200ms in 4 of 4 runs"], &[]);
+    let run = checked.run();
+    let is_slow = |request: &sim::RequestLife| match request.life {
+        RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } } => {
+            at.since(request.asked_at) > sim::Span::ms(200)
+        }
+        _ => false,
+    };
+    assert!(run.world().ended_from(0).any(is_slow));
+}
+
+#[test]
+fn an_outage_from_time_0_counts_from_the_start() {
+    for steps in [
+        "at 0s crash S1 S2; at 10s restart S1 S2",
+        "at 0s pause S1; at 0s pause S2; at 10s resume S1",
+        "at 0s partition S1 | S2 | S3; at 10s heal",
+        "at 0s set network loss 100%; at 10s set network loss 0%",
+        "network loss 100%; at 10s set network loss 0%",
+        "down S1; down S2; at 10s restart S1",
+    ] {
+        let lines = format!("{ETCD}; {steps}");
+        for run in list(&json(&lines, &["--seeds", "3"])["variants"][0]["runs"]) {
+            let length = run["failover"].as_f64().expect(steps);
+            assert!((10_000.0..15_000.0).contains(&length), "{steps}: {run}");
+            assert_eq!(run["faultAt"].as_f64(), Some(0.0), "{steps}");
+        }
+        assert_eq!(Checked::of(&lines, "5s").code, 1, "{steps}");
+    }
+
+    let lines = format!("{ETCD}; at 0s timeout S3; at 0s crash S1 S2; at 10s restart S1");
+    assert_says(&compare(&lines, &["--seeds", "3"]), &["follows “crash S1; crash S2” at 0"], &[]);
+}
+
+#[test]
+fn a_healthy_first_election_is_no_outage() {
+    for steps in
+        ["at 0s crash S3", "at 0s crash S1", "at 0s isolate S2", "down S3; at 2s restart S3"]
+    {
+        let lines = format!("profile etcd-3.6; servers 3; network latency 20ms; {steps}");
+        let checked = Checked::of(&lines, "100ms");
+        assert_eq!(checked.code, 0, "{steps}: {}", checked.errors);
+        assert_says(&checked.headline, &["No write fails"], &[]);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn every_command_stops_at_the_limit_of_events() {
+    let day = "raft-scenario 1\nservers 5\nat 1s crash S1\nend 24h\n";
+    let with = ["compare", "-", "--with", "raft pre-vote on"];
+    for arguments in [&with[..], &[&with[..], &["--from", "20h"]].concat()] {
+        let (code, _, errors) = lab(arguments, day);
+        assert_eq!(code, 2, "{arguments:?}");
+        assert_says(&errors, &["more than 2000000 records"], &[]);
+    }
+
+    let (_, out, _) = lab(&["compare", "-", "--seeds", "1"], day);
+    assert_says(&out, &["reached its limit", "more than 2000000 records"], &[]);
+}
