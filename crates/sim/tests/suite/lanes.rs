@@ -177,7 +177,8 @@ impl Oracle<'_> {
             )
     }
 
-    /// Asserts that uncommitted entries, entries in flight and a new rejection have their marks.
+    /// Asserts that uncommitted entries, entries in flight and a new rejection have their marks, and that no lane
+    /// has two exchanges.
     fn assert_complete(&self, marks: &[(NodeId, LaneMark)], latest: Option<&Delivery>) {
         let lane = |id| marks.iter().filter(move |it| it.0 == id).map(|it| &it.1);
         if let Some(it) = latest
@@ -185,6 +186,11 @@ impl Oracle<'_> {
             && it.message.term >= it.before.current_term()
         {
             assert!(lane(it.message.to).any(|it| matches!(it, LaneMark::Check(_))));
+        }
+
+        for (id, mark) in marks {
+            let is_election = |it: &LaneMark| matches!(it, LaneMark::Asks(_) | LaneMark::Ballot(_));
+            assert!(lane(*id).all(|it| is_election(it) == is_election(mark)), "{marks:?}");
         }
 
         let Some(leader) = self.world.leader() else { return };

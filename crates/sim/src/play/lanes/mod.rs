@@ -13,7 +13,7 @@ mod replication;
 
 use crate::network::message::MessageId;
 use crate::play::world::World;
-use crate::records::exchange::Check;
+use crate::records::exchange::{Check, CheckResult};
 use crate::records::history::History;
 use crate::server::state::{Server, peers};
 use alloc::vec::Vec;
@@ -78,19 +78,30 @@ impl Lanes<'_> {
     }
 
     /// Adds the marks of the latest candidacy. A lane tells one exchange, because two would read as one sentence.
-    /// The exchange of the later term stays. Within a term that is the leader's, whose election is over.
+    /// Replication stays if it is under way or was rejected. Otherwise the exchange of the later term does; within a
+    /// term that is the leader's, whose election is over.
     fn add_election(&self, marks: &mut Vec<(NodeId, LaneMark)>) {
         let mut election = Vec::new();
         election::mark_candidacy(self.world, self.history, &mut election);
         let Some(&(candidate, _)) = election.first() else { return };
 
         let term_of = |id| self.world.server(id).map(|server| server.node().current_term());
-        let has_lane = |marks: &[(NodeId, LaneMark)], id| marks.iter().any(|mark| mark.0 == id);
-        if term_of(candidate) > self.leader.and_then(term_of) {
-            marks.retain(|(id, _)| !has_lane(&election, *id));
-        } else {
-            election.retain(|(id, _)| !has_lane(marks, *id));
-        }
+        let is_later = term_of(candidate) > self.leader.and_then(term_of);
+        election.retain(|(id, _)| {
+            let mut lane = marks.iter().filter(|(other, _)| other == id);
+            !lane.any(|(_, mark)| !is_later || is_unfinished_replication(mark))
+        });
+
+        marks.retain(|(id, _)| election.iter().all(|(other, _)| other != id));
         marks.splice(0..0, election);
     }
+}
+
+const fn is_unfinished_replication(mark: &LaneMark) -> bool {
+    matches!(
+        mark,
+        LaneMark::Arriving(_)
+            | LaneMark::Copies(_)
+            | LaneMark::Check(Check { result: CheckResult::Rejects(_), .. })
+    )
 }
