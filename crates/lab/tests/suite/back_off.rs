@@ -18,7 +18,7 @@ fn restart(down: u64, gap: u64) -> String {
 fn caught_up(lines: &str) -> f64 {
     let text =
         format!("raft-scenario 1; profile vault-1.19; {CLUSTER}; {lines}").replace("; ", "\n");
-    let mut timeline = Timeline::new(scenario::parse(&text).unwrap().script);
+    let mut timeline = Timeline::new(scenario::parse(&text).expect(lines).script);
     let tenths = (0..3_000).find(|tenths| {
         timeline.seek(Time::ms(100 * tenths));
         timeline.world().servers()[1].node().log().last_index().0 >= 2

@@ -25,7 +25,7 @@ impl Checked {
     /// The run of the printed link, at its moment.
     fn run(&self) -> Timeline {
         let link = self.errors.lines().find(|line| line.starts_with('#')).expect(&self.errors);
-        let scenario::Run::Link(link) = scenario::open(link.as_bytes()).unwrap().run else {
+        let scenario::Run::Link(link) = scenario::open(link.as_bytes()).expect(link).run else {
             panic!("{link}")
         };
         let mut timeline = Timeline::new(link.script.clone());
@@ -102,7 +102,9 @@ fn a_limit_below_the_client_timeout_applies_to_every_write() {
         RequestStatus::Settled { at, outcome: Outcome::Acknowledged { .. } } => {
             at.since(request.asked_at) > sim::Span::ms(200)
         }
-        _ => false,
+        RequestStatus::Pending | RequestStatus::Watching(_) | RequestStatus::Settled { .. } => {
+            false
+        }
     };
     assert!(run.world().ended_from(0).any(is_slow));
 }
@@ -124,6 +126,13 @@ fn an_outage_from_time_0_counts_from_the_start() {
             assert_eq!(run["faultAt"].as_f64(), Some(0.0), "{steps}");
         }
         assert_eq!(Checked::of(&lines, "5s").code, 1, "{steps}");
+    }
+
+    // These end before any election timer has expired.
+    for steps in ["at 0s pause all; at 4s resume all", "at 0s disk S1 stalled; at 4s disk S1 fine"]
+    {
+        let lines = format!("profile vault-1.19; servers 3; at 0s timeout S1; {steps}");
+        assert_says(&Checked::of(&lines, "2s").headline, &["Writes wait longer than 2s"], &[]);
     }
 
     let lines = format!("{ETCD}; at 0s timeout S3; at 0s crash S1 S2; at 10s restart S1");

@@ -201,13 +201,13 @@ impl Plan {
         duration.0 / settings.heartbeat.0.max(1) * 2 * u64::from(settings.servers)
     }
 
-    /// The time before which an ordinary first election is won: no timer has had to expire after its start.
-    pub(super) fn first_election_end(&self) -> Time {
+    /// The time at which the first election starts.
+    pub(super) fn first_election_start(&self) -> Time {
         let is_timeout = |timed: &&TimedAction| {
             matches!(ActKind::of(&timed.act), ActKind::Server(ServerAct::ElectionTimeout(_)))
         };
         let own = self.script.acts.iter().find(is_timeout).filter(|_| self.first_leader.is_none());
-        own.map_or(Time::ZERO, |timed| timed.at) + self.script.settings.election_timeout.least
+        own.map_or(Time::ZERO, |timed| timed.at)
     }
 
     /// The action that starts the first election, unless the script does. A smaller variant may lack its server.

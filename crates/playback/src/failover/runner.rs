@@ -9,9 +9,12 @@ use super::trial::{Outage, Outcome, Skip, Trial};
 use raft::{NodeId, NodeSet};
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
-use sim::internal::ActKind;
 use sim::internal::quorum::{Count, servers_where};
+use sim::internal::{ActKind, broadcast_time};
 use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction};
+
+/// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
+const ELECTION_ROUNDS: u64 = 2;
 
 impl Plan {
     /// Plays the trial at this position.
@@ -99,7 +102,8 @@ impl<'a> Runner<'a> {
         let has_leader = self.run.world().leader().is_some();
         self.perform_moment(Time::ZERO, Time::ZERO);
         if self.has_fault() && !has_leader && self.run.world().leader().is_none() {
-            self.client.on_faulty_start(self.plan.first_election_end());
+            let election = Span(ELECTION_ROUNDS * broadcast_time(self.run.world()).0 + 1);
+            self.client.on_faulty_start(self.plan.first_election_start() + election);
         }
         if let Some(act) = self.plan.first_election() {
             self.perform_if_possible(Time::ZERO, act);
