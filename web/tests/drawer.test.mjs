@@ -457,7 +457,7 @@ for (const locale of LOCALES) {
       await page.keyboard.press('o');
       await page.locator('.drawer').waitFor();
       const rows = page.locator('.setting');
-      assert.equal(await rows.count(), 47);
+      assert.equal(await rows.count(), 48);
       const missed = await rows.evaluateAll((all) => all.filter((row) => {
         row.querySelector('input, .switch').scrollIntoViewIfNeeded();
         const box = row.querySelector('input, .switch').getBoundingClientRect();
