@@ -123,6 +123,29 @@ fn is_changing(world: &World) -> bool {
         || world.ended_from(0).chain(world.pending()).any(is_open_change)
 }
 
+/// True if a sentence names the right sites for the leader's nearest majority.
+fn is_true_distance(sentence: &str, world: &World) -> bool {
+    let leader = world.servers().iter().filter(|it| leads(it));
+    let leader = leader.max_by_key(|it| it.node().current_term()).expect("a leader").node();
+    let sites = world.settings().sites.among(world.all());
+    let is_named =
+        |site: &&sim::Site| sentence.split([' ', ',']).take(8).any(|it| it == site.name());
+    let named = sites.iter().filter(is_named).fold(NodeSet::EMPTY, |all, it| all.or(it.servers()));
+    let up: NodeSet =
+        world.servers().iter().filter(|it| is_up(it)).map(|it| it.node().id()).collect();
+    let wins = |servers: NodeSet| {
+        leader.configuration().0.vote_result(servers.and(up), NodeSet::EMPTY)
+            == raft::VoteResult::Won
+    };
+    let home =
+        sites.iter().find(|it| it.servers().contains(leader.id())).expect("a site").servers();
+    if sentence.contains("no other") {
+        named == home && wins(home)
+    } else {
+        !wins(home) && !named.is_empty()
+    }
+}
+
 /// Panics unless the English sentence is true of this world. Returns a name for its kind.
 fn judge(sentence: &str, world: &World) -> &'static str {
     let words = || sentence.split(|it: char| !it.is_alphanumeric());
@@ -208,29 +231,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
     } else if has("No server leads") {
         ("leaderless", is_leaderless && is_share(numbers[0], numbers[1], &is_up))
     } else if has("so writes wait for no other") || has("Every write waits for") {
-        let leader = world.servers().iter().filter(|it| leads(it));
-        let leader = leader.max_by_key(|it| it.node().current_term()).expect("a leader").node();
-        let sites = world.settings().sites.among(world.all());
-        let is_named =
-            |site: &&sim::Site| sentence.split([' ', ',']).take(8).any(|it| it == site.name());
-        let named =
-            sites.iter().filter(is_named).fold(NodeSet::EMPTY, |all, it| all.or(it.servers()));
-        let up: NodeSet =
-            world.servers().iter().filter(|it| is_up(it)).map(|it| it.node().id()).collect();
-        let wins = |servers: NodeSet| {
-            leader.configuration().0.vote_result(servers.and(up), NodeSet::EMPTY)
-                == raft::VoteResult::Won
-        };
-        let home =
-            sites.iter().find(|it| it.servers().contains(leader.id())).expect("a site").servers();
-        (
-            "distance",
-            if has("no other") {
-                named == home && wins(home)
-            } else {
-                !wins(home) && !named.is_empty()
-            },
-        )
+        ("distance", is_true_distance(sentence, world))
     } else if sentence.starts_with("Site") {
         let sites = world.settings().sites.among(world.all());
         let (names, _) = sentence.split_once(" down.").expect("a fault");

@@ -22,7 +22,7 @@ fn random_run(seed: u64) -> String {
     let acts = "add N, add N, add N learner, add A learner, add A, crash A, crash A, crash all, restart A, \
         restart all, isolate a, isolate b, partition A, heal, put x 1, remove A, remove A, members A S1 S3";
     let acts: Vec<&str> = acts.split(", ").collect();
-    let has_removals = seed % 3 > 0;
+    let has_removals = !seed.is_multiple_of(3);
     let mut ms = 300;
     let mut next = 6;
     for _ in 0..rng.random_range(2..8) {
