@@ -1,9 +1,9 @@
 //! Items for the other crates of this workspace. They may change in any release.
 
+pub use crate::node::back_off::{BackOff, MAX_BACK_OFF};
 pub use crate::node::inspect::Inspect;
 pub use crate::node::variants::Variants;
 pub use crate::quorum::quorum_index;
-pub use crate::replication::back_off::{BackOff, MAX_BACK_OFF};
 
 use crate::io::Out;
 use crate::node::Node;

@@ -3,6 +3,7 @@
 //!
 //! Invariant: `persistent` is the state in memory; `durable` records how much of it is on disk.
 
+pub(crate) mod back_off;
 pub(crate) mod configurations;
 mod disabled_rules;
 pub(crate) mod inspect;

@@ -2,7 +2,7 @@
 //!
 //! Invariant: `match_index` counts only entries that the follower has acknowledged in this term.
 
-use crate::replication::back_off::BackOff;
+use crate::node::back_off::BackOff;
 use crate::storage::Snapshot;
 use crate::types::{Index, LocalTime, LogPosition, NodeId, Round};
 use alloc::sync::Arc;

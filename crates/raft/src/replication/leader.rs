@@ -72,6 +72,18 @@ impl Node {
         }
     }
 
+    /// Makes the attempts that are due. A follower whose back-off ends gets the entries that were held back.
+    fn advance_back_offs(&mut self) {
+        let Role::Leader(leader) = &mut self.role else { return };
+        for peer in &mut leader.peers {
+            let was_sleeping = peer.back_off.is_sleeping();
+            peer.back_off.on_heartbeat(self.now);
+            if was_sleeping && !peer.back_off.is_sleeping() {
+                self.pending.send_to.insert(peer.id);
+            }
+        }
+    }
+
     /// Sends a heartbeat to every follower.
     pub(crate) fn broadcast_heartbeat(&mut self, out: &mut impl Out) {
         let Some((sender, leader)) = self.split_leader() else { return };

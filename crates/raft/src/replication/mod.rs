@@ -1,5 +1,5 @@
 //! Log replication (§5.3): `leader` appends entries and tracks its followers, `sender` builds its requests,
-//! `follower` handles AppendEntries, and `commit` commits and applies entries. `back_off` is a variant.
+//! `follower` handles AppendEntries, and `commit` commits and applies entries.
 //!
 //! Handlers mostly record work in `Node::pending`. `Node::flush` does it at the end of the step, so that a batch
 //! of inputs causes one write and one request per follower.
@@ -9,7 +9,6 @@
 //!
 //! Invariant (Log Matching): if two logs have an entry with the same index and term, they are identical up to it.
 
-pub(crate) mod back_off;
 mod commit;
 mod follower;
 mod leader;

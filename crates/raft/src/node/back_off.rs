@@ -5,8 +5,6 @@
 //!
 //! Invariant: without `Variants::back_off`, every follower's [`BackOff`] is the default.
 
-use crate::node::Node;
-use crate::node::role::Role;
 use crate::types::{LocalSpan, LocalTime};
 
 /// The sleep after each of the first two failures (`failureWait`).
@@ -88,7 +86,7 @@ impl BackOff {
     }
 
     /// Makes the attempt that is due with a heartbeat.
-    fn on_heartbeat(&mut self, now: LocalTime) {
+    pub(crate) fn on_heartbeat(&mut self, now: LocalTime) {
         if self.sleep_left(now) > LocalSpan(0) {
             return;
         }
@@ -102,20 +100,6 @@ impl BackOff {
         } else if !is_waiting {
             self.phase = Phase::Waiting;
             self.since = now;
-        }
-    }
-}
-
-impl Node {
-    /// Makes the attempts that are due. A follower whose sleep ends gets the entries that were held back.
-    pub(crate) fn advance_back_offs(&mut self) {
-        let Role::Leader(leader) = &mut self.role else { return };
-        for peer in &mut leader.peers {
-            let was_sleeping = peer.back_off.is_sleeping();
-            peer.back_off.on_heartbeat(self.now);
-            if was_sleeping && !peer.back_off.is_sleeping() {
-                self.pending.send_to.insert(peer.id);
-            }
         }
     }
 }
