@@ -22,6 +22,7 @@
 //!
 //! `Log` parses each file separately and incrementally. `text` removes wrappers and extracts a
 //! line's fields, `format` matches known products, and `line` turns the line into a `Report`.
+//! `journal` adds the exits that systemd reports.
 //! `cluster` then decides the cluster, server, time and run of each report, and builds the states.
 //! These decisions are guesses, so reports are never changed: a new line is appended to its cluster
 //! if it contradicts no guess, and otherwise all clusters are assembled again. Server states are
@@ -75,6 +76,7 @@ mod file;
 mod format;
 #[doc(hidden)]
 pub mod internal;
+mod journal;
 mod line;
 mod log;
 #[cfg(test)]

@@ -6,12 +6,12 @@
 mod assemble;
 pub(crate) mod context;
 mod cut;
-mod journal;
 pub(crate) mod likeness;
 mod merge;
 pub(crate) mod message;
 pub(crate) mod names;
 pub(crate) mod parts;
+pub(crate) mod process;
 pub(crate) mod prose;
 pub(crate) mod report;
 mod sentence;
@@ -23,10 +23,10 @@ use crate::format::pattern::Pattern;
 use crate::format::shape::{Reading, ReadingCache, Shape};
 use crate::format::symptom::ConnectionError;
 use crate::line::context::{read_spans, split_at_object, writer};
-use crate::line::journal::Journal;
 use crate::line::message::Message;
 use crate::line::names::{NameId, Names};
 use crate::line::parts::Parts;
+use crate::line::process::Journal;
 use crate::line::report::{LineKind, Number, Origin, Report};
 use crate::line::values::{BEST_RANK, STATE_FIELDS, Values};
 use crate::text::date::Date;
@@ -79,7 +79,7 @@ pub(crate) struct Reader {
     /// The pairs of names that a line ties to one server. They are only shown.
     pub(crate) aliases: Vec<(String, String)>,
     pub(crate) messages: Vec<Message>,
-    journal: Journal,
+    pub(crate) journal: Journal,
     /// True if the file says that its leaders are elected as in Paxos.
     pub(crate) is_paxos: bool,
     /// True if the file is a trace from `raft-lab`, which is one run and omits no change.
