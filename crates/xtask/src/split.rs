@@ -124,7 +124,7 @@ fn optimize(wasm_opt: &Path, file: &Path) -> Outcome<Vec<u8>> {
     command.args(["--strip-producers", "--strip-target-features"]);
 
     let output = file.with_extension("opt");
-    // It warns of the names of labels in every file, which it does not need. A failure still has its message.
+    // wasm-opt warns of label names in every file, so its output is shown only if it fails.
     run::answer(command.arg(file).arg("-o").arg(&output))?;
     fs::read(&output).map_err(|why| format!("{}: {why}", output.display()))
 }

@@ -8,7 +8,7 @@ use sim::Span;
 /// A way in which a trial fails the check, the mildest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Failure {
-    /// It measures no outage.
+    /// The trial measures no outage.
     Skipped,
     /// A line had no effect, so the procedure did not run as written.
     NoEffect,

@@ -203,11 +203,14 @@ impl Plan {
 
     /// The time at which the first election starts.
     pub(super) fn first_election_start(&self) -> Time {
+        if self.first_leader.is_some() {
+            return Time::ZERO;
+        }
+
         let is_timeout = |timed: &&TimedAction| {
             matches!(ActKind::of(&timed.act), ActKind::Server(ServerAct::ElectionTimeout(_)))
         };
-        let own = self.script.acts.iter().find(is_timeout).filter(|_| self.first_leader.is_none());
-        own.map_or(Time::ZERO, |timed| timed.at)
+        self.script.acts.iter().find(is_timeout).map_or(Time::ZERO, |timed| timed.at)
     }
 
     /// The action that starts the first election, unless the script does. A smaller variant may lack its server.

@@ -15,7 +15,7 @@ pub enum ServerState {
     Voter,
     /// Its removal is committed.
     Removed,
-    /// It was never added, or its removal is not committed yet.
+    /// The server was never added, or its removal is not committed yet.
     NotMember,
 }
 

@@ -13,7 +13,7 @@ use crate::node::role::{Leader, Role};
 use crate::rule::{Fired, Rule};
 use crate::storage::durable::Durable;
 use crate::storage::{Persistent, Snapshot};
-use crate::types::{Index, NodeId, Round, Term};
+use crate::types::{Index, LogPosition, NodeId, Round, Term};
 use alloc::sync::Arc;
 
 /// The state that a leader reads to build requests. It is borrowed separately, so that the followers' [`Progress`]
@@ -187,8 +187,12 @@ impl Sender<'_> {
     /// Sends an AppendEntries with these entries, which start at the peer's `nextIndex`.
     fn send_append(&self, peer: &mut Progress, entries: Entries, out: &mut impl Out) {
         // If that entry is compacted, or during a back-off, prevLogIndex is 0, which always matches.
-        let previous = self.log.position(peer.next_index.previous());
-        let previous = previous.filter(|_| !peer.back_off.is_sleeping()).unwrap_or_default();
+        let previous = if peer.back_off.is_sleeping() {
+            LogPosition::default()
+        } else {
+            self.log.position(peer.next_index.previous()).unwrap_or_default()
+        };
+
         let leader_commit = self.commit_index;
         let round = self.round;
         peer.sent_commit = leader_commit;

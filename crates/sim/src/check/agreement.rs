@@ -77,8 +77,12 @@ impl AgreementWatch {
         let mut stalled = None;
         for peer in &state.peers {
             // A back-off ends by itself, and the time limit starts only then.
-            let follower = lagging_follower(cluster, leader, peer.id);
-            let Some(follower) = follower.filter(|_| !back_off(peer).is_sleeping()) else {
+            let follower = if back_off(peer).is_sleeping() {
+                None
+            } else {
+                lagging_follower(cluster, leader, peer.id)
+            };
+            let Some(follower) = follower else {
                 self.lagging.retain(|lagging| lagging.server != peer.id);
                 continue;
             };

@@ -102,7 +102,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
             matches!(other.symptom, Symptom::LostQuorum | Symptom::Transfer | Symptom::Stop)
         }),
         // systemd tells one exit in several lines.
-        Symptom::Stop => !of_same_server.any(|other| tells_more_of_exit(other, finding)),
+        Symptom::Stop => !of_same_server.any(|other| has_more_specific_exit(other, finding)),
         Symptom::Corrupt
         | Symptom::NoSpace
         | Symptom::LostQuorum
@@ -135,7 +135,7 @@ fn is_notable(finding: &Finding, all: &[Finding]) -> bool {
 }
 
 /// True if one finding is about the same exits as another, and says better how they came about.
-fn tells_more_of_exit(one: &Finding, other: &Finding) -> bool {
+fn has_more_specific_exit(one: &Finding, other: &Finding) -> bool {
     let is_simultaneous =
         one.last.time <= other.last.time + AFTERMATH && other.last.time <= one.last.time;
     other.exit.is_some() && one.exit > other.exit && one.count >= other.count && is_simultaneous

@@ -228,13 +228,13 @@ impl Symptom {
 pub enum Exit {
     /// Its host was rebooted.
     Reboot,
-    /// It was stopped, or exited without an error.
+    /// The process was stopped, or exited without an error.
     Clean,
-    /// It crashed, or exited with an error.
+    /// The process crashed, or exited with an error.
     Failed,
     /// A signal killed it.
     Killed,
-    /// It was killed because memory ran out.
+    /// The process was killed because memory ran out.
     OutOfMemory,
 }
 

@@ -91,12 +91,12 @@ impl Narrator<'_> {
     fn group_of_event(&self, event: &Event) -> Option<Group> {
         let server: NodeId = event.server()?;
         let term = event.term();
-        let defeat = self.told_defeat(event)?;
+        let defeat = self.displayed_defeat(event)?;
         Some(Group { servers: NodeSet::from_iter([server]), ranges: vec![(term, term)], defeat })
     }
 
     /// The reason to tell for a lost election. A split vote has a sentence of its own, which replaces it.
-    pub(super) fn told_defeat(&self, event: &Event) -> Option<Defeat> {
+    pub(super) fn displayed_defeat(&self, event: &Event) -> Option<Defeat> {
         let defeat = event.defeat()?;
         if let Defeat::Denied(denials) = defeat
             && denials.taken == denials.voters()

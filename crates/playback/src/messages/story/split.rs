@@ -34,7 +34,7 @@ impl<'a> Narrator<'a> {
         let terms =
             with_and(splits.iter().map(|it| it.event.term().to_string()).collect(), language);
         let is_the_reason =
-            row.terms.0 == row.terms.1 && self.told_defeat(row.event) == Some(Defeat::Unknown);
+            row.terms.0 == row.terms.1 && self.displayed_defeat(row.event) == Some(Defeat::Unknown);
         match splits.len() {
             0 => String::new(),
             1 if is_the_reason => say!(language, "story-was-split").to_owned(),
