@@ -6,65 +6,126 @@
 use crate::file::File;
 use crate::format::symptom::{Exit, Symptom};
 use crate::line::Reader;
-use crate::line::process::{Process, Target};
+use crate::line::process::{LineNumber, Process, Service, Target};
 use crate::line::report::{LineKind, Origin, Report};
 use crate::text::date::Date;
+use crate::text::stamp::Timestamp;
 use crate::text::syslog::{Prefix, after_boot_marker};
 use alloc::vec::Vec;
+
+/// The end of a process, with the line that reports it.
+#[derive(Clone, Copy)]
+struct Ending {
+    place: LineNumber,
+    stamp: Option<Timestamp>,
+    exit: Exit,
+}
 
 impl Reader {
     /// Reads a line if it reports the end of a process. `line` has the next number of `file`.
     /// Returns the part of the line that is still to be read; none if nothing is left.
     pub(crate) fn read_exit<'a>(&mut self, file: &File, mut line: &'a str) -> Option<&'a str> {
-        let source = self.parts.source();
+        let place = LineNumber { source: self.parts.source(), line: file.count };
+        if self.journal.reboot.is_some_and(|marker| marker.source != place.source) {
+            self.read_final_reboot(file);
+        }
         if let Some(rest) = after_boot_marker(line) {
-            self.journal.reboot = Some((source, file.count));
+            self.journal.reboot = Some(place);
             if rest.is_empty() {
                 return None;
             }
             line = rest;
         }
 
-        if let Some((marker_source, marker)) = self.journal.reboot.take()
-            && marker_source == source
+        if let Some(marker) = self.journal.reboot.take()
+            && let Some(prefix) = Prefix::of(line)
         {
-            self.end_processes(file, line, marker, Target::Host, Exit::Reboot);
+            let ending = Ending { place: marker, stamp: Date::of_line(line), exit: Exit::Reboot };
+            self.end_processes(file, prefix.host, &Target::Host, ending);
         }
 
         // This test is much cheaper than splitting the line.
         if !line.contains("systemd[") && !line.contains("illed process ") {
             return Some(line);
         }
-        let Some((target, exit)) = Prefix::of(line).and_then(exit_in) else { return Some(line) };
-        let is_of_server = self.end_processes(file, line, file.count, target, exit);
+        let is_of_server = self.read_system_line(file, line, place);
         if is_of_server { None } else { Some(line) }
     }
 
-    /// Adds a stop for each server of these processes, on the host and at the time of `line`. `number` is that of
-    /// the line to quote. True if there is such a process.
+    /// Reads a reboot marker that no line follows. It counts if its file has the servers of only one host.
+    pub(crate) fn read_final_reboot(&mut self, file: &File) {
+        let Some(marker) = self.journal.reboot.take() else { return };
+        self.examine_reports(file);
+
+        let stream = self.parts.stream(marker.source).index();
+        let mut processes = self.journal.processes.iter().filter(|it| it.stream == stream);
+        let Some(host) = processes.next().map(|process| process.host.clone()) else { return };
+        if processes.any(|process| process.host != host) {
+            return;
+        }
+
+        let mut earlier = self.reports.iter().filter(|report| report.source == marker.source);
+        let last_stamp = earlier.rfind(|report| report.stamp.is_some()).and_then(|it| it.stamp);
+        let stamp = last_stamp.map(Timestamp::just_after);
+        self.end_processes(
+            file,
+            &host,
+            &Target::Host,
+            Ending { place: marker, stamp, exit: Exit::Reboot },
+        );
+    }
+
+    /// Reads a line of systemd or of the kernel. True if it reports the end of a server's process.
+    fn read_system_line(&mut self, file: &File, line: &str, place: LineNumber) -> bool {
+        let Some(prefix) = Prefix::of(line) else { return false };
+        if let Some(service) = started_service(prefix) {
+            // The earlier lines are not of this service.
+            self.examine_reports(file);
+            self.journal.on_service_started(service);
+            return false;
+        }
+
+        // systemd also reports the kill of a helper, which the kernel has named before.
+        if is_about_any_process(prefix.message)
+            && core::mem::take(&mut self.journal.has_killed_other)
+        {
+            return false;
+        }
+
+        let Some((target, exit)) = exit_in(prefix) else { return false };
+        let ending = Ending { place, stamp: Date::of_line(line), exit };
+        let is_of_server = self.end_processes(file, prefix.host, &target, ending);
+        match target {
+            Target::Service(service) => self.journal.on_service_ended(&service),
+            Target::Pid(_) => self.journal.has_killed_other = !is_of_server,
+            Target::Description(_) | Target::Host => {}
+        }
+        is_of_server
+    }
+
+    /// Adds a stop for each server of these processes on `host`. True if there is such a process.
     fn end_processes(
         &mut self,
         file: &File,
-        line: &str,
-        number: u32,
-        target: Target<'_>,
-        exit: Exit,
+        host: &str,
+        target: &Target<'_>,
+        ending: Ending,
     ) -> bool {
-        let Some(prefix) = Prefix::of(line) else { return false };
+        let Ending { place, stamp, exit } = ending;
         self.examine_reports(file);
 
-        let stream = self.parts.stream(self.parts.source()).index();
+        let stream = self.parts.stream(place.source).index();
         let mut processes: Vec<&mut Process> = self.journal.processes.iter_mut().collect();
-        processes.retain(|it| it.stream == stream && it.host == prefix.host && it.is(target));
+        processes.retain(|it| it.stream == stream && it.host == host && it.is(target));
 
         // Units such as `etcd@1` and `etcd@2` run the same program.
-        if matches!(target, Target::Unit(_)) && processes.len() > 1 {
+        if matches!(target, Target::Service(_) | Target::Description(_)) && processes.len() > 1 {
             return false;
         }
 
         let is_of_server = !processes.is_empty();
         for process in processes {
-            // A reboot does not end a process that has ended, and several lines tell one exit.
+            // A reboot does not end a process that has ended, and several lines report one exit.
             if process.exit.is_some_and(|known| exit <= known || exit == Exit::Reboot) {
                 continue;
             }
@@ -73,9 +134,9 @@ impl Reader {
             for &position in process.reports.values() {
                 let last = &self.reports[position];
                 self.reports.push(Report {
-                    line: number,
-                    source: self.parts.source(),
-                    stamp: Date::of_line(line),
+                    line: place.line,
+                    source: place.source,
+                    stamp,
                     cluster: last.cluster,
                     server: last.server,
                     is_name_uncertain: last.is_name_uncertain,
@@ -112,8 +173,23 @@ impl Reader {
     }
 }
 
+/// The service in `Starting etcd.service - Key-value store...`, or in the same line with `Started`.
+fn started_service(prefix: Prefix<'_>) -> Option<Service> {
+    let (verb, rest) = prefix.message.split_once(' ')?;
+    if prefix.program != "systemd" || !matches!(verb, "Starting" | "Started") {
+        return None;
+    }
+    Some(Service::new(prefix, unit_in(rest).strip_suffix(".service")?))
+}
+
+/// The unit in `etcd.service - Key-value store.` Older versions of systemd print only its description.
+fn unit_in(text: &str) -> &str {
+    text.split(" - ").next().unwrap_or(text).trim_matches(['.', '"'])
+}
+
 /// The end of a process that a line of systemd or of the kernel reports.
-fn exit_in(Prefix { program, message, .. }: Prefix<'_>) -> Option<(Target<'_>, Exit)> {
+fn exit_in(prefix: Prefix<'_>) -> Option<(Target<'_>, Exit)> {
+    let Prefix { program, message, .. } = prefix;
     if program == "kernel" {
         // `Out of memory: Killed process 900 (etcd) …`
         let (_, rest) = message.split_once("Killed process ")?;
@@ -123,15 +199,24 @@ fn exit_in(Prefix { program, message, .. }: Prefix<'_>) -> Option<(Target<'_>, E
         return None;
     }
 
-    // `Stopped etcd.service - Key-value store.` Older versions print only the description: `Stopped etcd.`
-    if let Some(rest) = message.strip_prefix("Stopped ") {
-        let name = rest.split(" - ").next()?.trim_end_matches('.');
-        let is_service = name.ends_with(".service") || !name.contains(['.', ' ']);
-        return if is_service { Some((Target::Unit(name), Exit::Clean)) } else { None };
+    if let Some(unit) = message.strip_prefix("Stopped ").map(unit_in) {
+        let target = match unit.strip_suffix(".service") {
+            Some(name) => Target::Service(Service::new(prefix, name)),
+            // Timers and sockets have other endings.
+            None if unit.contains('.') => return None,
+            None => Target::Description(unit),
+        };
+        return Some((target, Exit::Clean));
     }
 
-    let (unit, text) = message.split_once(".service: ")?;
-    Some((Target::Unit(unit), exit_of_unit(&text.to_ascii_lowercase())?))
+    let (name, text) = message.split_once(".service: ")?;
+    let exit = exit_of_unit(&text.to_ascii_lowercase())?;
+    Some((Target::Service(Service::new(prefix, name)), exit))
+}
+
+/// True for systemd's report that some process of a unit ran out of memory, which need not be the main one.
+fn is_about_any_process(message: &str) -> bool {
+    message.contains("by the OOM killer")
 }
 
 /// The exit in one of systemd's messages about a unit, in lower case.

@@ -219,6 +219,8 @@ impl Log {
         if file.limit.is_some() {
             self.reader.reports = Vec::new();
             self.assembly = Assembly::default();
+        } else {
+            self.reader.read_final_reboot(file);
         }
 
         let Options { patterns, unit, assumed, .. } = &self.options;

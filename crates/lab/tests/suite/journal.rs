@@ -19,7 +19,7 @@ fn a_leader_whose_process_has_ended_leads_nothing() {
     let killed = "systemd[1]: UNIT.service: Main process exited, code=killed, status=9/KILL";
     let oom = "systemd[1]: UNIT.service: Failed with result 'oom-kill'.";
     let by_signal = "systemd[1]: UNIT.service: Failed with result 'signal'.";
-    let endings: [(&[&str], &str); 8] = [
+    let endings: [(&[&str], &str); 9] = [
         (&[killed, by_signal], "was killed."),
         (&[killed, oom], "memory ran out"),
         (
@@ -39,6 +39,7 @@ fn a_leader_whose_process_has_ended_leads_nothing() {
         (&["systemd[1]: UNIT-server.service: Deactivated successfully."], "shut down"),
         (&["systemd[1]: Stopped UNIT.service - A store."], "shut down"),
         (&["systemd[1]: Stopped UNIT."], "shut down"),
+        (&["systemd[1]: Stopped UNIT key-value store."], "shut down"),
     ];
     for (log, unit) in [(ETCD, "etcd"), (VAULT, "vault")] {
         assert_says(&report(log), &[LEADS], &[]);
@@ -141,4 +142,48 @@ fn analyze_recognizes_the_log_of_a_cluster() {
     let (code, _, errors) = crate::command::lab(&["analyze", "-"], &log);
     assert_eq!(code, 2);
     assert_says(&errors, &["found the log of a cluster", "raft-lab show"], &[]);
+}
+
+#[test]
+fn an_older_systemd_names_a_unit_by_its_description() {
+    for (log, description) in
+        [(ETCD, "Etcd Server"), (VAULT, "\"HashiCorp Vault - A tool for managing secrets\"")]
+    {
+        let log = log.to_owned() + &later(&[&format!("systemd[1]: Stopped {description}.")]);
+        assert_says(&report(&log), &[UNKNOWN, "shut down"], &[LEADS]);
+    }
+}
+
+#[test]
+fn a_reboot_marker_counts_at_the_end_of_the_log() {
+    let text = report(&format!("{ETCD}-- Reboot --\n"));
+    assert_says(&text, &[UNKNOWN, "was rebooted"], &[LEADS]);
+
+    // The marker does not say which of two hosts it is about.
+    let second = "Mar 03 10:00:00 kv-b etcd[901]: 1b2c0e55d2b94f22 became follower at term 8\n";
+    assert_says(&report(&format!("{ETCD}{second}-- Reboot --\n")), &[LEADS], &["rebooted"]);
+}
+
+#[test]
+fn only_the_unit_that_started_a_process_ends_it() {
+    let start = "Mar 03 09:59:59 kv-a systemd[1]: Starting etcd@main.service - A store...\n";
+    let killed = |unit: &str| {
+        let exit = format!("{unit}.service: Main process exited, code=killed, status=9/KILL");
+        let other_start = "systemd[1]: Started etcd@other.service - A store.";
+        report(&[start, ETCD, &later(&[other_start, &exit])].concat())
+    };
+
+    assert_says(&killed("systemd[1]: etcd@main"), &[UNKNOWN, "was killed"], &[LEADS]);
+    for unit in ["systemd[1]: etcd@other", "systemd[2211]: etcd@main"] {
+        assert_says(&killed(unit), &[LEADS], &["killed"]);
+    }
+}
+
+#[test]
+fn a_helper_that_runs_out_of_memory_does_not_end_its_server() {
+    let of_unit =
+        "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.";
+    let of_kernel = "kernel: Out of memory: Killed process 901 (etcdctl) total-vm:9kB";
+    assert_says(&report(&(ETCD.to_owned() + &later(&[of_kernel, of_unit]))), &[LEADS], &["memory"]);
+    assert_says(&report(&(ETCD.to_owned() + &later(&[of_unit]))), &["memory ran out"], &[LEADS]);
 }

@@ -9,6 +9,8 @@ use sim::Sorted;
 
 /// The most processes that are remembered.
 const MAX_PROCESSES: usize = 256;
+/// The most running services that are remembered.
+const MAX_SERVICES: usize = 256;
 
 /// The processes that have written reports.
 #[derive(Clone, Debug, Default)]
@@ -16,8 +18,37 @@ pub(crate) struct Journal {
     pub(crate) processes: Vec<Process>,
     /// The number of reports that are included. Most logs have no exits, so they are examined only when one comes.
     pub(crate) examined: usize,
-    /// The source and the line of a reboot marker. It has no time or host, so it waits for the next line.
-    pub(crate) reboot: Option<(u32, u32)>,
+    /// A reboot marker. It has no time or host, so it waits for the next line.
+    pub(crate) reboot: Option<LineNumber>,
+    /// The services that systemd has started, and that have not ended.
+    services: Vec<Service>,
+    /// True if the last process that the kernel killed for lack of memory was no server.
+    pub(crate) has_killed_other: bool,
+}
+
+/// The place of a line.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LineNumber {
+    pub(crate) source: u32,
+    /// The number in the whole log.
+    pub(crate) line: u32,
+}
+
+/// A unit of systemd with the ending `.service`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Service {
+    host: String,
+    /// The process id of its systemd. Each user has one beside that of the system.
+    manager: String,
+    /// The name, without that ending.
+    name: String,
+}
+
+impl Service {
+    /// The service with this name in a line of systemd.
+    pub(crate) fn new(prefix: Prefix<'_>, name: &str) -> Self {
+        Self { host: prefix.host.into(), manager: prefix.pid.into(), name: name.into() }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -27,6 +58,8 @@ pub(crate) struct Process {
     pub(crate) host: String,
     program: String,
     pid: String,
+    /// The services that may have started it; empty if the journal begins later.
+    services: Vec<Service>,
     /// The position of its last report in each cluster.
     pub(crate) reports: Sorted<u32, usize>,
     /// The most telling report of its end so far.
@@ -34,14 +67,28 @@ pub(crate) struct Process {
 }
 
 /// The processes that a line is about.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Target<'a> {
-    Unit(&'a str),
+    Service(Service),
+    /// A unit that an older systemd names only by its description.
+    Description(&'a str),
     Pid(&'a str),
     Host,
 }
 
 impl Journal {
+    pub(crate) fn on_service_started(&mut self, service: Service) {
+        self.on_service_ended(&service);
+        if self.services.len() == MAX_SERVICES {
+            self.services.remove(0);
+        }
+        self.services.push(service);
+    }
+
+    pub(crate) fn on_service_ended(&mut self, service: &Service) {
+        self.services.retain(|running| running != service);
+    }
+
     /// Adds the report at this position to the process that wrote it.
     pub(crate) fn note(
         &mut self,
@@ -68,11 +115,14 @@ impl Journal {
         let known =
             self.processes.iter().position(|it| is_same_program(it) && it.pid == prefix.pid);
         if known.is_none() && self.processes.len() < MAX_PROCESSES {
+            let mut services = self.services.clone();
+            services.retain(|it| it.host == prefix.host && runs(&it.name, prefix.program));
             self.processes.push(Process {
                 stream,
                 host: prefix.host.into(),
                 program: prefix.program.into(),
                 pid: prefix.pid.into(),
+                services,
                 reports: Sorted::new(),
                 exit: None,
             });
@@ -93,27 +143,35 @@ impl Journal {
 }
 
 impl Process {
-    pub(crate) fn is(&self, target: Target<'_>) -> bool {
+    pub(crate) fn is(&self, target: &Target<'_>) -> bool {
         match target {
-            Target::Unit(unit) => runs(unit, &self.program),
-            Target::Pid(pid) => self.pid == pid,
+            Target::Service(service) => match self.services.as_slice() {
+                [] => runs(&service.name, &self.program),
+                [only] => only == service,
+                [_, _, ..] => false,
+            },
+            Target::Description(description) => runs(description, &self.program),
+            Target::Pid(pid) => self.pid == *pid,
             Target::Host => true,
         }
     }
 }
 
-/// True if a unit is named after a program: `etcd`, `etcd@1` and `etcd-member` for `etcd`, or `docker` for `dockerd`.
-/// `etcd-backup` and `consul-template` are other units.
+/// True if a unit is named after a program: `etcd`, `etcd@1`, `etcd-member` and `Etcd Server` for `etcd`, or `docker`
+/// for `dockerd`. `etcd-backup` and `consul-template` are other units.
 fn runs(unit: &str, program: &str) -> bool {
-    const ENDINGS: [&str; 6] = ["", "server", "member", "node", "service", "start"];
-    let stem = |name: &str| {
-        let name = name.split(['@', '.']).next().unwrap_or_default().to_ascii_lowercase();
-        let words = name.split(['-', '_']).map(|word| word.trim_end_matches(char::is_numeric));
-        let words: Vec<&str> = words.filter(|word| !ENDINGS.contains(word)).collect();
-        words.join("-")
-    };
-
     let unit = stem(unit);
     let program = stem(program);
     !unit.is_empty() && (unit == program || program.strip_suffix('d') == Some(&unit))
+}
+
+/// A name in lower case, without its instance, its numbers, and the words that fit any server.
+fn stem(name: &str) -> String {
+    const GENERIC_WORDS: [&str; 10] =
+        ["", "server", "member", "node", "service", "start", "hashicorp", "key", "value", "store"];
+
+    let name = name.split(['@', '.']).next().unwrap_or_default().to_ascii_lowercase();
+    let words = name.split(['-', '_', ' ']).map(|word| word.trim_end_matches(char::is_numeric));
+    let words: Vec<&str> = words.filter(|word| !GENERIC_WORDS.contains(word)).collect();
+    words.join("-")
 }

@@ -210,6 +210,15 @@ impl Stamp {
 }
 
 impl Timestamp {
+    /// A time a microsecond later, if this one is in seconds.
+    pub(crate) fn just_after(mut self) -> Self {
+        let (Self::Number(stamp) | Self::Seconds(stamp) | Self::Cyclic(stamp, _)) = &mut self;
+        let billionths = stamp.billionths + 1_000;
+        stamp.whole = stamp.whole.saturating_add(u64::from(billionths / 1_000_000_000));
+        stamp.billionths = billionths % 1_000_000_000;
+        self
+    }
+
     /// The same in seconds, if it is a number of this unit.
     pub(crate) fn counted_in(self, unit: Option<Unit>) -> Self {
         match (self, unit) {
