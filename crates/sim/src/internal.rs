@@ -25,6 +25,7 @@ pub use crate::records::transition::{
 pub use crate::server::fault::ServerFault;
 pub use crate::server::state::Summary;
 pub use crate::settings::initial::InitialRow;
+pub use crate::settings::link::ALL_LOST_PPM;
 
 /// The exchanges in the lanes of the log table.
 pub mod lanes {

@@ -152,6 +152,22 @@ fn a_healthy_first_election_is_no_outage() {
 }
 
 #[test]
+fn a_healthy_first_election_over_slow_links_is_no_outage() {
+    for links in ["all", "S1<->S2"] {
+        let lines = format!(
+            "profile etcd-3.6; servers 3; at 0s link {links} network latency 100ms; at 0s crash S3"
+        );
+        let checked = Checked::of(&lines, "300ms");
+        assert_eq!(checked.code, 0, "{links}: {}", checked.headline);
+    }
+
+    // A link that carries no vote does not excuse a cluster that cannot elect a leader.
+    let lines = "profile etcd-3.6; servers 3; at 0s link all->S3 network latency 900ms; \
+        at 0s crash S2; at 0s crash S3; at 2s restart S2";
+    assert_eq!(Checked::of(lines, "1500ms").code, 1);
+}
+
+#[test]
 #[ignore = "slow"]
 fn every_command_stops_at_the_limit_of_events() {
     let day = "raft-scenario 1\nservers 5\nat 1s crash S1\nend 24h\n";

@@ -4,6 +4,7 @@ use raft::internal::MAX_BACK_OFF;
 use raft::{Configuration, NodeId};
 use scenario::Change;
 use scenario::limits::MAX_RECORDS;
+use sim::internal::ALL_LOST_PPM;
 use sim::internal::{ActKind, Edit, switches_manual};
 use sim::{
     Act, Amount, LEADER, LinkAct, Run, Script, ServerAct, Setting, SettingAct, Settings, Site,
@@ -16,7 +17,6 @@ const TIMEOUTS_TO_WAIT: u64 = 10;
 const TIMEOUTS_TO_SETTLE: u64 = 2;
 /// The longest time before a fault at which a changed setting only prepares it.
 const SAME_STEP: Span = Span::ms(1);
-pub(super) const ALL_LOST_PPM: u32 = 1_000_000;
 
 const FIRST_SERVER: NodeId = NodeId::new(1).unwrap();
 

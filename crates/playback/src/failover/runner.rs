@@ -3,15 +3,15 @@
 use super::client::{Acknowledgement, Client};
 use super::needless::{NeedlessElections, is_awaited_step_down};
 use super::outages::{Wait, Waits, writes_around};
-use super::plan::{ALL_LOST_PPM, Plan, starts_with_leader};
+use super::plan::{Plan, starts_with_leader};
 use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
 use raft::{NodeId, NodeSet};
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
-use sim::internal::quorum::{Count, servers_where};
-use sim::internal::{ActKind, broadcast_time};
-use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction};
+use sim::internal::quorum::{Count, passes, servers_where};
+use sim::internal::{ALL_LOST_PPM, ActKind, broadcast_time};
+use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction, World};
 
 /// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
 const ELECTION_ROUNDS: u64 = 2;
@@ -46,6 +46,27 @@ impl Plan {
 /// consecutive seeds spread evenly over that interval: 619 is coprime to 1,000, and near its golden section.
 const fn phase(heartbeat: Span, seed: u64) -> Span {
     Span(heartbeat.0 * (seed % 1_000 * 619 % 1_000) / 1_000)
+}
+
+/// The time after which an undisturbed election has ended.
+fn longest_election(world: &World) -> Span {
+    let settings = world.settings();
+    let running = servers_where(world, |server| server.running().is_some());
+
+    // A link with its own latency adds to each round, unless it is too slow to carry a vote in time.
+    let mut extra_latency = 0;
+    for from in running.iter() {
+        for to in running.iter().filter(|to| *to != from && passes(world, from, *to)) {
+            let latency = world.link(from, to).latency.most;
+            if latency < settings.longest_timeout() {
+                let extra = latency.0.saturating_sub(settings.link.latency.most.0);
+                extra_latency = extra_latency.max(extra);
+            }
+        }
+    }
+
+    let round = broadcast_time(world).0 + 2 * extra_latency;
+    Span(ELECTION_ROUNDS * round + 1)
 }
 
 struct Runner<'a> {
@@ -102,7 +123,7 @@ impl<'a> Runner<'a> {
         let has_leader = self.run.world().leader().is_some();
         self.perform_moment(Time::ZERO, Time::ZERO);
         if self.has_fault() && !has_leader && self.run.world().leader().is_none() {
-            let election = Span(ELECTION_ROUNDS * broadcast_time(self.run.world()).0 + 1);
+            let election = longest_election(self.run.world());
             self.client.on_faulty_start(self.plan.first_election_start() + election);
         }
         if let Some(act) = self.plan.first_election() {

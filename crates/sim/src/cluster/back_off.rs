@@ -4,11 +4,10 @@
 
 use crate::cluster::state::Cluster;
 use crate::server::state::{Server, peers};
+use crate::settings::link::ALL_LOST_PPM;
 use crate::time::Span;
 use raft::internal::{back_off, report_refusals};
 use raft::{NodeId, NodeSet};
-
-const ALL_LOST_PPM: u32 = 1_000_000;
 
 impl Cluster {
     /// Tells a leader which of its followers are down, and have a host that it can reach.

@@ -5,6 +5,7 @@
 use super::world::World;
 use crate::server::fault::ServerFault;
 use crate::server::state::Server;
+use crate::settings::link::ALL_LOST_PPM;
 use raft::{Configuration, NodeId, NodeSet};
 
 /// The servers of which a majority is needed.
@@ -124,7 +125,6 @@ pub fn reached_by(world: &World, server: NodeId) -> NodeSet {
 /// True if a message can get from one server to another, or the two are the same.
 #[must_use]
 pub fn passes(world: &World, from: NodeId, to: NodeId) -> bool {
-    const ALL_LOST_PPM: u32 = 1_000_000;
     from == to || world.connects(from, to) && world.link(from, to).loss_ppm < ALL_LOST_PPM
 }
 

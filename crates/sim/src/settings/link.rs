@@ -4,6 +4,9 @@ use crate::time::{Span, SpanRange};
 use core::fmt;
 use raft::{NodeId, NodeSet};
 
+/// The loss of a link that delivers nothing, in parts per million.
+pub const ALL_LOST_PPM: u32 = 1_000_000;
+
 /// The properties of a link. Each field has a row among the settings of the network: `set` changes
 /// it for all links, `link` for some.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

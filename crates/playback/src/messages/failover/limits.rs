@@ -3,12 +3,10 @@
 use crate::failover::{Series, Study};
 use scenario::internal::typography::colon;
 use scenario::{Language, Profile, say};
-use sim::internal::ActKind;
+use sim::internal::{ALL_LOST_PPM, ActKind};
 use sim::{
     Act, DiskAct, DiskState, LinkAct, Script, ServerAct, SettingAct, Settings, Span, TimedAction,
 };
-
-const ALL_PPM: u32 = 1_000_000;
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
 pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {
@@ -120,7 +118,7 @@ const fn is_transfer(timed: &TimedAction) -> bool {
 }
 
 fn is_lossy(settings: &Settings) -> bool {
-    (1..ALL_PPM).contains(&settings.link.loss_ppm)
+    (1..ALL_LOST_PPM).contains(&settings.link.loss_ppm)
 }
 
 fn makes_link_lossy(act: &Act) -> bool {
