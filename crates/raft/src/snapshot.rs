@@ -143,8 +143,8 @@ impl Node {
         out: &mut impl Out,
     ) -> Option<Vec<u8>> {
         let Chunk { about: SnapshotInfo { last, .. }, offset, data, done } = chunk;
-        let Role::Follower(follower) = &mut self.role else { return None };
-        let following = follower.following.as_mut()?;
+        let following = self.role.expect_follower_mut().following.as_mut();
+        let following = following.expect("the sender is the leader");
 
         let partial = following.incoming.take().filter(|incoming| incoming.last == last);
         let mut bytes = partial.map_or(Vec::new(), |incoming| incoming.bytes);
@@ -214,7 +214,7 @@ impl Node {
         };
 
         // An unchanged offset answers a duplicate chunk; the next chunk is already in flight.
-        let needs_chunk = peer.seek_snapshot(last, offset);
+        let needs_chunk = peer.seek_snapshot(offset);
         if needs_chunk {
             sender.send_snapshot(peer, out);
         }

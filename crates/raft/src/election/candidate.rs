@@ -6,7 +6,7 @@ use crate::io::message::Body;
 use crate::io::{Effect, Out, Timer};
 use crate::node::Node;
 use crate::node::progress::Progress;
-use crate::node::role::{Candidate, Leader, Role};
+use crate::node::role::{Candidate, Leader, Role, wrong_role};
 use crate::rule::{Fired, Rule};
 use crate::types::{Index, NodeId, Term};
 
@@ -76,7 +76,7 @@ impl Node {
     pub(crate) fn request_votes(&mut self, out: &mut impl Out) {
         let id = self.id;
         let is_durable = self.may_send_vote();
-        let Role::Candidate(candidate) = &mut self.role else { return };
+        let Role::Candidate(candidate) = &mut self.role else { wrong_role() };
         let has_requested = candidate.tally.votes.contains(id);
         if !is_durable || has_requested {
             return;
@@ -126,7 +126,7 @@ impl Node {
 
     /// "If votes received from majority of servers: become leader".
     fn check_election_won(&mut self, out: &mut impl Out) {
-        let Role::Candidate(Candidate { tally, .. }) = self.role else { return };
+        let Role::Candidate(Candidate { tally, .. }) = self.role else { wrong_role() };
         let term = self.current_term();
         let quorum = self.quorum();
         let Some(votes) = tally.winning_votes(quorum) else { return };

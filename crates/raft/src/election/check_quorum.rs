@@ -5,7 +5,6 @@
 
 use crate::io::{Effect, Out, Timer};
 use crate::node::Node;
-use crate::node::role::Role;
 use crate::quorum::VoteResult;
 use crate::rule::{Fired, Rule};
 use crate::types::LocalTime;
@@ -20,7 +19,7 @@ impl Node {
 
         let term = self.current_term();
         let quorum = self.quorum();
-        let Role::Leader(leader) = &mut self.role else { return };
+        let leader = self.role.expect_leader_mut();
         let mut active = core::mem::take(&mut leader.recent_active);
         active.insert(self.id);
 
@@ -42,7 +41,7 @@ impl Node {
     fn backdate_quorum_check(&mut self, active: NodeSet) {
         let quorum = self.quorum();
         let now = self.now;
-        let Role::Leader(leader) = &mut self.role else { return };
+        let leader = self.role.expect_leader_mut();
 
         // The leader itself counts as heard now, and so does a new voter in its first check.
         let last_response = |id| -> LocalTime {

@@ -6,7 +6,7 @@
 use crate::io::message::Body;
 use crate::io::{Effect, Out, Timer};
 use crate::node::Node;
-use crate::node::role::{PreCandidate, Role};
+use crate::node::role::{PreCandidate, Role, wrong_role};
 use crate::rule::{Fired, Rule};
 use crate::types::{LogPosition, NodeId, Term};
 
@@ -93,7 +93,7 @@ impl Node {
 
     /// Starts the real election once a majority has granted its pre-vote.
     fn check_pre_vote_won(&mut self, out: &mut impl Out) {
-        let Role::PreCandidate(candidate) = &self.role else { return };
+        let Role::PreCandidate(candidate) = &self.role else { wrong_role() };
         let quorum = self.quorum();
         let Some(votes) = candidate.tally.winning_votes(quorum) else { return };
 

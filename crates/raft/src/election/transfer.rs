@@ -36,7 +36,7 @@ impl Node {
     /// Sends TimeoutNow to the target once it has the leader's whole log.
     pub(crate) fn maybe_send_timeout_now(&mut self, out: &mut impl Out) {
         let last_index = self.persistent.log.last_index();
-        let Role::Leader(leader) = &mut self.role else { return };
+        let leader = self.role.expect_leader_mut();
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.told) else {
             return;
         };
@@ -55,7 +55,7 @@ impl Node {
     /// transfer began, so the first timeout does not count.
     pub(crate) fn maybe_abort_transfer(&mut self, out: &mut impl Out) {
         let was_timer_running = self.config.check_quorum;
-        let Role::Leader(leader) = &mut self.role else { return };
+        let leader = self.role.expect_leader_mut();
         let Some(transfer) = &mut leader.transfer else { return };
         if was_timer_running && !transfer.has_skipped_timeout {
             transfer.has_skipped_timeout = true;

@@ -128,8 +128,6 @@ impl Node {
     }
 
     fn set_catch_up(&mut self, catch_up: Option<CatchUp>) {
-        if let Role::Leader(leader) = &mut self.role {
-            leader.catch_up = catch_up;
-        }
+        self.role.expect_leader_mut().catch_up = catch_up;
     }
 }

@@ -76,7 +76,7 @@ impl Node {
         out.fired(Fired::AppendsConfiguration { index, term });
 
         let before = self.configurations.latest;
-        let Role::Leader(leader) = &mut self.role else { return };
+        let leader = self.role.expect_leader_mut();
         if let Some(id) = request {
             // With a size of 0, a configuration does not count towards `uncommitted_bytes`.
             leader.proposals.push(index, id, 0);
@@ -188,12 +188,12 @@ impl Node {
 
     /// Removes the peers that are not members, after a last heartbeat that announces the commit.
     fn remove_peers(&mut self, members: NodeSet, out: &mut impl Out) {
-        let Role::Leader(Leader { peers, .. }) = &self.role else { return };
+        let peers = &self.role.expect_leader().peers;
         if peers.iter().all(|peer| members.contains(peer.id)) {
             return;
         }
 
-        let Some((sender, leader)) = self.split_leader() else { return };
+        let (sender, leader) = self.split_leader();
         for peer in leader.peers.iter_mut().filter(|peer| !members.contains(peer.id)) {
             sender.send_heartbeat(peer, out);
         }

@@ -130,12 +130,8 @@ impl Progress {
 
     /// Records that the follower needs the chunk from `offset` on. True if it must be sent: forward
     /// always, backward once for each heartbeat.
-    pub(crate) fn seek_snapshot(&mut self, last: LogPosition, offset: u64) -> bool {
-        let Some(outgoing) = &mut self.outgoing else { return false };
-        if outgoing.snapshot.last != last {
-            return false;
-        }
-
+    pub(crate) fn seek_snapshot(&mut self, offset: u64) -> bool {
+        let outgoing = self.outgoing.as_mut().expect("a snapshot is being sent");
         let advances = offset > outgoing.offset;
         let rewinds = offset < outgoing.offset && outgoing.may_rewind;
         if advances || rewinds {

@@ -26,6 +26,37 @@ pub enum Role {
     Leader(Leader),
 }
 
+/// The state of a role, for code that runs only in that role.
+impl Role {
+    #[inline]
+    #[cfg_attr(debug_assertions, track_caller)]
+    pub(crate) fn expect_leader(&self) -> &Leader {
+        let Self::Leader(leader) = self else { wrong_role() };
+        leader
+    }
+
+    #[inline]
+    #[cfg_attr(debug_assertions, track_caller)]
+    pub(crate) fn expect_leader_mut(&mut self) -> &mut Leader {
+        let Self::Leader(leader) = self else { wrong_role() };
+        leader
+    }
+
+    #[inline]
+    #[cfg_attr(debug_assertions, track_caller)]
+    pub(crate) fn expect_follower_mut(&mut self) -> &mut Follower {
+        let Self::Follower(follower) = self else { wrong_role() };
+        follower
+    }
+}
+
+/// Panics in a handler that was called for another role. No input can cause that.
+#[cold]
+#[cfg_attr(debug_assertions, track_caller)]
+pub(crate) fn wrong_role() -> ! {
+    panic!("wrong role")
+}
+
 /// The state of a follower.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Follower {

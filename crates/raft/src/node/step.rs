@@ -19,7 +19,8 @@ impl Node {
     ///
     /// `now` is what this server's own clock shows; only the mechanisms from the thesis use it.
     pub fn step(&mut self, now: LocalTime, input: Input, out: &mut impl Out) {
-        let before = self.watermarks();
+        let mut before = self.checkpoint();
+        before.note_input(&input);
         self.set_clock(now);
         self.handle(input, out);
         self.flush(out);
@@ -35,9 +36,10 @@ impl Node {
         inputs: impl IntoIterator<Item = Input>,
         out: &mut impl Out,
     ) {
-        let before = self.watermarks();
+        let mut before = self.checkpoint();
         self.set_clock(now);
         for input in inputs {
+            before.note_input(&input);
             self.handle(input, out);
         }
         self.flush(out);

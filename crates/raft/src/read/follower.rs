@@ -47,7 +47,7 @@ impl Node {
         let applied = self.last_applied;
         let now = self.now;
         let leader = self.leader();
-        let Role::Follower(Follower { reads, .. }) = &mut self.role else { return };
+        let reads = &mut self.role.expect_follower_mut().reads;
         let timeout = self.config.election_timeout;
 
         reads.retain(|read| {

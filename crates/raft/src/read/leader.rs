@@ -82,7 +82,7 @@ impl Node {
         let knows_commit_index =
             self.has_committed_in_term() || self.config.disregards(Rule::ReadsAfterOwnCommit, out);
         let index = self.commit_index;
-        let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
+        let reads = &mut self.role.expect_leader_mut().reads;
 
         if is_full(reads.deferred.len() + reads.unconfirmed.len(), out) {
             match reader {
@@ -106,7 +106,7 @@ impl Node {
     /// it.
     pub(crate) fn start_round(&mut self) {
         let now = self.now;
-        let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
+        let reads = &mut self.role.expect_leader_mut().reads;
         reads.round = reads.round.next();
         reads.round_starts.push_back((reads.round, now));
         if reads.round_starts.len() > MAX_ROUNDS {
@@ -151,7 +151,7 @@ impl Node {
     /// Serves the reads that a majority's answers confirm.
     pub(crate) fn confirm_reads(&mut self, out: &mut impl Out) {
         let Some(confirmed) = self.confirmed_round() else { return };
-        let Role::Leader(Leader { reads, .. }) = &mut self.role else { return };
+        let reads = &mut self.role.expect_leader_mut().reads;
 
         // The lease counts from the start of the last confirmed round.
         while let Some(&(round, started_at)) = reads.round_starts.front()
@@ -172,7 +172,7 @@ impl Node {
 
     /// The last round that a majority answered. The leader itself counts for every round.
     fn confirmed_round(&self) -> Option<Round> {
-        let Role::Leader(Leader { reads, peers, .. }) = &self.role else { return None };
+        let Leader { reads, peers, .. } = self.role.expect_leader();
 
         let rounds = peers.iter().map(|peer| peer.round).chain([reads.round]);
         rounds.filter(|round| !round.is_none() && self.majority_answered(*round, peers)).max()

@@ -13,7 +13,7 @@ impl Node {
     /// election timeout later, divided by the bound on clock drift" (thesis §6.4.1): until then no
     /// server that answered grants a vote. Requires leader stickiness.
     pub(super) fn has_lease(&self, out: &mut impl Out) -> bool {
-        let Role::Leader(Leader { reads, .. }) = &self.role else { return false };
+        let reads = &self.role.expect_leader().reads;
         let Some(round_start) = reads.confirmed_at else { return false };
         if !self.config.stickiness || !self.has_committed_in_term() {
             return false;

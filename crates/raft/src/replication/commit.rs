@@ -66,7 +66,7 @@ impl Node {
 
     /// Fires the rule of a commit, with the number of replicas.
     fn report_commit(&self, index: Index, out: &mut impl Out) {
-        let Role::Leader(leader) = &self.role else { return };
+        let leader = self.role.expect_leader();
         let quorum = self.quorum();
         let matches = self.match_indexes(leader, self.config.off);
         let replicas: NodeSet =

@@ -74,7 +74,7 @@ impl Node {
 
     /// Makes the attempts that are due. A follower whose back-off ends gets the entries that were held back.
     fn advance_back_offs(&mut self) {
-        let Role::Leader(leader) = &mut self.role else { return };
+        let leader = self.role.expect_leader_mut();
         for peer in &mut leader.peers {
             let was_sleeping = peer.back_off.is_sleeping();
             peer.back_off.on_heartbeat(self.now);
@@ -86,7 +86,7 @@ impl Node {
 
     /// Sends a heartbeat to every follower.
     pub(crate) fn broadcast_heartbeat(&mut self, out: &mut impl Out) {
-        let Some((sender, leader)) = self.split_leader() else { return };
+        let (sender, leader) = self.split_leader();
         for peer in &mut leader.peers {
             sender.send_heartbeat(peer, out);
         }
@@ -148,12 +148,12 @@ impl Node {
         from: NodeId,
         term: Term,
     ) -> Option<(Sender<'_>, &mut Progress)> {
-        if term < self.current_term() {
+        if term < self.current_term() || !matches!(self.role, Role::Leader(_)) {
             return None;
         }
 
         let responded_at = if self.variants.fast_step_down { Some(self.now) } else { None };
-        let (sender, leader) = self.split_leader()?;
+        let (sender, leader) = self.split_leader();
         leader.recent_active.insert(from);
         let peer = leader.peers.iter_mut().find(|peer| peer.id == from)?;
         peer.responded_at = responded_at;
@@ -172,8 +172,9 @@ impl Node {
         // With `Rule::StepsBack` disabled, the leader retries the same index.
         let is_backtracking_off = self.config.disregards(Rule::StepsBack, out);
         let earlier = self.backtrack_index(previous, conflict);
-        let Some((sender, leader)) = self.split_leader() else { return };
-        let Some(peer) = leader.peers.iter_mut().find(|peer| peer.id == follower) else { return };
+        let (sender, leader) = self.split_leader();
+        let peer = leader.peers.iter_mut().find(|peer| peer.id == follower);
+        let peer = peer.expect("the response is from a peer");
 
         let next_index = if is_backtracking_off {
             previous.next()
@@ -233,7 +234,7 @@ impl Node {
             self.start_round();
         }
 
-        let Some((sender, leader)) = self.split_leader() else { return };
+        let (sender, leader) = self.split_leader();
         for peer in &mut leader.peers {
             if pending.send_to.contains(peer.id) {
                 sender.send_entries(peer, appended, out);

@@ -9,7 +9,7 @@ use crate::log::{Entries, Log};
 use crate::node::Node;
 use crate::node::pending::Appended;
 use crate::node::progress::{OutgoingSnapshot, Progress};
-use crate::node::role::{Leader, Role};
+use crate::node::role::Leader;
 use crate::rule::{Fired, Rule};
 use crate::storage::durable::Durable;
 use crate::storage::{Persistent, Snapshot};
@@ -31,11 +31,11 @@ pub(crate) struct Sender<'a> {
 }
 
 impl Node {
-    /// Borrows a [`Sender`] and the leader's state at once. None unless this server is the leader.
+    /// Borrows a [`Sender`] and the leader's state at once. Only a leader calls it.
     #[inline]
-    pub(crate) const fn split_leader(&mut self) -> Option<(Sender<'_>, &mut Leader)> {
+    pub(crate) fn split_leader(&mut self) -> (Sender<'_>, &mut Leader) {
         let Self { id, config, persistent, durable, commit_index, role, .. } = self;
-        let Role::Leader(leader) = role else { return None };
+        let leader = role.expect_leader_mut();
         let Persistent { current_term, log, snapshot, .. } = persistent;
         let sender = Sender {
             id: *id,
@@ -47,7 +47,7 @@ impl Node {
             durable,
             round: leader.reads.round,
         };
-        Some((sender, leader))
+        (sender, leader)
     }
 }
 
