@@ -105,14 +105,14 @@ fn waiting(cluster: &Cluster) -> Vec<(Time, NodeId)> {
 /// Changes a clock. The rest of a running timer is measured with the new rate.
 fn change(cluster: &mut Cluster, id: NodeId, how: impl FnOnce(&mut Clock)) {
     let now = cluster.now;
-    let Some(position) = cluster.slot(id) else { return };
-    let Some(server) = cluster.servers.get_mut(position) else { return };
+    let position = cluster.slot(id);
+    let server = &mut cluster.servers[position];
     let before = server.clock;
     how(&mut server.clock);
     let clock = server.clock;
     let jumped = server.clock.jumped() - before.jumped();
     for timer in TIMERS {
-        let Some(server) = cluster.server(id) else { return };
+        let server = &cluster.servers[position];
         let countdown = server.running().and_then(|running| running.runs(timer));
         let Some((_, ends_at)) = countdown else { continue };
         let left = before.shows(ends_at).0.saturating_sub(before.shows(now).0);

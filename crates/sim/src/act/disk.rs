@@ -61,9 +61,7 @@ impl DiskAct {
             Self::Becomes(id, state) => cluster.set_disk_state(*id, *state),
             Self::Corrupt(id, index) => {
                 let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
-                if let Some(server) = cluster.servers.get_mut(position) {
-                    server.disk.corrupt_entry(*index);
-                }
+                cluster.servers[position].disk.corrupt_entry(*index);
             }
         }
         Ok(())

@@ -120,8 +120,8 @@ impl ServerAct {
                 let position = cluster.index_of(*id).ok_or(Refusal::NoSuchServer(*id))?;
                 let user_code = cluster.settings.own.filter(|own| own.servers.contains(*id));
                 let can_tear = user_code.is_none_or(|own| !own.program.needs_atomic_writes());
-                if can_tear && let Some(server) = cluster.servers.get_mut(position) {
-                    server.disk.tear();
+                if can_tear {
+                    cluster.servers[position].disk.tear();
                 }
                 crash(cluster, *id, consequences);
             }
@@ -167,8 +167,8 @@ fn require_timer(cluster: &Cluster, id: NodeId, timer: Timer) -> Result<(), Refu
 fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     cluster.stop_timer(id, Timer::Election);
     cluster.stop_timer(id, Timer::Heartbeat);
-    let Some(position) = cluster.slot(id) else { return };
-    let Some(server) = cluster.servers.get_mut(position) else { return };
+    let position = cluster.slot(id);
+    let server = &mut cluster.servers[position];
     let before = server.summary();
 
     if let Status::Up(running) = &server.status
@@ -198,8 +198,8 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
 /// Starts a server from its disk. With a corrupt entry there, it refuses to start.
 pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     let config = cluster.config(id);
-    let Some(position) = cluster.slot(id) else { return };
-    let Some(server) = cluster.servers.get_mut(position) else { return };
+    let position = cluster.slot(id);
+    let server = &mut cluster.servers[position];
     let before = server.summary();
 
     if let Some(corrupt) = server.disk.corrupt() {
@@ -220,8 +220,8 @@ pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Cons
 }
 
 fn wipe(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
-    let Some(position) = cluster.slot(id) else { return };
-    let Some(server) = cluster.servers.get_mut(position) else { return };
+    let position = cluster.slot(id);
+    let server = &mut cluster.servers[position];
     let before = server.summary();
 
     server.disk.replace();

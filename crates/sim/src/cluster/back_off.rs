@@ -21,9 +21,8 @@ impl Cluster {
         let refusing: NodeSet =
             down.filter(|id| passes(leader, *id) && passes(*id, leader)).collect();
 
-        if let Some(slot) = self.slot(leader) {
-            report_refusals(&mut self.servers[slot].node, refusing);
-        }
+        let slot = self.slot(leader);
+        report_refusals(&mut self.servers[slot].node, refusing);
     }
 
     /// The followers to which this server sends no entries for now, each with the rest of that sleep.

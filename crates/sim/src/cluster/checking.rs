@@ -50,10 +50,10 @@ impl Cluster {
             return;
         }
 
-        let Some(position) = self.slot(id) else { return };
+        let position = self.slot(id);
         let Self { settings, servers, partition, links, .. } = self;
         let cluster = ClusterView { now: self.now, settings, servers, partition, links };
-        let Some(server) = servers.get(position) else { return };
+        let server = &servers[position];
         let term = server.node.current_term();
 
         let violation = match timer {
@@ -86,7 +86,7 @@ impl Cluster {
         first: usize,
         consequences: &mut Consequences,
     ) {
-        let Some(server) = self.servers.get(slot) else { return };
+        let server = &self.servers[slot];
         let node = &server.node;
 
         // A state machine that has executed all committed entries like the others cannot give a stale value.

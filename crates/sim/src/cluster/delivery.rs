@@ -70,21 +70,11 @@ impl Cluster {
     fn count_arrival(&mut self, flight: &InFlight) {
         let id = flight.id;
         let latency = self.now.since(flight.sent_at);
-        let now = self.now;
+        let kind = MessageKind::from(&flight.message.body);
 
-        let Some(from) = self.slot(id.from) else { return };
-        if let Some(sender) = self.servers.get_mut(from) {
-            sender.tally.count_arrived(latency);
-        }
-
-        let Some(to) = self.slot(id.to) else { return };
-        if let Some(receiver) = self.servers.get_mut(to) {
-            receiver.tally.count_received(
-                MessageKind::from(&flight.message.body),
-                id.from,
-                latency,
-                now,
-            );
-        }
+        let from = self.slot(id.from);
+        let to = self.slot(id.to);
+        self.servers[from].tally.count_arrived(latency);
+        self.servers[to].tally.count_received(kind, id.from, latency, self.now);
     }
 }

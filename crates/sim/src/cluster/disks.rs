@@ -7,7 +7,7 @@ use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
-use crate::server::disk::{Disk, DiskState};
+use crate::server::disk::DiskState;
 use crate::server::state::Summary;
 use crate::time::Span;
 use raft::{Input, NodeId, Write, WriteId};
@@ -25,8 +25,8 @@ impl Cluster {
         write: Write,
         consequences: &mut Consequences,
     ) {
-        let Some(slot) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(slot) else { return };
+        let slot = self.slot(id);
+        let server = &mut self.servers[slot];
 
         if let Write::Entries { previous, entries } | Write::Places { previous, entries } = &write {
             let violations = &mut consequences.violations;
@@ -48,8 +48,8 @@ impl Cluster {
 
     /// Starts a sync, if writes are waiting and the disk is free.
     fn begin_sync(&mut self, id: NodeId) {
-        let Some(slot) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(slot) else { return };
+        let slot = self.slot(id);
+        let server = &mut self.servers[slot];
         if server.disk.begin_sync(self.now + self.settings.group_wait) {
             self.schedule_sync(id);
         }
@@ -57,9 +57,9 @@ impl Cluster {
 
     /// Draws the duration of the current sync, and queues its end.
     fn schedule_sync(&mut self, id: NodeId) {
-        let Some(slot) = self.slot(id) else { return };
+        let slot = self.slot(id);
         let Self { settings, draws, servers, .. } = self;
-        let Some(server) = servers.get_mut(slot) else { return };
+        let server = &mut servers[slot];
         let server_key = u64::from(id.number());
         let count = server.disk.syncs();
 
@@ -79,8 +79,8 @@ impl Cluster {
 
     /// Changes the condition of a disk. A sync that was stalled starts again.
     pub(crate) fn set_disk_state(&mut self, id: NodeId, state: DiskState) {
-        let Some(slot) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(slot) else { return };
+        let slot = self.slot(id);
+        let server = &mut self.servers[slot];
         let was_stalled = server.disk.state() == DiskState::Stalled;
         server.disk.set_state(state);
 
@@ -100,7 +100,7 @@ impl Cluster {
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
         let slot = self.index_of(id).ok_or(Refusal::NoSuchServer(id))?;
-        let server = self.servers.get_mut(slot).ok_or(Refusal::NoSuchServer(id))?;
+        let server = &self.servers[slot];
         if !server.disk.is_syncing() {
             return Err(Refusal::NothingToSync(id));
         }
@@ -109,13 +109,10 @@ impl Cluster {
         let replaces_entries = server.disk.rewrites();
         self.queue.stop(id, Alarm::Sync);
         for _ in 0..write_count {
-            let disk = self.servers.get_mut(slot).map(|server| &mut server.disk);
-            let Some(write) = disk.and_then(Disk::complete_one) else { break };
+            let Some(write) = self.servers[slot].disk.complete_one() else { break };
             self.step_server(id, Input::Persisted(write), consequences);
         }
-        if let Some(server) = self.servers.get_mut(slot) {
-            server.disk.end_sync();
-        }
+        self.servers[slot].disk.end_sync();
         self.unblock(id, consequences);
 
         // Only a write that replaces entries can remove a committed one from a majority.

@@ -153,7 +153,7 @@ impl Cluster {
         self.edits.past.push(PastEdit { record: self.record_number, time: self.now, edit, old });
         match edit.target {
             EditTarget::Message(id) => {
-                let Some(message) = self.queue.message_mut(id) else { return };
+                let message = self.queue.message_mut(id).expect("the edit is allowed");
                 consequences.message = Some(message.clone());
                 edit.apply_to(message);
             }
@@ -162,7 +162,7 @@ impl Cluster {
     }
 
     fn edit_server(&mut self, id: NodeId, edit: Edit, consequences: &mut Consequences) {
-        let Some(slot) = self.slot(id) else { return };
+        let slot = self.slot(id);
         let server = &mut self.servers[slot];
         let unedited = server.summary();
         edit_disk(server, edit);

@@ -43,8 +43,8 @@ impl Cluster {
             None
         };
 
-        let Some(slot) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(slot) else { return };
+        let slot = self.slot(id);
+        let server = &mut self.servers[slot];
         let Status::Up(running) = &mut server.status else { return };
         if let Some(frozen) = &mut running.frozen {
             // A frozen server reads the current settings when it resumes.
@@ -85,9 +85,8 @@ impl Cluster {
 
     /// Starts a server whose `Node` has just been created.
     pub(crate) fn start(&mut self, id: NodeId, consequences: &mut Consequences) {
-        if let Some(slot) = self.slot(id) {
-            self.checks.on_reset(&self.servers[slot].node);
-        }
+        let slot = self.slot(id);
+        self.checks.on_reset(&self.servers[slot].node);
         self.change_node(id, &|node, output| node.start(output), consequences);
     }
 
@@ -98,8 +97,8 @@ impl Cluster {
         change: &dyn Fn(&mut Node, &mut StepOutput),
         consequences: &mut Consequences,
     ) {
-        let Some(position) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(position) else { return };
+        let position = self.slot(id);
+        let server = &mut self.servers[position];
         let before = server.summary();
 
         let mut output = core::mem::take(&mut self.output);
@@ -189,9 +188,8 @@ impl Cluster {
         before: &Summary,
         consequences: &mut Consequences,
     ) {
-        debug_assert!(slot < self.servers.len());
         let committed_before = self.checks.committed_through();
-        let Some(server) = self.servers.get(slot) else { return };
+        let server = &self.servers[slot];
 
         self.checks.on_step(before, server, &self.servers, &mut consequences.violations);
         if self.checks.committed_through() > committed_before {
@@ -209,8 +207,7 @@ impl Cluster {
         before: &Summary,
         consequences: &mut Consequences,
     ) {
-        debug_assert!(slot < self.servers.len());
-        let Some(server) = self.servers.get_mut(slot) else { return };
+        let server = &mut self.servers[slot];
         let role = server.standing();
         let term = server.node.current_term();
         if before.standing == role && before.term == term {
@@ -245,10 +242,7 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
-        debug_assert!(
-            self.servers.get(slot).is_some_and(|server| server.running().is_some()),
-            "{id} is down"
-        );
+        debug_assert!(self.servers[slot].running().is_some(), "{id} is down");
 
         match effect {
             Effect::Send(message) => self.send(message, None, consequences),
@@ -261,18 +255,15 @@ impl Cluster {
                 results.responses = self.apply(slot, first, last, consequences);
             }
             Effect::Reply(request, answer) => {
-                if let Answer::Applied { index } = answer
-                    && let Some(server) = self.servers.get(slot)
-                {
-                    let term = server.node.log().term_at(index).unwrap_or_default();
+                if let Answer::Applied { index } = answer {
+                    let term = self.servers[slot].node.log().term_at(index).unwrap_or_default();
                     self.durability.on_acknowledged(index, term);
                 }
                 self.reply(slot, request, answer, results, consequences);
             }
             Effect::TakeSnapshot(index) => {
-                let Some(server) = self.servers.get(slot) else { return };
-                let Some(running) = server.running() else { return };
-                let state = running.machine.encode(server.node.config().off);
+                let server = &mut self.servers[slot];
+                let state = server.status.expect_up().machine.encode(server.node.config().off);
                 results.snapshots.push((index, state));
             }
             Effect::Restore => self.restore_snapshot(id, slot, consequences),

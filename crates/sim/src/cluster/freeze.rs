@@ -87,7 +87,8 @@ impl Cluster {
     fn thaw(&mut self, id: NodeId, consequences: &mut Consequences) {
         let now = self.now;
         let config = self.config(id);
-        let Some(running) = self.running_mut(id) else { return };
+        let slot = self.slot(id);
+        let running = self.servers[slot].status.expect_up();
         let Some(frozen) = running.frozen.take_if(|it| !it.is_paused && it.blocked_in.is_none())
         else {
             return;

@@ -52,9 +52,7 @@ impl Cluster {
         let probes_from_start = self.settings.revision >= PROBES_FROM_START;
 
         for (slot, (id, row)) in self.all().iter().zip(&rows).enumerate() {
-            let Some(before) = self.servers.get(slot).map(|server| server.summary()) else {
-                continue;
-            };
+            let before = self.servers[slot].summary();
             self.change_node(
                 id,
                 &|node, output| {

@@ -53,11 +53,8 @@ impl Cluster {
             let mut arrives_at = flight.arrives_at + waited;
 
             // Older messages have waited longer, and must not be overtaken because of that.
-            if self.links.of(from, to, &self.settings).in_order
-                && let Some(row) = self.index_of(from)
-                && let Some(column) = self.index_of(to)
-                && let Some(link) = self.traffic.link_mut(row, column)
-            {
+            if self.links.of(from, to, &self.settings).in_order {
+                let link = self.traffic.link_mut(self.slot(from), self.slot(to));
                 arrives_at = arrives_at.max(link.last_arrival);
                 link.last_arrival = arrives_at;
             }

@@ -249,7 +249,8 @@ impl Cluster {
     /// Proposes a server's batch.
     pub(crate) fn propose_batch(&mut self, id: NodeId, consequences: &mut Consequences) {
         self.queue.stop(id, Alarm::Batch);
-        let Some(running) = self.running_mut(id) else { return };
+        let slot = self.slot(id);
+        let running = self.servers[slot].status.expect_up();
         let batch = core::mem::take(&mut running.batch);
         self.step_server(id, Input::Clients(batch.clone()), consequences);
 
@@ -268,7 +269,7 @@ impl Cluster {
         command: &Command,
         batch_len: usize,
     ) {
-        let Some(log) = self.server(server).map(|server| server.node.log()) else { return };
+        let log = self.servers[self.slot(server)].node.log();
 
         // A configuration entry may follow the batch.
         let searched_entries = batch_len as u64 + 1;
@@ -287,8 +288,8 @@ impl Cluster {
 
     /// Answers a read from the server's own state.
     fn read_locally(&mut self, id: NodeId, request: RequestId, consequences: &mut Consequences) {
-        let Some(slot) = self.slot(id) else { return };
-        let Some(server) = self.servers.get(slot) else { return };
+        let slot = self.slot(id);
+        let server = &self.servers[slot];
         let outcome = self.look_up(slot, request, server.node.last_applied());
         consequences.server = Some(id);
         self.complete_request(request, outcome, consequences);

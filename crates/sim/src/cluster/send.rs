@@ -23,7 +23,7 @@ impl Cluster {
 
         let Message { from, to, .. } = message;
         let (Some(row), Some(column)) = (self.index_of(from), self.index_of(to)) else { return };
-        let Some(traffic) = self.traffic.link_mut(row, column) else { return };
+        let traffic = self.traffic.link_mut(row, column);
         traffic.sent += 1;
         let id = MessageId { from, to, number: traffic.sent };
         if let Some(note) = note {
@@ -38,9 +38,7 @@ impl Cluster {
         let fate = if is_lost { Fate::LostHalfway } else { Fate::Arrives };
         let flight = InFlight { id, message, sent_at: self.now, arrives_at, fate };
 
-        if let Some(server) = self.servers.get_mut(row) {
-            server.tally.count_sent(MessageKind::from(&flight.message.body), bytes);
-        }
+        self.servers[row].tally.count_sent(MessageKind::from(&flight.message.body), bytes);
         if self.happens_by_chance(Purpose::Twice, id, link.twice_ppm) {
             self.enqueue(flight.clone(), bytes, consequences);
             self.duplicate(&flight, consequences);
@@ -73,7 +71,7 @@ impl Cluster {
         }
         let has_tail_latency = self.happens_by_chance(Purpose::Tail, id, link.tail_ppm);
 
-        let Some(traffic) = self.traffic.link_mut(row, column) else { return self.now + latency };
+        let traffic = self.traffic.link_mut(row, column);
         let mut departure = self.now;
         if link.bandwidth > 0 {
             departure = departure.max(traffic.busy_until) + link.transmission_time(bytes);
@@ -104,8 +102,9 @@ impl Cluster {
     /// frozen server.
     pub(crate) fn duplicate(&mut self, flight: &InFlight, consequences: &mut Consequences) {
         let MessageId { from, to, .. } = flight.id;
-        let (Some(row), Some(column)) = (self.index_of(from), self.index_of(to)) else { return };
-        let Some(traffic) = self.traffic.link_mut(row, column) else { return };
+        let row = self.slot(from);
+        let column = self.slot(to);
+        let traffic = self.traffic.link_mut(row, column);
         traffic.copies += 1;
         let id = MessageId::copy(from, to, traffic.copies);
 

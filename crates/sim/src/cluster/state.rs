@@ -152,10 +152,9 @@ impl Cluster {
     }
 
     /// The position of a server that the caller knows to exist. Servers are never removed from the list.
-    pub(crate) fn slot(&self, id: NodeId) -> Option<usize> {
-        let slot = self.index_of(id);
-        debug_assert!(slot.is_some(), "{id} does not exist");
-        slot
+    #[cfg_attr(debug_assertions, track_caller)]
+    pub(crate) fn slot(&self, id: NodeId) -> usize {
+        self.index_of(id).expect("the server exists")
     }
 
     pub(crate) fn server(&self, id: NodeId) -> Option<&Server> {

@@ -9,7 +9,7 @@ use crate::cluster::state::Cluster;
 use crate::machine::response::Response;
 use crate::machine::state::{Applied, Asked, StateMachine};
 use crate::machine::watch::{Held, differences};
-use crate::server::state::{Server, Status};
+use crate::server::state::Server;
 use alloc::vec::Vec;
 use raft::{Answer, Index, NodeId, Payload, RequestId};
 
@@ -21,8 +21,8 @@ impl Cluster {
         slot: usize,
         consequences: &mut Consequences,
     ) {
-        let Some(server) = self.servers.get_mut(slot) else { return };
-        let Status::Up(running) = &mut server.status else { return };
+        let server = &mut self.servers[slot];
+        let running = server.status.expect_up();
         let snapshot = server.node.snapshot();
         let machine = snapshot.and_then(|snapshot| StateMachine::decode(&snapshot.state));
         let before = core::mem::replace(&mut running.machine, machine.unwrap_or_default());
@@ -51,8 +51,8 @@ impl Cluster {
         consequences: &mut Consequences,
     ) -> Vec<(Index, Response)> {
         let mut responses = Vec::new();
-        let Some(server) = self.servers.get_mut(slot) else { return responses };
-        let Status::Up(running) = &mut server.status else { return responses };
+        let server = &mut self.servers[slot];
+        let running = server.status.expect_up();
         let Consequences { rules, violations, .. } = &mut *consequences;
         let node = &server.node;
         let off = server.node.config().off;
@@ -139,9 +139,9 @@ impl Cluster {
     ) -> Outcome {
         let outcome = self.look_up(slot, request, index);
 
-        if let Outcome::Read { is_stale: true, .. } = outcome
-            && let Some(Server { node, .. }) = self.servers.get(slot)
-        {
+        if let Outcome::Read { is_stale: true, .. } = outcome {
+            let node = &self.servers[slot].node;
+
             // Naming this server as `other` selects the milder sentence: only its read index was stale.
             let last_acknowledged = self.requests.last_acknowledged(request);
             let has_applied_it = node.last_applied() >= last_acknowledged;

@@ -32,8 +32,8 @@ impl Cluster {
 
     /// Rewrites the disk of a stopped server, so that it restarts as the only voter.
     pub(crate) fn rewrite_disk(&mut self, recovery: Recovery, consequences: &mut Consequences) {
-        let Some(slot) = self.slot(recovery.server) else { return };
-        let Some(server) = self.servers.get(slot) else { return };
+        let slot = self.slot(recovery.server);
+        let server = &self.servers[slot];
         let last = server.recovered_index(recovery.style);
         let off = self.settings.raft.off;
         let configuration = Configuration::of([recovery.server].into_iter().collect());
@@ -59,7 +59,7 @@ impl Cluster {
         disk.replaced = false;
         self.checks.on_snapshot(recovery.server, position, None);
 
-        let Some(server) = self.servers.get_mut(slot) else { return };
+        let server = &mut self.servers[slot];
         server.disk.overwrite(disk);
         server.tally.forget_entries_after(last);
         server.cached_machine = None;

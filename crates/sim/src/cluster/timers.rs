@@ -14,9 +14,9 @@ use raft::{Input, Node, NodeId, Role, Timer};
 
 impl Cluster {
     pub(super) fn reset_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(slot) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(slot) else { return };
-        let Status::Up(running) = &mut server.status else { return };
+        let slot = self.slot(id);
+        let server = &mut self.servers[slot];
+        let running = server.status.expect_up();
 
         let duration = match timer {
             Timer::Heartbeat => self.settings.heartbeat,
@@ -52,8 +52,8 @@ impl Cluster {
     }
 
     pub(crate) fn stop_timer(&mut self, id: NodeId, timer: Timer) {
-        let Some(slot) = self.slot(id) else { return };
-        let Some(server) = self.servers.get_mut(slot) else { return };
+        let slot = self.slot(id);
+        let server = &mut self.servers[slot];
         let Status::Up(running) = &mut server.status else { return };
         if running.timer(timer).take().is_some() {
             self.queue.stop(id, Alarm::Timer(timer));

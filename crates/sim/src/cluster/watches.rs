@@ -32,7 +32,7 @@ impl Cluster {
         request: RequestId,
         consequences: &mut Consequences,
     ) {
-        let Some(since) = self.server(id).map(|server| server.node.last_applied()) else { return };
+        let since = self.servers[self.slot(id)].node.last_applied();
         consequences.server = Some(id);
         self.cancel_client_timeout(request);
         self.requests.watch(request, since);

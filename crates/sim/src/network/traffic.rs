@@ -30,8 +30,8 @@ impl Traffic {
     }
 
     #[inline]
-    pub(crate) fn link_mut(&mut self, from: usize, to: usize) -> Option<&mut LinkTraffic> {
-        self.ways.get_mut(from * self.servers + to)
+    pub(crate) fn link_mut(&mut self, from: usize, to: usize) -> &mut LinkTraffic {
+        &mut self.ways[from * self.servers + to]
     }
 
     /// The latest arrival time on any link.
@@ -66,12 +66,12 @@ mod tests {
     fn a_server_that_joins_leaves_the_ways_of_the_others_as_they_were() {
         let mut traffic = Traffic::between(2);
         for (from, to) in [(0, 1), (1, 0)] {
-            traffic.link_mut(from, to).unwrap().sent = (10 * from + to) as u32;
+            traffic.link_mut(from, to).sent = (10 * from + to) as u32;
         }
         traffic.grow();
-        let sent = [(0, 1), (1, 0), (0, 2), (2, 1)]
-            .map(|(from, to)| traffic.link_mut(from, to).unwrap().sent);
+        let sent =
+            [(0, 1), (1, 0), (0, 2), (2, 1)].map(|(from, to)| traffic.link_mut(from, to).sent);
         assert_eq!(sent, [1, 10, 0, 0]);
-        assert!(traffic.link_mut(2, 3).is_none());
+        assert_eq!(traffic.ways.len(), 9);
     }
 }

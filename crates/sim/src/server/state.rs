@@ -45,6 +45,15 @@ pub enum Status {
     Refuses(Index),
 }
 
+impl Status {
+    /// The state of a server that the caller knows to be up.
+    #[cfg_attr(debug_assertions, track_caller)]
+    pub(crate) fn expect_up(&mut self) -> &mut Running {
+        let Self::Up(running) = self else { panic!("the server is down") };
+        running
+    }
+}
+
 /// The state that only a running server has.
 #[derive(Clone, Debug, Default)]
 pub struct Running {
