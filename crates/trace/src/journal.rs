@@ -64,9 +64,8 @@ impl Reader {
             return;
         }
 
-        let mut earlier = self.reports.iter().filter(|report| report.source == marker.source);
-        let last_stamp = earlier.rfind(|report| report.stamp.is_some()).and_then(|it| it.stamp);
-        let stamp = last_stamp.map(Timestamp::just_after);
+        let last = self.reports.iter().rfind(|report| report.source == marker.source);
+        let stamp = last.and_then(|report| journal_time(file, report));
         self.end_processes(
             file,
             &host,
@@ -136,7 +135,7 @@ impl Reader {
                 self.reports.push(Report {
                     line: place.line,
                     source: place.source,
-                    stamp,
+                    stamp: on_clock_of(last, stamp, file),
                     cluster: last.cluster,
                     server: last.server,
                     is_name_uncertain: last.is_name_uncertain,
@@ -171,6 +170,20 @@ impl Reader {
         }
         self.journal.examined = self.reports.len();
     }
+}
+
+/// The time that the journal has given to a report's line.
+fn journal_time(file: &File, report: &Report) -> Option<Timestamp> {
+    let line = file.line(report.line);
+    Date::of_line(after_boot_marker(line).unwrap_or(line))
+}
+
+/// A time of the journal, as the process of an earlier report would write it. etcd writes UTC, whereas the journal
+/// has local time, in whole seconds.
+fn on_clock_of(earlier: &Report, time: Option<Timestamp>, file: &File) -> Option<Timestamp> {
+    let Some((outer, inner)) = journal_time(file, earlier).zip(earlier.stamp) else { return time };
+    let time = time?;
+    Some(if time == outer { inner } else { time.in_zone_of(outer, inner) })
 }
 
 /// The service in `Starting etcd.service - Key-value store...`, or in the same line with `Started`.

@@ -81,7 +81,7 @@ fn an_exit_says_nothing_if_the_host_runs_several_servers_of_that_program() {
 fn a_reboot_and_a_shutdown_without_its_prefix_end_a_leadership() {
     for marker in ["-- Reboot --", "-- Boot 5f1c0e55d2b94f10aa0e55d2b94f10bb --"] {
         let log = format!("{ETCD}{marker}\n{}", later(&["systemd[1]: Starting etcd..."]));
-        assert_says(&report(&log), &[UNKNOWN, "was rebooted"], &[LEADS]);
+        assert_says(&report(&log), &[UNKNOWN, "was rebooted", "then unknown"], &[LEADS]);
     }
 
     let log =
@@ -157,7 +157,7 @@ fn an_older_systemd_names_a_unit_by_its_description() {
 #[test]
 fn a_reboot_marker_counts_at_the_end_of_the_log() {
     let text = report(&format!("{ETCD}-- Reboot --\n"));
-    assert_says(&text, &[UNKNOWN, "was rebooted"], &[LEADS]);
+    assert_says(&text, &[UNKNOWN, "was rebooted", "then unknown"], &[LEADS]);
 
     // The marker does not say which of two hosts it is about.
     let second = "Mar 03 10:00:00 kv-b etcd[901]: 1b2c0e55d2b94f22 became follower at term 8\n";
@@ -186,4 +186,31 @@ fn a_helper_that_runs_out_of_memory_does_not_end_its_server() {
     let of_kernel = "kernel: Out of memory: Killed process 901 (etcdctl) total-vm:9kB";
     assert_says(&report(&(ETCD.to_owned() + &later(&[of_kernel, of_unit]))), &[LEADS], &["memory"]);
     assert_says(&report(&(ETCD.to_owned() + &later(&[of_unit]))), &["memory ran out"], &[LEADS]);
+}
+
+#[test]
+fn an_exit_is_placed_among_lines_of_another_time_zone() {
+    // The journal's local time, at 10:00 UTC.
+    for local in ["Mar 04 05", "Mar 04 10", "Mar 04 12", "Mar 04 23", "Mar 04 00"] {
+        let wins = |pid: u32, minute: u32, term: u32| {
+            format!(
+                "{local}:0{minute}:02 kv-a etcd[{pid}]: {{\"level\":\"info\",\"ts\":\"2026-03-04T10:0{minute}:02.010Z\",\
+                 \"logger\":\"raft\",\"msg\":\"7a1c0e55d2b94f10 became leader at term {term}\"}}\n"
+            )
+        };
+        for time in ["00:02", "01:00"] {
+            let exit = "etcd.service: Main process exited, code=killed, status=9/KILL";
+            let killed = wins(900, 0, 2) + &format!("{local}:{time} kv-a systemd[1]: {exit}\n");
+            assert_says(&report(&killed), &[UNKNOWN, "was killed"], &[LEADS]);
+            assert_says(&report(&(killed + &wins(950, 2, 3))), &["leader, in term 3"], &[UNKNOWN]);
+        }
+    }
+}
+
+#[test]
+fn an_outage_that_starts_with_a_reboot_has_no_length() {
+    let boot = later(&["systemd[1]: Starting etcd..."]);
+    let wins = "Mar 03 10:04:02 kv-a etcd[611]: 7a1c0e55d2b94f10 became leader at term 9\n";
+    let text = report(&format!("{ETCD}-- Reboot --\n{boot}{wins}"));
+    assert_says(&text, &["from line 2 to line 4"], &["2.0 s"]);
 }

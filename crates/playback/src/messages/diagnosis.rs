@@ -145,6 +145,12 @@ fn is_confirmed_late(outage: &Outage) -> bool {
     outage.shown_by.time > outage.start.time + Span::ms(500) && !has_shut_down
 }
 
+/// True if a period starts at a reboot marker, which has no time.
+fn starts_with_reboot(outage: &Outage) -> bool {
+    let mut reboots = outage.findings.iter().filter(|it| it.exit == Some(Exit::Reboot));
+    reboots.any(|it| it.quote.line == outage.start.line)
+}
+
 fn are_alike(one: &Outage, other: &Outage) -> bool {
     let covers = |one: &Outage, other: &Outage| {
         findings(one).all(|it| {
@@ -228,7 +234,7 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
     }]);
 
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
-    let has_times = !trace.is_unit_guessed() && !trace.is_timeless();
+    let has_times = !trace.is_unit_guessed() && !trace.is_timeless() && !starts_with_reboot(outage);
     if has_times && outage.start.time < end {
         let length = span(end.since(outage.start.time));
         // A follower notices a silent leader only after its election timeout.

@@ -171,6 +171,7 @@ fn stem(name: &str) -> String {
         ["", "server", "member", "node", "service", "start", "hashicorp", "key", "value", "store"];
 
     let name = name.split(['@', '.']).next().unwrap_or_default().to_ascii_lowercase();
+    let name = name.trim_end_matches("service discovery agent");
     let words = name.split(['-', '_', ' ']).map(|word| word.trim_end_matches(char::is_numeric));
     let words: Vec<&str> = words.filter(|word| !GENERIC_WORDS.contains(word)).collect();
     words.join("-")

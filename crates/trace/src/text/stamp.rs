@@ -210,13 +210,41 @@ impl Stamp {
 }
 
 impl Timestamp {
-    /// A time a microsecond later, if this one is in seconds.
-    pub(crate) fn just_after(mut self) -> Self {
-        let (Self::Number(stamp) | Self::Seconds(stamp) | Self::Cyclic(stamp, _)) = &mut self;
-        let billionths = stamp.billionths + 1_000;
-        stamp.whole = stamp.whole.saturating_add(u64::from(billionths / 1_000_000_000));
-        stamp.billionths = billionths % 1_000_000_000;
-        self
+    /// This time of a journal, in the zone in which a program writes its own. `outer` and `inner` are the two times
+    /// of one of that program's lines.
+    pub(crate) fn in_zone_of(self, outer: Self, inner: Self) -> Self {
+        /// The difference between two zones is a multiple of this.
+        const QUARTER_HOUR: u64 = 900;
+        /// The furthest that a journal's zone is taken to be behind the program's. One at −11:00 looks like +13:00.
+        const MAX_BEHIND: u64 = 42 * QUARTER_HOUR;
+
+        let Some((outer, inner)) = outer.time_of_day().zip(inner.time_of_day()) else {
+            return self;
+        };
+        let difference = DAY + inner - outer;
+        let behind = (difference + QUARTER_HOUR / 2) / QUARTER_HOUR * QUARTER_HOUR % DAY;
+
+        let shift = |stamp: Stamp| {
+            let whole = stamp.whole.saturating_add(behind);
+            let is_ahead = behind > MAX_BEHIND;
+            Stamp { whole: if is_ahead { whole.saturating_sub(DAY) } else { whole }, ..stamp }
+        };
+        match self {
+            Self::Number(_) => self,
+            Self::Seconds(stamp) => Self::Seconds(shift(stamp)),
+            Self::Cyclic(stamp, Cycle::Year) => Self::Cyclic(shift(stamp), Cycle::Year),
+            Self::Cyclic(stamp, Cycle::Day) => {
+                Self::Cyclic(Stamp { whole: (stamp.whole + behind) % DAY, ..stamp }, Cycle::Day)
+            }
+        }
+    }
+
+    /// The whole seconds since midnight; none for a number without a unit.
+    const fn time_of_day(self) -> Option<u64> {
+        match self {
+            Self::Number(_) => None,
+            Self::Seconds(stamp) | Self::Cyclic(stamp, _) => Some(stamp.whole % DAY),
+        }
     }
 
     /// The same in seconds, if it is a number of this unit.
