@@ -168,6 +168,19 @@ fn a_healthy_first_election_over_slow_links_is_no_outage() {
 }
 
 #[test]
+fn a_network_that_allows_no_first_election_is_an_outage_from_the_start() {
+    for faults in [
+        "at 0s link all latency 3s; at 20s heal",
+        "at 0s link all latency 900ms; at 0s link all loss 90%; at 20s heal",
+        "network latency 10s; at 20s set network latency 1ms",
+        "network loss 99%; at 20s set network loss 0%",
+    ] {
+        let checked = Checked::of(&format!("profile etcd-3.6; servers 3; {faults}"), "15s");
+        assert_eq!(checked.code, 1, "{faults}: {} {}", checked.headline, checked.errors);
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn every_command_stops_at_the_limit_of_events() {
     let day = "raft-scenario 1\nservers 5\nat 1s crash S1\nend 24h\n";

@@ -43,6 +43,15 @@ pub(super) struct Acknowledgement {
     pub(super) digest: Digest,
 }
 
+/// The first election of a cluster that starts without a leader.
+#[derive(Clone, Copy, Debug)]
+struct FirstElection {
+    /// The time before which an undisturbed one ends.
+    end: Time,
+    /// True if a write waits from time 0.
+    is_measured: bool,
+}
+
 pub(super) struct Client {
     pub(super) writes: Vec<Write>,
     /// True if a server whose disk was stalled or full has acknowledged one of them.
@@ -54,8 +63,8 @@ pub(super) struct Client {
     leader: Option<NodeId>,
     /// The time of one of that leader's heartbeats.
     heartbeat_at: Time,
-    /// After a start with a fault, the time before which a first leader comes from an ordinary first election.
-    first_election_end: Option<Time>,
+    /// The state of the first election, until it has a winner.
+    first_election: Option<FirstElection>,
     pause: Span,
     /// The number of the world's ended requests that were read.
     seen: usize,
@@ -71,7 +80,7 @@ impl Client {
             next: None,
             leader: None,
             heartbeat_at: Time::ZERO,
-            first_election_end: None,
+            first_election: None,
             pause: PAUSE.max(Span(end.0 / MAX_ROUTINE_WRITES)),
             seen: 0,
         };
@@ -90,21 +99,32 @@ impl Client {
     }
 
     /// Schedules the write that follows a step. It replaces any other of that moment.
-    pub(super) const fn on_step(&mut self, at: Time) {
+    pub(super) fn on_step(&mut self, at: Time) {
         self.next = Some((at, Trigger::Step));
+
+        // A cluster that is overdue with its first leader at a step has not worked since its start.
+        if let Some(election) = &mut self.first_election
+            && !election.is_measured
+            && at >= election.end
+        {
+            election.is_measured = true;
+            self.writes.insert(0, Write::new(Time::ZERO, Trigger::Step));
+        }
     }
 
-    /// Schedules a write at time 0, for a cluster that starts with a fault and without a leader. That write is
-    /// forgotten if the first election is won before `election_end`, because then the fault has not delayed it.
-    pub(super) const fn on_faulty_start(&mut self, election_end: Time) {
-        self.on_step(Time::ZERO);
-        self.first_election_end = Some(election_end);
+    /// Notes a start without a leader. With a fault, it schedules a write at time 0. That write is forgotten if the
+    /// first election is won before `end`, because then the fault has not delayed it.
+    pub(super) fn on_leaderless_start(&mut self, end: Time, has_fault: bool) {
+        if has_fault {
+            self.on_step(Time::ZERO);
+        }
+        self.first_election = Some(FirstElection { end, is_measured: has_fault });
     }
 
     /// Begins the scheduled write, and returns its action.
     pub(super) fn begin_write(&mut self) -> Act {
         let (at, trigger) = self.next.take().expect("a scheduled write");
-        self.writes.push(Write { at, trigger, acknowledgement: None, is_pending: false });
+        self.writes.push(Write::new(at, trigger));
 
         let value = self.requests.len() + 1;
         ClientAct::Put("probe".to_owned(), value.to_string(), Target::Leader).into()
@@ -147,7 +167,7 @@ impl Client {
         self.next = Some((world.now(), Trigger::Change));
 
         // So far, no write has reached a server.
-        if self.first_election_end.take().is_some_and(|end| world.now() < end) {
+        if self.first_election.take().is_some_and(|it| it.is_measured && world.now() < it.end) {
             self.writes.retain(|write| write.at > Time::ZERO);
             self.on_step(world.now());
         }
@@ -190,6 +210,10 @@ impl Client {
 }
 
 impl Write {
+    const fn new(at: Time, trigger: Trigger) -> Self {
+        Self { at, trigger, acknowledgement: None, is_pending: false }
+    }
+
     pub(super) fn is_routine_success(&self) -> bool {
         self.trigger == Trigger::Routine && self.acknowledgement.is_some()
     }

@@ -21,6 +21,7 @@
 //! (`downtime.rs` beside it).
 
 mod client;
+mod first_election;
 mod limit;
 mod needless;
 mod options;

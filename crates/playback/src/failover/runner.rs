@@ -1,6 +1,7 @@
 //! Plays one trial, and writes its script as it goes.
 
 use super::client::{Acknowledgement, Client};
+use super::first_election::{has_late_votes, longest_election};
 use super::needless::{NeedlessElections, is_awaited_step_down};
 use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, starts_with_leader};
@@ -9,12 +10,9 @@ use super::trial::{Outage, Outcome, Skip, Trial};
 use raft::{NodeId, NodeSet};
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
-use sim::internal::quorum::{Count, passes, servers_where};
-use sim::internal::{ALL_LOST_PPM, ActKind, broadcast_time};
-use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction, World};
-
-/// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
-const ELECTION_ROUNDS: u64 = 2;
+use sim::internal::quorum::{Count, servers_where};
+use sim::internal::{ALL_LOST_PPM, ActKind};
+use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction};
 
 impl Plan {
     /// Plays the trial at this position.
@@ -46,27 +44,6 @@ impl Plan {
 /// consecutive seeds spread evenly over that interval: 619 is coprime to 1,000, and near its golden section.
 const fn phase(heartbeat: Span, seed: u64) -> Span {
     Span(heartbeat.0 * (seed % 1_000 * 619 % 1_000) / 1_000)
-}
-
-/// The time after which an undisturbed election has ended.
-fn longest_election(world: &World) -> Span {
-    let settings = world.settings();
-    let running = servers_where(world, |server| server.running().is_some());
-
-    // A link with its own latency adds to each round, unless it is too slow to carry a vote in time.
-    let mut extra_latency = 0;
-    for from in running.iter() {
-        for to in running.iter().filter(|to| *to != from && passes(world, from, *to)) {
-            let latency = world.link(from, to).latency.most;
-            if latency < settings.longest_timeout() {
-                let extra = latency.0.saturating_sub(settings.link.latency.most.0);
-                extra_latency = extra_latency.max(extra);
-            }
-        }
-    }
-
-    let round = broadcast_time(world).0 + 2 * extra_latency;
-    Span(ELECTION_ROUNDS * round + 1)
 }
 
 struct Runner<'a> {
@@ -122,9 +99,10 @@ impl<'a> Runner<'a> {
     fn play(&mut self) {
         let has_leader = self.run.world().leader().is_some();
         self.perform_moment(Time::ZERO, Time::ZERO);
-        if self.has_fault() && !has_leader && self.run.world().leader().is_none() {
-            let election = longest_election(self.run.world());
-            self.client.on_faulty_start(self.plan.first_election_start() + election);
+        if !has_leader && self.run.world().leader().is_none() {
+            let election_end =
+                self.plan.first_election_start() + longest_election(self.run.world());
+            self.client.on_leaderless_start(election_end, self.has_fault());
         }
         if let Some(act) = self.plan.first_election() {
             self.perform_if_possible(Time::ZERO, act);
@@ -150,13 +128,15 @@ impl<'a> Runner<'a> {
         }
     }
 
-    /// True if the cluster has a fault, at time 0: that of a step, a server that is down, or the loss of all messages.
+    /// True if the cluster has a fault, at time 0: that of a step, a server that is down, the loss of all
+    /// messages, or a link that is too slow for a vote.
     fn has_fault(&self) -> bool {
         let world = self.run.world();
         let mut initial = self.plan.script.acts[..self.progress.next].iter();
         initial.any(|timed| self.plan.is_step(timed))
             || world.servers().iter().any(|server| server.running().is_none())
             || world.settings().link.loss_ppm == ALL_LOST_PPM
+            || has_late_votes(world)
     }
 
     fn is_at_limit(&self) -> bool {

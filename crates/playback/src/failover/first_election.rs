@@ -1,0 +1,37 @@
+//! The time that a healthy first election may take. It is no outage.
+
+use sim::internal::broadcast_time;
+use sim::internal::quorum::{passes, servers_where};
+use sim::{Span, World};
+
+/// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
+const ELECTION_ROUNDS: u64 = 2;
+
+/// The time after which an undisturbed election has ended.
+pub(super) fn longest_election(world: &World) -> Span {
+    let timeout = world.settings().longest_timeout();
+    let timely_rounds = rounds(world).into_iter().filter(|round| *round < timeout);
+    let round = timely_rounds.max().unwrap_or(broadcast_time(world).min(timeout));
+    Span(ELECTION_ROUNDS * round.0 + 1)
+}
+
+/// True if a vote over some link can take longer than every election timeout.
+pub(super) fn has_late_votes(world: &World) -> bool {
+    rounds(world).iter().any(|round| *round >= world.settings().longest_timeout())
+}
+
+/// The longest time from a request to its reply, for each link between running servers.
+fn rounds(world: &World) -> Vec<Span> {
+    let usual = broadcast_time(world);
+    let usual_latency = world.settings().link.latency.most;
+    let running = servers_where(world, |server| server.running().is_some());
+
+    let mut rounds = Vec::new();
+    for from in running.iter() {
+        for to in running.iter().filter(|to| *to != from && passes(world, from, *to)) {
+            let extra = world.link(from, to).latency.most.0.saturating_sub(usual_latency.0);
+            rounds.push(Span(usual.0 + 2 * extra));
+        }
+    }
+    rounds
+}
