@@ -116,7 +116,8 @@ impl Node {
             if peer.id == self.id {
                 return Some("a leader is not its own peer");
             }
-            if peer.match_index >= peer.next_index {
+            // `next` saturates, for a disk whose log ends at the highest index.
+            if peer.match_index.next() > peer.next_index {
                 return Some("matchIndex < nextIndex");
             }
             if peer.next_index > self.log().last_index().next() {

@@ -43,8 +43,10 @@ impl Event {
             Self::Lose(id) => cluster.lose(id, consequences),
             Self::Sync(id) => cluster.complete_sync(id, consequences),
             Self::Batch(id) => {
-                server(cluster, id)?;
-                cluster.propose_batch(id, consequences);
+                // A server that is down has no batch.
+                if server(cluster, id)?.running().is_some() {
+                    cluster.propose_batch(id, consequences);
+                }
                 Ok(())
             }
             Self::Patience(id) => {

@@ -747,3 +747,16 @@ fn an_event_of_a_server_that_does_not_exist_is_refused() {
         assert_eq!(tried(&world, event).record().refused, Some(Refusal::NoSuchServer(absent)));
     }
 }
+
+#[test]
+fn an_event_of_a_server_that_is_down_changes_nothing() {
+    let mut world = World::new(Settings { servers: 3, ..Settings::default() }, 1);
+    let down = server(1);
+    world.step(Act::from(ServerAct::Crash(down)));
+
+    let timeouts = [Timer::Election, Timer::Heartbeat].map(|timer| Event::Timeout(down, timer));
+    for event in timeouts.into_iter().chain([Event::Sync(down), Event::Batch(down)]) {
+        let after = tried(&world, event);
+        assert_eq!(after.servers()[0].node(), world.servers()[0].node(), "{event:?}");
+    }
+}
