@@ -1,4 +1,4 @@
-//! The page: the frames of `view`, drawn with Yew, and the connection to the browser.
+//! The page: the view model of `view`, drawn with Yew, and the connection to the browser.
 //!
 //! Down go plain values, up goes one callback: an [`view::intent::Intent`] changes the
 //! [`view::store::Store`], a `Page` says what there is to show, and `page` draws it, panel by panel.

@@ -84,18 +84,23 @@ impl Lesson {
 
         let mut store = open(&format!("{};step.{number}", self.address), language);
         let page = Page::of(&mut store, false);
-        let view = page.frame.lesson.as_ref().ok_or(format!("step {number} cannot be opened"))?;
+        let view = &page.lesson.ok_or(format!("step {number} cannot be opened"))?.view;
         let goal = store.playback().lesson().and_then(|lesson| lesson.goal());
+        let (scene, stage_details, modifications) = match page.stage {
+            Some(stage) => (Some(still(stage.narration.scene)), stage.details, stage.modifications),
+            None => Default::default(),
+        };
+
         Ok(Step {
             time: store.timeline().now(),
             events: events(&store),
             note: view.note.clone(),
             question: Question::of(view, &store),
             goal: goal.map(|it| [&it.text, &it.reason].map(|text| text.read(language).to_owned())),
-            scene: page.narration.map(|narration| still(narration.scene)),
-            stage_details: page.stage_details,
-            pinned: page.pinned.as_deref().cloned(),
-            modifications: page.modifications,
+            scene,
+            stage_details,
+            pinned: page.run.pinned.as_deref().cloned(),
+            modifications,
         })
     }
 }

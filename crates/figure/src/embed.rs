@@ -7,7 +7,7 @@ use picture::Passage;
 use picture::internal::{Responsive, responsive};
 use scenario::internal::{Severity, graded_warnings};
 use view::embed::Embed;
-use view::frame::Frame;
+use view::internal::Chrome;
 use view::internal::TaskView;
 use view::internal::puzzle::Address;
 use view::msg::Msg;
@@ -146,7 +146,7 @@ impl Figure {
         figure.end = store.outcome_time().to_string();
         figure.link = if text.is_some() { first_link } else { None };
         if figure.options.get("title").is_none() {
-            figure.title = Frame::of(&store).header.title;
+            figure.title.clone_from(&Chrome::of(&store).header.title);
         }
         Ok(figure)
     }
@@ -265,7 +265,7 @@ fn open(run: &str, embed: &Embed, language: Language) -> Result<Store, String> {
         store.dispatch(Msg::PlayOrPause);
     }
 
-    match Frame::of(&store).notice {
+    match Chrome::of(&store).notice {
         Some(notice) if notice.is_error => Err(notice.text),
         Some(_) | None => Ok(store),
     }

@@ -4,9 +4,9 @@ use crate::palette::Palette;
 use crate::pen::Pen;
 use crate::shape::svg;
 use sim::MessageKind;
-use view::frame::{Frame, Motion};
+use view::frame::Motion;
 use view::geometry::{Ring, Size};
-use view::internal::PanelDetails;
+use view::internal::RunView;
 use view::internal::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons, receivers};
 
 /// The height of the ring, as in an embedded playground.
@@ -16,16 +16,10 @@ pub(crate) const FLIGHTS: &str = "flights";
 /// The part of an animation with the election timeouts.
 pub(crate) const TIMERS: &str = "timers";
 
-pub(crate) fn draw(
-    pen: &mut Pen,
-    frame: &Frame,
-    details: &PanelDetails,
-    motion: &Motion,
-    width: f64,
-) {
-    let ring = ring(frame, details, width);
+pub(crate) fn draw(pen: &mut Pen, run: &RunView, motion: &Motion, width: f64) {
+    let ring = ring(run, width);
     let RingDrawing { network, servers } =
-        RingDrawing::of(&frame.cluster, details, &ring, &motion.timers, frame.language);
+        RingDrawing::of(&run.cluster, &ring, &motion.timers, run.language);
 
     pen.part("cluster");
     pen.open_panel("cluster", 0.0, Size { width, height: HEIGHT });
@@ -39,7 +33,7 @@ pub(crate) fn draw(
     pen.part(TIMERS);
     pen.part(FLIGHTS);
     if !motion.messages.is_empty() {
-        pen.shape(&receivers(&motion.messages, &frame.cluster, details, &ring, frame.language));
+        pen.shape(&receivers(&motion.messages, &run.cluster, &ring, run.language));
     }
     for drawing in motion.messages.iter().filter_map(|it| MessageDrawing::of(it, &ring)) {
         pen.shape(&message(drawing));
@@ -49,9 +43,8 @@ pub(crate) fn draw(
 }
 
 /// The places of the servers.
-pub(crate) fn ring(frame: &Frame, details: &PanelDetails, width: f64) -> Ring {
-    let servers = frame.cluster.servers.iter().map(|server| server.id).collect();
-    Ring::with_sites(servers, &details.sites.settings, Size { width, height: HEIGHT })
+pub(crate) fn ring(run: &RunView, width: f64) -> Ring {
+    run.cluster.ring(Size { width, height: HEIGHT })
 }
 
 fn message(MessageDrawing { kind, term, transform, rotation, is_lost }: MessageDrawing) -> Shape {

@@ -57,16 +57,15 @@ pub mod internal {
 use pen::Pen;
 use stage::Staged;
 use std::fmt;
+use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::{Frame, Motion, Why};
+use view::frame::{Header, Motion, Why};
 use view::geometry::text_width;
 use view::geometry::{Point, Round};
 use view::intent::Intent;
-use view::internal::drawing::{
-    Font, LanesDrawing, ListingDrawing, LogsDrawing, ScreenSpeed, Shape,
-};
+use view::internal::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
 use view::internal::measures::figure;
-use view::internal::{AlgorithmView, Headline, PanelDetails, Pinned, StoryView, Table};
+use view::internal::{AlgorithmView, Chrome, Headline, RunView, StoryView, Table};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -151,69 +150,65 @@ impl Picture {
     /// A panel that no picture has.
     pub fn draw_on(&self, store: &Store, stage: Option<Plan>) -> Result<String, NoPicture> {
         self.check()?;
-        let (pen, frame) = self.body(store, stage);
+        let (pen, header, run) = self.body(store, stage);
         let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), pen.height() + 10.0);
-        let texts = (&*Motion::of(store).clock, &*in_words(store, &frame));
-        Ok(whole(&frame, pen.palette(), texts, &pen.into_text(), size))
+        let texts = (&*Motion::of(store).clock, &*in_words(store, &run));
+        Ok(whole(&header, Pen::new(pen.palette(), run.language), texts, &pen.into_text(), size))
     }
 
-    /// The panels and the pins, below the space for the title.
-    fn body(&self, store: &Store, stage: Option<Plan>) -> (Pen, Frame) {
+    /// The panels and the pins, below the space for the title, with the header and the run that they show.
+    fn body(&self, store: &Store, stage: Option<Plan>) -> (Pen, Rc<Header>, RunView) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.clone();
         // A new store explains a violation only after a message. This is also the first that the page sends.
         store.dispatch(Intent::SetLogWidth(width as u32));
         // The timeline of an embed already spans its run, as in the player.
-        if self.panels.contains(&Panel::Timeline) && view::internal::panels(&store).embed.is_none()
-        {
+        if self.panels.contains(&Panel::Timeline) && Chrome::of(&store).embed.is_none() {
             store.dispatch(Msg::Fit);
         }
-        let mut frame = view::internal::panels(&store);
+
+        let table = Table::of_picture(&store, width - 2.0 * Self::MARGIN);
+        let mut run = self.run_view(&store, &table, ScreenSpeed::Paused);
         if let Some(headline) = full_caption(&store) {
-            let term = frame.cluster.servers.iter().map(|it| it.term).max().unwrap_or_default();
-            frame.why = vec![Why {
+            let term = run.cluster.view.servers.iter().map(|it| it.term).max().unwrap_or_default();
+            run.why.records = Rc::new(vec![Why {
                 record: store.timeline().record(),
                 time: String::new(),
                 term,
                 headline,
                 reasons: Vec::new(),
                 detail: String::new(),
-            }];
+            }]);
         }
 
-        let table = Table::of_picture(&store, width - 2.0 * Self::MARGIN);
+        let header = Chrome::of(&store).header;
         let scene = stage.map(|plan| Staged::of(&store, plan));
-        (
-            self.panels(
-                &store,
-                &frame,
-                &table,
-                ScreenSpeed::Paused,
-                &Motion::of(&store),
-                scene.as_ref(),
-            ),
-            frame,
-        )
+        let pen = self.panels(&header, &run, &Motion::of(&store), scene.as_ref());
+        (pen, header, run)
+    }
+
+    /// The panels at the store's moment, with the columns of this table.
+    fn run_view(&self, store: &Store, table: &Table, speed: ScreenSpeed) -> RunView {
+        let has_why = self.panels.contains(&Panel::Tab(Tab::Why));
+        let algorithm = if has_why { AlgorithmView::of_picture(store) } else { None };
+        let pointed = algorithm.as_ref().map(|view| view.pointed.clone()).unwrap_or_default();
+
+        let mut run = RunView::with_table(store, table.filled(store), speed, pointed);
+        run.why.algorithm = algorithm.map(Rc::new);
+        run
     }
 
     /// Draws every panel and the pins, below the title.
     fn panels(
         &self,
-        store: &Store,
-        frame: &Frame,
-        table: &Table,
-        speed: ScreenSpeed,
+        header: &Header,
+        run: &RunView,
         motion: &Motion,
         stage: Option<&Staged>,
     ) -> Pen {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
-        let language = frame.language;
-        let has_why = self.panels.contains(&Panel::Tab(Tab::Why));
-        let algorithm = if has_why { AlgorithmView::of_picture(store) } else { None };
-        let pointed = algorithm.as_ref().map(|view| view.pointed.clone()).unwrap_or_default();
-        let details = &PanelDetails { pointed, ..PanelDetails::of(store) };
-        let mut pinned = Pinned::of(store).unwrap_or_default();
-        let mut pen = Pen::new(Palette::of(self.theme), language);
+        let mut pinned = run.pinned.as_deref().cloned().unwrap_or_default();
+        let mut pen = Pen::new(Palette::of(self.theme), run.language);
 
         pen.down(Self::TITLE);
         if let Some(staged) = stage {
@@ -222,26 +217,18 @@ impl Picture {
         for panel in &self.panels {
             match panel {
                 Panel::Cluster if stage.is_some() => {}
-                Panel::Cluster => cluster::draw(&mut pen, frame, details, motion, width),
+                Panel::Cluster => cluster::draw(&mut pen, run, motion, width),
                 Panel::Tab(Tab::Logs) => {
                     // The table shows the pinned variables for which it has columns.
-                    let table = &table.filled(store);
-                    let count = table.pinned_count().min(pinned.variables.len());
+                    let count = run.logs.table.pinned_count().min(pinned.variables.len());
                     let variables: Vec<_> = pinned.variables.drain(..count).collect();
-                    let drawing = LogsDrawing {
-                        table,
-                        details,
-                        pinned: &variables,
-                        lanes: &LanesDrawing::of(store, table, speed),
-                        language,
-                    };
-                    logs::draw(&mut pen, &drawing, width);
+                    logs::draw(&mut pen, &run.logs_drawing(&variables), width);
                 }
-                Panel::Tab(Tab::Roles) => roles::draw(&mut pen, frame, details, width),
-                Panel::Timeline => timeline::draw(&mut pen, frame, details, motion.now, width),
-                Panel::Tab(_) | Panel::Tool(_) => match &algorithm {
+                Panel::Tab(Tab::Roles) => roles::draw(&mut pen, run, width),
+                Panel::Timeline => timeline::draw(&mut pen, run, motion.now, width),
+                Panel::Tab(_) | Panel::Tool(_) => match &run.why.algorithm {
                     Some(view) => listings(&mut pen, view, width),
-                    None => why(&mut pen, frame, width),
+                    None => why(&mut pen, run, width),
                 },
             }
         }
@@ -251,9 +238,8 @@ impl Picture {
         }
 
         // A narrow heading shortens this list, and would lose the name of a disabled rule.
-        let raft = &frame.header.raft;
-        if !frame.header.is_standard && text_width(raft, 12.0) > width - responsive::FOOTER_RESERVE
-        {
+        let raft = &header.raft;
+        if !header.is_standard && text_width(raft, 12.0) > width - responsive::FOOTER_RESERVE {
             pen.add_footnote(raft);
         }
 
@@ -305,42 +291,42 @@ fn full_caption(store: &Store) -> Option<String> {
 }
 
 /// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.
-fn heading(sheet: &mut Pen, frame: &Frame, (title, when): (&str, &str), width: f64) {
+fn heading(sheet: &mut Pen, header: &Header, (title, when): (&str, &str), width: f64) {
     let palette = sheet.palette();
     let room = width - 2.0 * Picture::MARGIN;
     let time = format!(" · {when}");
     let raft =
-        pen::shortened(&frame.header.raft, room - text_width(&time, 12.0), Font::new(12.0)) + &time;
+        pen::shortened(&header.raft, room - text_width(&time, 12.0), Font::new(12.0)) + &time;
     // The title is bold, and so wider than its size.
     let fits = text_width(title, 15.0) + text_width(&raft, 12.0) < room;
     let (upper, lower) = if fits { (25, 25) } else { (18, 32) };
     let style = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
     sheet.text_within(&format!("x=\"14\" y=\"{upper}\" {style}"), title, room, Font::new(14.0));
-    let fill = if frame.header.is_standard { palette.muted } else { palette.warning };
+    let fill = if header.is_standard { palette.muted } else { palette.warning };
     let right = (width - Picture::MARGIN).px();
     let place = format!("x=\"{right}\" y=\"{lower}\" text-anchor=\"end\" fill=\"{fill}\"");
     sheet.element("text", &place, &raft);
 }
 
-/// The sheet around the drawing, with its title, its time and its description.
+/// Writes the drawing on an empty sheet, with its title, its time and its description.
 fn whole(
-    frame: &Frame,
-    palette: Palette,
+    header: &Header,
+    mut sheet: Pen,
     (when, description): (&str, &str),
     drawing: &str,
     (width, height): (f64, f64),
 ) -> String {
-    let title = match frame.header.title.as_str() {
+    let title = match header.title.as_str() {
         "" => "Raft",
         title => title,
     };
-    let mut sheet = Pen::new(palette, frame.language);
+    let palette = sheet.palette();
     let w = width.px();
     let h = height.px();
     sheet.raw(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {}\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\" lang=\"{}\" font-family=\"{FONTS}\" font-size=\"12\">",
         palette.name,
-        frame.language.code(),
+        sheet.language().code(),
     ));
     sheet.element("title", "", &format!("{title}, {when}"));
     sheet.element("desc", "", description);
@@ -351,18 +337,17 @@ fn whole(
         palette.panel,
         palette.line,
     ));
-    heading(&mut sheet, frame, (title, when), width);
+    heading(&mut sheet, header, (title, when), width);
     sheet.raw(drawing);
     sheet.raw("</svg>\n");
     sheet.into_text()
 }
 
 /// The description for readers who do not see the picture.
-fn in_words(store: &Store, frame: &Frame) -> String {
-    let language = frame.language;
-    let details = view::internal::PanelDetails::of(store);
-    let servers = frame.cluster.servers.iter().map(|server| {
-        let role = details.state_name(server, language);
+fn in_words(store: &Store, run: &RunView) -> String {
+    let language = run.language;
+    let servers = run.cluster.view.servers.iter().map(|server| {
+        let role = run.cluster.state_name(server, language);
         let term = scenario::say!(language, "term", term = server.term.0);
         let mut lines = vec![format!("{}: {role}, {term}", server.id)];
         lines.extend(server.besides(language));
@@ -370,15 +355,15 @@ fn in_words(store: &Store, frame: &Frame) -> String {
         lines.join(", ")
     });
 
-    let last_record = frame.why.first().map(|why| why.headline.clone());
+    let last_record = run.why.records.first().map(|why| why.headline.clone());
     let algorithm = AlgorithmView::of_picture(store).map(|view| view.description());
     let why = algorithm.or_else(|| full_caption(&explained(store))).or(last_record);
     why.into_iter().chain(servers.map(|text| format!("{text}."))).collect::<Vec<_>>().join(" ")
 }
 
 /// Writes the caption or the last event, in as many lines as it needs.
-fn why(pen: &mut Pen, frame: &Frame, width: f64) {
-    let Some(why) = frame.why.first() else { return };
+fn why(pen: &mut Pen, run: &RunView, width: f64) {
+    let Some(why) = run.why.records.first() else { return };
     paragraph(pen, &why.headline, pen.palette().term(why.term).line, width);
 }
 
@@ -461,6 +446,6 @@ fn settle(mut store: Store) -> Result<Store, String> {
     if store.is_moving() {
         store.dispatch(Msg::PlayOrPause);
     }
-    let notice = view::internal::panels(&store).notice.filter(|notice| notice.is_error);
+    let notice = Chrome::of(&store).notice.filter(|notice| notice.is_error);
     notice.map_or(Ok(store), |notice| Err(notice.text))
 }

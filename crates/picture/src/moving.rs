@@ -12,12 +12,13 @@ use crate::{NoPicture, Picture, caption, cluster, in_words, palette, whole};
 use scenario::Text;
 use sim::Time;
 use std::fmt;
+use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::{Frame, Motion};
+use view::frame::{Header, Motion};
 use view::geometry::Round;
 use view::intent::Intent;
 use view::internal::drawing::ScreenSpeed;
-use view::internal::{PanelDetails, StoryMsg};
+use view::internal::{Chrome, RunView, StoryMsg};
 use view::internal::{StageMark, Table, marks};
 use view::msg::Msg;
 use view::stage::Plan;
@@ -86,11 +87,17 @@ impl Picture {
         passage: Passage,
         stage: Option<Plan>,
     ) -> Result<String, NoMotion> {
-        let Animation { drawing, height, first, when, description } =
+        let Animation { drawing, height, header, when, description } =
             self.animate(store, passage, stage, true)?;
         let palette = Palette::of(self.theme);
         let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), height + 10.0);
-        let svg = whole(&first, palette, (&when, &description), &drawing, size);
+        let svg = whole(
+            &header,
+            Pen::new(palette, store.language()),
+            (&when, &description),
+            &drawing,
+            size,
+        );
         let svg = match self.theme {
             Theme::System => palette::following_reader(&svg),
             Theme::Light | Theme::Dark => svg,
@@ -115,7 +122,8 @@ impl Picture {
         let Passage { from, until, slower } = passage;
         let pace = Pace::new(from, until, slower * store.slower_between(from, until));
         let mut scenes = Scenes::new(self, store, passage, stage);
-        let mut first = view::internal::panels(&scenes.store);
+        let mut header = Chrome::of(&scenes.store).header;
+        let first = scenes.run_view();
         let opening = in_words(&scenes.store, &first);
         let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
         let begin = Motion::of(&scenes.store).clock;
@@ -123,15 +131,15 @@ impl Picture {
         scenes.play(if has_captions { Some(usize::from(has_story)) } else { None })?;
 
         // The heading stands for the whole passage, which may leave standard Raft after its first moment.
-        let last = view::internal::panels(&scenes.store).header;
+        let last = Chrome::of(&scenes.store).header;
         if !last.is_standard {
-            first.header = last;
+            header = last;
         }
 
         let width = scenes.picture.width;
         let radius = match stage {
             Some(plan) => Staged::of(&scenes.store, plan).room(width).radius(),
-            None => cluster::ring(&first, &PanelDetails::of(&scenes.store), width).radius,
+            None => cluster::ring(&first, width).radius,
         };
         let messages = scenes.flights.messages(pace, radius);
         let arcs = scenes.flights.arcs(pace);
@@ -148,7 +156,7 @@ impl Picture {
                 "<g class=\"raft-stands\" display=\"none\">{still}{first_caption}</g><g class=\"raft-moves\">{moves}{text}</g>"
             ),
             height: scenes.height + below,
-            first,
+            header,
             when: format!("{begin}–{}", Motion::of(&scenes.store).clock),
             description: description.join(" "),
         })
@@ -159,8 +167,8 @@ impl Picture {
 pub(crate) struct Animation {
     pub(crate) drawing: String,
     pub(crate) height: f64,
-    /// The first moment, with the header of the whole passage.
-    pub(crate) first: Frame,
+    /// The header of the whole passage.
+    pub(crate) header: Rc<Header>,
     /// The first and the last time.
     pub(crate) when: String,
     description: String,
@@ -208,7 +216,11 @@ impl Scenes {
         }
     }
 
-    fn draw(&self, frame: &Frame, motion: &Motion) -> Pen {
+    fn run_view(&self) -> RunView {
+        self.picture.run_view(&self.store, &self.table, self.speed)
+    }
+
+    fn draw(&self, run: &RunView, motion: &Motion) -> Pen {
         let mut stage = self.stage.map(|plan| Staged::of(&self.store, plan));
         // Without a motion, messages and timers are animated by themselves.
         if let Some(Staged { scene, .. }) = stage.as_mut()
@@ -219,12 +231,12 @@ impl Scenes {
                 actor.waited = None;
             }
         }
-        self.picture.panels(&self.store, frame, &self.table, self.speed, motion, stage.as_ref())
+        self.picture.panels(&Chrome::of(&self.store).header, run, motion, stage.as_ref())
     }
 
     /// Takes in the messages and timers of this moment.
-    fn see(&mut self, frame: &Frame, now: Time) {
-        let ring = cluster::ring(frame, &PanelDetails::of(&self.store), self.picture.width);
+    fn see(&mut self, run: &RunView, now: Time) {
+        let ring = cluster::ring(run, self.picture.width);
         let staged = self.stage.map(|plan| Staged::of(&self.store, plan));
         let stage = staged.map(|it| (it.room(self.picture.width), it));
         let dial = |id| match &stage {
@@ -235,7 +247,7 @@ impl Scenes {
             }
             None => Some(TimerRing { centre: ring.place(id)?, radius: ring.radius }),
         };
-        let pen = Pen::new(Palette::of(self.picture.theme), frame.language);
+        let pen = Pen::new(Palette::of(self.picture.theme), run.language);
         let mut looks = Vec::new();
         if let Some((room, staged)) = &stage {
             for mark in marks(&staged.scene, &staged.details) {
@@ -252,21 +264,21 @@ impl Scenes {
         let markers = self.store.timeline().branch().history().markers();
         let notable: Vec<u64> = markers.iter().map(|marker| marker.record).collect();
         for count in 0.. {
-            let frame = view::internal::panels(&self.store);
+            let run = self.run_view();
             let world = self.store.timeline().world();
             let now = world.now();
             let record = world.record().number;
             if MAX < count {
                 return Err(NoMotion::TooMuch(now));
             }
-            self.see(&frame, now);
-            let pen = self.draw(&frame, &Motion::default());
+            self.see(&run, now);
+            let pen = self.draw(&run, &Motion::default());
             self.height = self.height.max(pen.height());
             self.parts.add(now, pen.into_parts());
 
             if let Some(rows) = story_rows {
                 let is_notable = count == 0 || notable.binary_search(&record).is_ok();
-                let event = if is_notable { frame.why.first() } else { None };
+                let event = if is_notable { run.why.records.first() } else { None };
                 let sentence = caption(&self.store, rows).or(event.map(|it| it.headline.clone()));
                 if let Some(sentence) = sentence
                     && self.sentences.last().is_none_or(|(_, last)| *last != sentence)
@@ -282,7 +294,7 @@ impl Scenes {
             }
         }
         go(&mut self.store, self.until);
-        self.see(&view::internal::panels(&self.store), self.until);
+        self.see(&self.run_view(), self.until);
         Ok(())
     }
 

@@ -8,11 +8,13 @@ use crate::moving::{NoMotion, Passage, STILL};
 use crate::palette::Palette;
 use crate::pen::{Pen, escaped, lines};
 use crate::{FONTS, Picture, in_words, paragraph};
+use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::{Frame, Header, Motion};
+use view::frame::{Header, Motion};
 use view::geometry::Round;
-use view::internal::drawing::Font;
+use view::internal::drawing::{Font, ScreenSpeed};
 use view::internal::measures::figure;
+use view::internal::{Chrome, LessonPanel, Pointed, RunView, Table};
 use view::stage::Plan;
 use view::store::Store;
 
@@ -71,15 +73,17 @@ pub struct Responsive<'a> {
 /// The reason why the animation cannot be drawn.
 pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion> {
     let Responsive { theme, href, height, animation, .. } = options;
-    let frame = view::internal::panels(store);
+    let chrome = Chrome::of(store);
+    let table = Table::of_picture(store, WIDE);
+    let run = RunView::with_table(store, table, ScreenSpeed::Paused, Pointed::default());
     let palette = Palette::of(theme);
-    let wide = layout(store, &frame, options, WIDE)?;
-    let narrow = layout(store, &frame, options, NARROW)?;
+    let wide = layout(store, &chrome, options, WIDE)?;
+    let narrow = layout(store, &chrome, options, NARROW)?;
     let wide_height = height.unwrap_or(wide.height);
     let narrow_height = height.unwrap_or(narrow.height);
 
-    let title = escaped(&format!("{}, {}", title(&frame), Motion::of(store).clock));
-    let description = escaped(&in_words(store, &frame));
+    let title = escaped(&format!("{}, {}", title(&chrome), Motion::of(store).clock));
+    let description = escaped(&in_words(store, &run));
     // A task has one border around its picture and its buttons.
     let border = if store.attempt().is_some() { palette.panel } else { palette.line };
     let drawing = format!(
@@ -129,12 +133,13 @@ pub fn responsive(store: &Store, options: Responsive) -> Result<String, NoMotion
          .{FIGURE_CLASS} a{{display:block;height:100%;outline-offset:-2px}}\
          @container raft (max-width:{BREAKPOINT}px){{svg.{size}{{height:{narrow_height}px!important}}\
          .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
-        frame.language.code(),
+        chrome.language.code(),
     ))
 }
 
-fn title(frame: &Frame) -> &str {
-    Some(frame.header.title.as_str()).filter(|it| !it.is_empty()).unwrap_or("Raft")
+fn title(chrome: &Chrome) -> &str {
+    let title = &chrome.header.title;
+    if title.is_empty() { "Raft" } else { title }
 }
 
 /// The panels of a layout, below the space for its title.
@@ -144,12 +149,12 @@ struct Body {
     /// The time, or the first and the last one.
     when: String,
     /// The kind of Raft that it shows.
-    header: Header,
+    header: Rc<Header>,
 }
 
-fn body(store: &Store, frame: &Frame, options: Responsive, width: f64) -> Result<Body, NoMotion> {
+fn body(store: &Store, chrome: &Chrome, options: Responsive, width: f64) -> Result<Body, NoMotion> {
     let Responsive { stage, theme, animation, .. } = options;
-    let panels = frame.embed.as_ref().map_or(&[][..], |it| &it.panels);
+    let panels = chrome.embed.as_ref().map_or(&[][..], |it| &it.view.panels);
     let picture = Picture { panels: drawable(panels, stage.is_some()), theme, width };
     if let Some((run, passage)) = animation {
         let has_story = panels.contains(&Panel::Tab(Tab::Why));
@@ -158,29 +163,32 @@ fn body(store: &Store, frame: &Frame, options: Responsive, width: f64) -> Result
             drawing: it.drawing,
             height: it.height,
             when: it.when,
-            header: it.first.header,
+            header: it.header,
         });
     }
 
-    let (mut pen, frame) = picture.body(store, stage);
+    let (mut pen, header, run) = picture.body(store, stage);
     let palette = pen.palette();
-    if let Some(broken) = &frame.broken {
+    if let Some(broken) = &run.why.violation {
         let text = format!("✗ {}: {}", broken.title, broken.says);
         paragraph(&mut pen, &text, palette.danger, width);
     }
     let has_note = panels.contains(&Panel::Tab(Tab::Lesson));
-    if let Some(lesson) = frame.lesson.as_ref().filter(|it| has_note && !it.note.is_empty()) {
-        paragraph(&mut pen, &lesson.note, palette.accent, width);
+    if has_note
+        && let Some(lesson) = LessonPanel::of(store)
+        && !lesson.view.note.is_empty()
+    {
+        paragraph(&mut pen, &lesson.view.note, palette.accent, width);
     }
     if let Some(lesson) = store.playback().lesson()
         && lesson.scenario.is_puzzle()
         && let Some(goal) = lesson.scenario.teaching.goals.first()
     {
-        paragraph(&mut pen, goal.text.read(frame.language), palette.accent, width);
+        paragraph(&mut pen, goal.text.read(chrome.language), palette.accent, width);
     }
 
     let when = Motion::of(store).clock;
-    Ok(Body { height: pen.height(), drawing: pen.into_text(), when, header: frame.header })
+    Ok(Body { height: pen.height(), drawing: pen.into_text(), when, header })
 }
 
 /// The picture for one width.
@@ -194,20 +202,20 @@ struct Layout {
 
 fn layout(
     store: &Store,
-    frame: &Frame,
+    chrome: &Chrome,
     options: Responsive,
     width: f64,
 ) -> Result<Layout, NoMotion> {
-    let body = body(store, frame, options, width)?;
+    let body = body(store, chrome, options, width)?;
     let palette = Palette::of(options.theme);
     let has_stage = options.stage.is_some();
-    let mut pen = Pen::new(palette, frame.language);
+    let mut pen = Pen::new(palette, chrome.language);
     if store.attempt().is_some() {
         let spare = if has_stage { TASK_MARGIN } else { FOOTER };
         return Ok(task_layout(pen, &body, width, spare));
     }
 
-    let title = lines(title(frame), width - 2.0 * Picture::MARGIN, 15.0);
+    let title = lines(title(chrome), width - 2.0 * Picture::MARGIN, 15.0);
     for line in &title {
         let y = (pen.height() + 25.0).px();
         let look = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
@@ -215,7 +223,7 @@ fn layout(
         pen.down(TITLE_LINE);
     }
 
-    let mut spare = spare_height(frame, has_stage, width == NARROW);
+    let mut spare = spare_height(store, chrome, has_stage, width == NARROW);
     if options.animation.is_some() && !has_stage && width == NARROW {
         // An animation already has room for its longest caption.
         spare -= CAPTION_LINE;
@@ -226,7 +234,7 @@ fn layout(
     // The Play button and the time stand where the player will have its controls.
     let mut row_top = height - FOOTER;
     let mut button_top = None;
-    if !has_stage && has_controls_first(frame) {
+    if !has_stage && has_controls_first(chrome) {
         row_top = top + Picture::TITLE;
         button_top = Some(row_top as u32 + 4);
         top += if width == NARROW { NARROW_CONTROLS } else { WIDE_CONTROLS };
@@ -238,8 +246,8 @@ fn layout(
 }
 
 /// True if the player has its controls above the first panel, whose height changes with each event.
-fn has_controls_first(frame: &Frame) -> bool {
-    let Some(embed) = &frame.embed else { return false };
+fn has_controls_first(chrome: &Chrome) -> bool {
+    let Some(embed) = chrome.embed.as_ref().map(|embed| &embed.view) else { return false };
     embed.has_controls && embed.panels.first() == Some(&Panel::Tab(Tab::Why))
 }
 
@@ -286,20 +294,21 @@ fn centred(pen: Pen, width: f64, height: f64) -> Layout {
 
 /// The pixels by which the player is taller than this layout, as measured in Chromium and rounded up. Panels that a
 /// picture lacks are not counted: their height depends on the run.
-fn spare_height(frame: &Frame, has_stage: bool, is_narrow: bool) -> f64 {
-    let Some(embed) = &frame.embed else { return 0.0 };
+fn spare_height(store: &Store, chrome: &Chrome, has_stage: bool, is_narrow: bool) -> f64 {
+    let Some(embed) = chrome.embed.as_ref().map(|embed| &embed.view) else { return 0.0 };
     let has = |panel| embed.panels.contains(&panel);
     let has_ring = has(Panel::Cluster) && !has_stage;
     let has_buttons = has_ring && !embed.is_readonly;
     let has_note = has(Panel::Tab(Tab::Lesson));
-    let has_question = frame.lesson.as_ref().is_some_and(|it| it.question.is_some());
+    let has_question = LessonPanel::of(store).is_some_and(|it| it.view.question.is_some());
+    let server_count = store.playback().shown().servers.len();
     // For a wide and for a narrow player.
     let parts = [
         (true, [-44.0, -10.0]),
         (embed.has_controls, [44.0, 54.0]),
         (!has_stage, [24.0, 32.0]),
         (has_stage, [8.0, 14.0]),
-        (has_buttons, [if frame.cluster.servers.len() < 8 { 0.0 } else { 48.0 }, 52.0]),
+        (has_buttons, [if server_count < 8 { 0.0 } else { 48.0 }, 52.0]),
         (has(Panel::Tab(Tab::Logs)), [20.0, -20.0]),
         (has(Panel::Tab(Tab::Why)), [24.0, 24.0]),
         (has_note, [50.0, 56.0]),

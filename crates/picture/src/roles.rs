@@ -2,25 +2,24 @@
 
 use crate::Picture;
 use crate::pen::Pen;
-use view::frame::Frame;
 use view::geometry::{Anchor, Point, Round, Size};
-use view::internal::PanelDetails;
+use view::internal::RunView;
 use view::internal::drawing::{Colour, Font, RolesDrawing, Shape};
 
 /// The height of the diagram, as in an embedded playground.
 const HEIGHT: f64 = 200.0;
 const HEAD_HEIGHT: f64 = 20.0;
 
-pub(crate) fn draw(pen: &mut Pen, frame: &Frame, details: &PanelDetails, width: f64) {
+pub(crate) fn draw(pen: &mut Pen, run: &RunView, width: f64) {
     pen.part("majority");
     let corner = Point::new(width - Picture::MARGIN, pen.height() + 13.0);
     let font = Font::new(12.0).anchored(Anchor::End);
-    pen.shape(&Shape::text(&details.majority, corner, font, Colour::Muted));
+    pen.shape(&Shape::text(&run.roles.majority, corner, font, Colour::Muted));
     pen.down(HEAD_HEIGHT);
 
     let size = Size { width: width - 2.0 * Picture::MARGIN, height: HEIGHT };
     let RolesDrawing { view_box, arrows, boxes, latest } =
-        RolesDrawing::of(&frame.roles, details, size, frame.language);
+        RolesDrawing::of(&run.roles, size, run.language);
 
     pen.part("roles");
     pen.open_panel("roles", Picture::MARGIN, size);

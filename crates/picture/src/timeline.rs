@@ -3,9 +3,8 @@
 use crate::Picture;
 use crate::pen::Pen;
 use sim::Time;
-use view::frame::Frame;
 use view::geometry::{Point, Size, Tracks};
-use view::internal::PanelDetails;
+use view::internal::RunView;
 use view::internal::drawing::TimelineDrawing;
 
 /// From one band to the next.
@@ -13,15 +12,15 @@ const BAND: f64 = 14.0;
 /// The height that a few bands share, so that the messages between them can be told apart.
 const MIN_HEIGHT: f64 = 70.0;
 
-pub(crate) fn draw(pen: &mut Pen, frame: &Frame, details: &PanelDetails, now: Time, width: f64) {
-    let timeline = &frame.timeline;
+pub(crate) fn draw(pen: &mut Pen, run: &RunView, now: Time, width: f64) {
+    let timeline = &run.timeline.view;
     let bands = timeline.bands.len() + timeline.beside.as_ref().map_or(0, |run| run.bands.len());
     let size = Size {
         width: width - 2.0 * Picture::MARGIN,
         height: (BAND * bands as f64).max(MIN_HEIGHT) + Tracks::MARKS + Tracks::AXIS + 6.0,
     };
     let TimelineDrawing { scale, tracks: _, axis, runs, veil, playhead, markers, console, steps } =
-        TimelineDrawing::of(timeline, frame.broken.as_ref(), details, now, size);
+        TimelineDrawing::of(&run.timeline, now, size);
 
     let mut shapes = vec![axis, runs, veil, playhead.at(Point::new(scale.x(now), 0.0))];
     shapes.extend(markers);

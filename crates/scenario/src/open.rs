@@ -1,5 +1,5 @@
-//! Opening a run from a fragment, an address, a file or a typed text. Everything that opens a run
-//! calls [`open`].
+//! Opening a run from a fragment, an address, a file or a typed text. [`open`] reads all of them, except
+//! the address of a puzzle, which has a screen of its own.
 //!
 //! Editors, mail programs and chats change what they pass on: they encode signs, add quotation marks
 //! or a full stop, and break lines. What can still have only one meaning is read as that.

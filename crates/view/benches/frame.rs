@@ -1,4 +1,4 @@
-//! Measures a frame of the page with its story, after a thousand records and after a million: playing
+//! Measures the view model of the page, after a thousand records and after a million: playing
 //! on, rewound, panned, zoomed, and as a whole, and the algorithm. Prints the figures without judging them.
 
 #![allow(clippy::float_arithmetic, reason = "times are printed, and decide nothing")]
@@ -9,8 +9,7 @@ use sim::{ServerAct, Time};
 use std::hint::black_box;
 use std::time::Instant;
 use view::choice::Theme;
-use view::frame::Frame;
-use view::internal::{AlgorithmView, StoryView};
+use view::internal::{AlgorithmView, Page};
 use view::msg::Msg;
 use view::store::Store;
 
@@ -24,7 +23,7 @@ fn played(records: u64) -> Store {
     // Each action encodes all earlier ones for the link, so a longer run gets longer pauses, not more actions.
     let ticks_per_step = 8 * records.div_ceil(30_000);
     let mut step = 0_u64;
-    while Frame::of(&store).timeline.record < records {
+    while store.timeline().record() < records {
         if !store.is_moving() {
             store.dispatch(Msg::PlayOrPause);
         }
@@ -49,7 +48,7 @@ fn median(store: &mut Store, msg: impl Fn(usize) -> Msg) -> f64 {
         .map(|round| {
             let start = Instant::now();
             store.dispatch(msg(round));
-            black_box((Frame::of(store), StoryView::of(store)));
+            black_box(Page::of(store, false));
             start.elapsed().as_secs_f64() * 1e6
         })
         .collect();

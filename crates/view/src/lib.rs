@@ -1,33 +1,26 @@
 //! The page's state and behaviour, without a browser.
 //!
-//! An `Intent` changes the [`store::Store`], and a `Page` says what there is to show. They contain
-//! the released [`msg::Msg`] and [`frame::Frame`]. `drawing` lays the panels out as shapes.
-//! The page translates those to Yew, and `picture` to SVG.
+//! An `Intent` changes the [`store::Store`], and a `Page` says what there is to show. `drawing` lays
+//! its panels out as shapes, which the page translates to Yew, and `picture` to SVG.
 //!
 //! # Layout
 //!
-//! Its folders, from the top layer down: `tools`, `host`, `update`, `drawing`, `frame`, `state`,
-//! `geometry`, `text`. The module `start` is the first screen, with its own state and messages. `stage`
-//! computes the simplified view as a resolution-independent `Scene`. `stage/drawing.rs` lists its
-//! marks as closed enums, which `web/src/scene.rs` and `picture/src/stage` both match in full
-//! (`each_mark_changes_the_picture`). Both take their layout from `stage/measures.rs`.
+//! From the top layer down: `page` and `run`, `tools`, `host`, `update`, `drawing`, `panel`, `frame`,
+//! `state`, `geometry`, `text`. `stage` is the simplified view of a lesson. `start` and `puzzle` are
+//! screens with their own state and messages.
 //!
-//! The store's fields are private. State changes go through `Store::dispatch`, apart from
-//! `return_to`, `show_words`, `hold_still`, `install`, `cancel_missing_tools`, `merge_learned` and
-//! `of_other`. `state/kind.rs` declares what each message requires and changes.
+//! Other crates change a store only through its methods, nearly always `Store::dispatch`.
+//! `state/kind.rs` declares what each message requires and changes.
 //!
 //! # Where a shown value belongs
 //!
-//! Choose by what draws the value:
+//! A value belongs to the panel that draws it. Each panel has one type in `panel`, such as
+//! `LogsPanel`; the stage has `StagePanel`. A `Page` holds them, those of a run in its `RunView`.
+//! A value outside all panels belongs to `Chrome`, and one of a tool to that tool's `view.rs`.
 //!
-//! | Drawn by | Type |
-//! | --- | --- |
-//! | the ring, the role diagram, the logs or the timeline, on the page and in pictures | `PanelDetails` |
-//! | the stage, on the page and in pictures | `StageDetails` |
-//! | one tool | that tool's view model, such as `CardView` |
-//! | anything else, such as a button or the layout | `Page`, which holds all the others |
-//!
-//! `Frame`, `Annex` and `Scene` are released. Read the values that they have, and add none.
+//! The structs that `frame` exports are released, and cannot grow. `compat` assembles
+//! [`frame::Frame`] and [`frame::Annex`] from a `Page` for earlier programs; our own code reads
+//! neither (`cargo xtask cycles`).
 //!
 //! # Invariants
 //!
@@ -37,7 +30,7 @@
 //!   `SavedView`. All three restore a `Visit`;
 //!   `update/history.rs` compares the state before and after each message,
 //!   so handlers record nothing (`tests/suite/history.rs`).
-//! - A frame is a pure function of the state (`tests/suite/store`).
+//! - A page is a pure function of the state (`tests/suite/store`).
 //! - Every address produces a page (`no_address_and_no_query_breaks_the_page`).
 //! - Each sentence on the first screen is derived from the cluster's state
 //!   (`every_sentence_about_a_random_run_is_true`), and each guided question is a scenario in the
@@ -59,9 +52,11 @@ pub mod frame;
 pub mod geometry;
 mod host;
 mod page;
+mod panel;
 pub mod portable;
 mod puzzle;
 mod route;
+mod run;
 mod site;
 pub mod stage;
 pub mod start;
@@ -106,7 +101,6 @@ pub mod internal {
         pub use crate::puzzle::*;
     }
 
-    pub use crate::frame::details::PanelDetails;
     pub use crate::frame::entries::CarriedEntry;
     pub use crate::frame::headline::Headline;
     pub use crate::frame::key_modes::Keystroke;
@@ -117,8 +111,21 @@ pub mod internal {
     pub use crate::frame::table::Table;
     pub use crate::geometry::sites::SiteBox;
     pub use crate::host::task::{ButtonView, TaskRequest, TaskView};
-    pub use crate::page::{ComparedRun, Page, panels};
+    pub use crate::page::Page;
+    pub use crate::panel::card::CardPanel;
+    pub use crate::panel::chrome::{Chrome, EmbedChrome};
+    pub use crate::panel::client::ClientPanel;
+    pub use crate::panel::cluster::ClusterPanel;
+    pub use crate::panel::dialog::DialogPanel;
+    pub use crate::panel::drawer::DrawerPanel;
+    pub use crate::panel::lesson::LessonPanel;
+    pub use crate::panel::logs::{LogControls, LogsPanel};
+    pub use crate::panel::names::ServerNames;
+    pub use crate::panel::roles::RolesPanel;
+    pub use crate::panel::timeline::TimelinePanel;
+    pub use crate::panel::why::WhyPanel;
     pub use crate::route::{Location, Route, puzzle_fragment};
+    pub use crate::run::RunView;
     pub use crate::site::{PUZZLES, Section};
     pub use crate::stage::clients::{ClientCard, Clients};
     pub use crate::stage::clusters::Cluster;
@@ -128,6 +135,7 @@ pub mod internal {
     pub use crate::stage::links::{LinkLine, Links};
     pub use crate::stage::measures;
     pub use crate::stage::narration::captioned;
+    pub use crate::stage::panel::StagePanel;
     pub use crate::stage::runs::RunTab;
     pub use crate::stage::texts::server_names;
     pub use crate::state::embed::autoplays;
@@ -140,7 +148,7 @@ pub mod internal {
     pub use crate::text::{file_name, sources};
     pub use crate::tools::algorithm::names::parse_line;
     pub use crate::tools::algorithm::state::{ALGORITHM, AlgorithmMsg, Purpose};
-    pub use crate::tools::algorithm::view::AlgorithmView;
+    pub use crate::tools::algorithm::view::{AlgorithmView, Pointed};
     pub use crate::tools::card::edit::{Editable, Editing};
     pub use crate::tools::card::groups::CardRow;
     pub use crate::tools::card::view::{CardView, Subject};
@@ -152,7 +160,7 @@ pub mod internal {
     pub use crate::tools::find::question::view::{Offer, SearchView, figure_8_title};
     pub use crate::tools::find::question::worker::{SearchProgress, SearchTask};
     pub use crate::tools::import::state::Load;
-    pub use crate::tools::import::view::LogReport;
+    pub use crate::tools::import::view::{ImportView, LogReport};
     pub use crate::tools::list::ToolSet;
     pub use crate::tools::scenario::task::TaskPreview;
     pub use crate::tools::scenario::view::DraftView;

@@ -3,7 +3,6 @@
 use super::learn::learn_link;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
-use crate::panel::part::Part;
 use crate::ports;
 use crate::site;
 use crate::tools::tool::{Slot, Tools};
@@ -11,10 +10,9 @@ use scenario::say;
 use sim::internal::set_manual;
 use std::rc::Rc;
 use view::choice::{Opening, Tab, Theme, Tool};
-use view::frame::{Annex, BranchView, Dialog};
+use view::frame::{BranchView, Dialog, Header};
 use view::intent::Intent;
-use view::internal::Section;
-use view::internal::Sharing;
+use view::internal::{DialogPanel, Section};
 use view::keys::ZOOM;
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
@@ -23,18 +21,16 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) dialog: Part<Option<Dialog>>,
-    pub(crate) branches: Part<Vec<BranchView>>,
+    pub(crate) panel: Option<Rc<DialogPanel>>,
+    pub(crate) branches: Vec<BranchView>,
     pub(crate) tools: Tools,
-    pub(crate) engine: String,
+    pub(crate) header: Rc<Header>,
     /// True if the log of another cluster is shown, to which nothing can be done.
     pub(crate) is_log: bool,
-    pub(crate) raft: String,
     pub(crate) theme: Theme,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
-    pub(crate) annex: Rc<Annex>,
-    pub(crate) sharing: Sharing,
+    pub(crate) has_user_code: bool,
     pub(crate) is_manual: bool,
 }
 
@@ -42,7 +38,8 @@ pub(crate) struct Props {
 /// where it was.
 #[component]
 pub(crate) fn DialogHost(props: &Props) -> Html {
-    let Props { dialog, dispatch, .. } = props;
+    let Props { panel, dispatch, .. } = props;
+    let dialog = panel.as_ref().map(|panel| &panel.view);
     let language = props.language;
     let element = use_node_ref();
     let is_open = dialog.is_some();
@@ -73,25 +70,25 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
             }
         }
     };
-    let is_course = matches!(**dialog, Some(Dialog::Lessons(_)));
-    let is_menu = matches!(**dialog, Some(Dialog::Menu));
+    let is_course = matches!(dialog, Some(Dialog::Lessons(_)));
+    let is_menu = matches!(dialog, Some(Dialog::Menu));
     let dialog_class =
         classes!("dialog", is_course.then_some("is-course"), is_menu.then_some("is-menu"));
     html! {
         <dialog
             ref={element}
-            aria-label={dialog.as_ref().map(|open| heading(open, language))}
+            aria-label={dialog.map(|open| heading(open, language))}
             {oncancel}
             {onclick}
         >
-            if let Some(open) = &**dialog {
+            if let Some((open, panel)) = dialog.zip(panel.as_ref()) {
                 <div class={dialog_class}>
                     <header>
                         <h2 key={heading(open, language)}>{ heading(open, language) }</h2>
                         if matches!(open, Dialog::Share { .. }) { { site::manual_link("playground.html#share-a-run", language) } }
                         { sign_button("plain icon", say!(language, "close"), "×", Msg::Close, dispatch) }
                     </header>
-                    { inside(open, props, language) }
+                    { inside(panel, props, language) }
                 </div>
             }
         </dialog>
@@ -109,11 +106,11 @@ fn heading(dialog: &Dialog, language: Language) -> &'static str {
     }
 }
 
-fn inside(dialog: &Dialog, props: &Props, language: Language) -> Html {
-    match dialog {
+fn inside(panel: &DialogPanel, props: &Props, language: Language) -> Html {
+    match &panel.view {
         Dialog::Lessons(_) | Dialog::Share { .. } => {
-            let Props { annex, engine, sharing, .. } = props;
-            let slot = Slot::Dialog { dialog, annex, engine, sharing };
+            let engine = &props.header.engine;
+            let slot = Slot::Dialog { panel, engine, has_user_code: props.has_user_code };
             props.tools.view(slot, language, &props.dispatch)
         }
         Dialog::Text(text) => refused(text, language),
@@ -151,7 +148,7 @@ fn menu(props: &Props) -> Html {
     };
     let tools = if is_log {
         &[]
-    } else if props.annex.is_foreign {
+    } else if props.has_user_code {
         view::user_code::TOOLS
     } else {
         Tool::ALL
@@ -196,8 +193,8 @@ fn menu(props: &Props) -> Html {
             <p class="hint">
                 { ports::VERSION }
                 { " · " }
-                { &props.raft }
-                if !is_log { { " · " }<code>{ &props.engine }</code> }
+                { &props.header.raft }
+                if !is_log { { " · " }<code>{ &props.header.engine }</code> }
             </p>
         </>
     }

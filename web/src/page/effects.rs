@@ -42,7 +42,7 @@ impl App {
     fn fulfil(&mut self, ctx: &Context<Self>, request: Request, before: Option<&Visit>) {
         match request {
             // Options of the page around this one are no choice of the reader's.
-            Request::Remember(..) if self.page.frame.embed.is_some() => {}
+            Request::Remember(..) if self.page.chrome.embed.is_some() => {}
             Request::Remember(language, theme) => ports::remember(language, theme),
             Request::Keep(_) if self.is_embedded => {}
             Request::Keep(_) => self.stored.save_learned(&mut self.store),

@@ -7,28 +7,28 @@ use super::stage_parts::{clients, faults};
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::drawing::drawn;
-use crate::panel::part::Part;
 use crate::panel::pins::pinned;
 use crate::panel::scrubber::{EMBED, Scrubber};
 use crate::panel::why::why_line;
 use crate::scene::scene;
 use scenario::say;
+use std::rc::Rc;
 use view::choice::{Panel, Tab};
 use view::frame::EmbedView;
 use view::intent::Intent;
-use view::internal::FigureMsg;
+use view::internal::{EmbedChrome, FigureMsg, Page, StagePanel};
 use view::msg::Msg;
-use view::stage::Narration;
 use yew::prelude::*;
 
 impl App {
-    pub(super) fn embedded(&self, embed: &EmbedView) -> Html {
-        let frame = &self.page.frame;
-        let language = frame.language;
+    pub(super) fn embedded(&self, embed_chrome: &Rc<EmbedChrome>) -> Html {
+        let Page { chrome, run, .. } = &self.page;
+        let embed = &embed_chrome.view;
+        let language = chrome.language;
         let dispatch = self.dispatch.clone();
 
         // The stage takes the place of the cluster and of the last event.
-        let stage = self.page.narration.as_ref();
+        let stage = self.page.stage.as_ref();
         let (first, others) = match embed.panels.split_first() {
             Some((first, others)) if stage.is_none() && is_diagram(*first) => {
                 (Some(*first), others)
@@ -36,8 +36,8 @@ impl App {
             Some(_) | None => (None, &*embed.panels),
         };
         let key = |place: u8| format!("{} {place}", language.code());
-        if let Some(notice) = &frame.notice
-            && self.page.has_no_run
+        if let Some(notice) = &chrome.notice
+            && embed_chrome.has_no_run
         {
             return html! {
                 <article key={key(0)} data-name={EMBED} class="embed">
@@ -53,13 +53,13 @@ impl App {
             "embed",
             self.is_centred(embed).then_some("is-centred"),
             embed.is_readonly.then_some("is-readonly"),
-            self.page.wants_algorithm.then_some("with-algorithm"),
-            self.page.is_bare.then_some("is-bare"),
-            self.page.has_task.then_some("has-task"),
-            self.page.narration.is_some().then_some("has-stage")
+            self.page.run.why.wants_algorithm.then_some("with-algorithm"),
+            embed_chrome.is_bare.then_some("is-bare"),
+            embed_chrome.has_task.then_some("has-task"),
+            self.page.stage.is_some().then_some("has-stage")
         );
         let raft = |place: u8| {
-            let header = &frame.header;
+            let header = &chrome.header;
             let class = classes!("badge", (!header.is_standard).then_some("is-modified"));
             html! {
                 <span
@@ -71,34 +71,34 @@ impl App {
                 </span>
             }
         };
-        let title = match frame.header.title.as_str() {
+        let title = match chrome.header.title.as_str() {
             "" => "Raft Playground",
             title => title,
         };
         let scrubber = Scrubber {
-            embed: Part::of(frame, |frame| &frame.embed),
-            timeline: Part::of(frame, |frame| &frame.timeline),
+            embed: Rc::clone(embed_chrome),
+            timeline: Rc::clone(&run.timeline),
             size: self.sizes.scrubber,
             language,
             dispatch: dispatch.clone(),
         };
         // The log table shows the pins itself.
-        let pins = if has_logs { None } else { self.page.pinned.as_ref() };
+        let pins = if has_logs { None } else { self.page.run.pinned.as_ref() };
         let others = others.iter().filter(|panel| stage.is_none() || **panel != Panel::Cluster);
         html! {
             <article key={key(0)} data-name={EMBED} {class} aria-label={title.to_owned()}>
                 <header class="embed-head">
                     <h1 key={title.to_owned()}>{ title }</h1>
                     { raft(0) }
-                    if self.page.can_start_again { { self.start_again() } }
+                    if embed_chrome.can_start_again { { self.start_again() } }
                     { self.playground_link(embed) }
                 </header>
-                { notice(key(3), frame.notice.as_ref(), language, &dispatch) }
-                if let Some(narration) = stage { { self.embedded_stage(narration) } }
+                { notice(key(3), chrome.notice.as_ref(), language, &dispatch) }
+                if let Some(stage) = stage { { self.embedded_stage(stage) } }
                 if let Some(panel) = first { { self.panel(panel) } }
                 { self.recoveries() }
                 if let Some(it) = pins { { pinned(it, language) } }
-                if frame.broken.is_some() && !self.page.is_bare {
+                if run.why.violation.is_some() && !embed_chrome.is_bare {
                     { self.panel(Panel::Tab(Tab::Why)) }
                 } else if !has_why && stage.is_none() {
                     { self.embedded_sentence() }
@@ -108,8 +108,8 @@ impl App {
                 { self.dialog() }
                 <footer class="embed-foot">{ self.playground_link(embed) }{ raft(1) }</footer>
                 <p class="unseen" role="status" aria-live="polite">
-                    <span key={frame.announcement.clone()}>
-                        if stage.is_none() { { &frame.announcement } }
+                    <span key={run.why.announcement.clone()}>
+                        if stage.is_none() { { &run.why.announcement } }
                     </span>
                 </p>
             </article>
@@ -119,14 +119,14 @@ impl App {
     /// True if the first panel has the width of its picture. The ring and the logs need all the room that there is.
     fn is_centred(&self, embed: &EmbedView) -> bool {
         let first = embed.panels.first();
-        self.page.narration.is_some()
+        self.page.stage.is_some()
             || matches!(first, Some(Panel::Timeline | Panel::Tab(Tab::Roles | Tab::Why)))
     }
 
     /// A violation has its own place above the panels, so it does not take that of the algorithm.
     fn embedded_panel(&self, panel: Panel) -> Html {
-        if panel == Panel::Tab(Tab::Why) && self.page.wants_algorithm {
-            return self.why(&self.page.frame);
+        if panel == Panel::Tab(Tab::Why) && self.page.run.why.wants_algorithm {
+            return self.why(&self.page.run);
         }
         self.panel(panel)
     }
@@ -150,13 +150,14 @@ impl App {
         let onclick = on_click(&self.dispatch, Intent::Figure(FigureMsg::StartAgain));
         html! {
             <button class="small start-again" {onclick}>
-                { say!(self.page.frame.language, "start-again") }
+                { say!(self.page.chrome.language, "start-again") }
             </button>
         }
     }
 
     /// The stage with its one sentence.
-    fn embedded_stage(&self, narration: &Narration) -> Html {
+    fn embedded_stage(&self, stage: &StagePanel) -> Html {
+        let StagePanel { narration, details, .. } = stage;
         let headline = self.page.headline.as_ref();
         let is_outdated =
             headline.is_some_and(|it| it.is_outdated && it.sentence == narration.large);
@@ -167,11 +168,11 @@ impl App {
         html! {
             <div class="front is-embedded">
                 <h2 {class} aria-live="polite">{ &narration.large }</h2>
-                if let Some(row) = &self.page.stage_details.clients {
+                if let Some(row) = &details.clients {
                     { clients(row, &narration.scene) }
                 }
-                { scene(&narration.scene, &self.page.stage_details, &self.dispatch.reform(Intent::Press)) }
-                { faults(&self.page.stage_details.footnotes(&narration.scene)) }
+                { scene(&narration.scene, details, &self.dispatch.reform(Intent::Press)) }
+                { faults(&details.footnotes(&narration.scene)) }
             </div>
         }
     }
@@ -179,8 +180,8 @@ impl App {
     /// The link to the full playground. The run pauses before the reader follows it, so that it
     /// shows this moment.
     fn playground_link(&self, embed: &EmbedView) -> Html {
-        let says = say!(self.page.frame.language, "open-in-playground");
-        let is_playing = self.page.frame.timeline.is_playing;
+        let says = say!(self.page.chrome.language, "open-in-playground");
+        let is_playing = self.page.run.timeline.view.is_playing;
         let stop = move |dispatch: Dispatch| {
             if is_playing {
                 dispatch.emit(Msg::PlayOrPause);

@@ -31,12 +31,12 @@ impl App {
     /// True if only a little time has passed since the page was computed, without any event.
     fn is_page_recent(&self) -> bool {
         // The stage of a lesson has no handles: Yew moves its parts.
-        if !self.store.is_moving() || self.page.narration.is_some() {
+        if !self.store.is_moving() || self.page.stage.is_some() {
             return false;
         }
 
         let playback = self.store.playback();
-        let timeline = &self.page.frame.timeline;
+        let timeline = &self.page.run.timeline.view;
         let scale = Scale::of(timeline.from, timeline.to, self.sizes.tracks.width);
         let lag = scale.x(playback.now()) - scale.x(self.page_time);
         playback.record() == timeline.record && lag < MAX_LAG_PX && self.page_age < MAX_PAGE_AGE_MS

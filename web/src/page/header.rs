@@ -6,11 +6,11 @@ use crate::panel::button::on_click;
 use crate::panel::drawer::{button_of, tools};
 use crate::panel::drawing::Drawing;
 use crate::panel::headline::watch_button;
-use crate::panel::part::Part;
 use crate::panel::undo::Undo;
 use crate::preferences::{colours, languages};
 use crate::{ports, site};
 use scenario::say;
+use std::rc::Rc;
 use view::choice::{Opening, Theme, Tool};
 use view::frame;
 use view::internal::Section;
@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// The name, the lessons and the title; then the tools, Share and the menu.
 #[derive(PartialEq)]
 pub(crate) struct Header {
-    pub(crate) header: Part<frame::Header>,
+    pub(crate) header: Rc<frame::Header>,
     pub(crate) language: Language,
     pub(crate) tool: Option<Tool>,
     /// True if the log of another cluster is shown.

@@ -7,7 +7,7 @@ use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
 use serde::{Deserialize, Serialize};
 use view::events::{Teller, Told};
-use view::frame::Frame;
+use view::internal::Chrome;
 use view::internal::{TaskRequest, TaskView};
 use view::queries::{Asked, State};
 use view::store::Store;
@@ -103,10 +103,10 @@ impl Host {
     }
 
     /// Accepts a port, and reports the run.
-    pub(crate) fn connect(&mut self, port: MessagePort, store: &Store, frame: &Frame) {
-        let end = frame.embed.as_ref().map_or(0.0, |embed| view::queries::ms(embed.to));
-        self.accept(port, frame.header.title.clone(), end);
-        self.send_events(store, frame);
+    pub(crate) fn connect(&mut self, port: MessagePort, store: &Store, chrome: &Chrome) {
+        let end = chrome.embed.as_ref().map_or(0.0, |embed| view::queries::ms(embed.view.to));
+        self.accept(port, chrome.header.title.clone(), end);
+        self.send_events(store, chrome);
     }
 
     /// Accepts a port, and reports why there is no run.
@@ -131,7 +131,7 @@ impl Host {
     }
 
     /// Reports the new events.
-    pub(crate) fn send_events(&mut self, store: &Store, frame: &Frame) {
+    pub(crate) fn send_events(&mut self, store: &Store, chrome: &Chrome) {
         let task = TaskView::of(store).unwrap_or_default();
         if task != self.task {
             self.say(&task);
@@ -144,7 +144,7 @@ impl Host {
             return;
         }
         self.reported_at = now;
-        for news in self.teller.news(store, frame.notice.as_ref()) {
+        for news in self.teller.news(store, chrome.notice.as_ref()) {
             self.say(&news);
         }
     }

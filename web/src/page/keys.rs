@@ -21,7 +21,7 @@ impl App {
         }
         let keystroke =
             Keystroke { key: &key, store: self.store.on_screen(), is_embedded: self.is_embedded };
-        let Some(intent) = keystroke.intent(self.page.frame.menu.as_ref()) else { return false };
+        let Some(intent) = keystroke.intent(self.page.run.card.menu.as_ref()) else { return false };
         event.prevent_default();
         self.handle_user_intent(ctx, intent)
     }
@@ -30,7 +30,7 @@ impl App {
     fn key(&mut self, event: &KeyboardEvent) -> String {
         let name = keys::name(&event.key(), &event.code(), event.shift_key());
         let at = event.time_stamp();
-        let servers = self.page.frame.header.servers;
+        let servers = self.page.chrome.header.servers;
         if let Some(number) = keys::two_digits(self.digit, &name, at, servers) {
             self.digit = None;
             return number.to_string();

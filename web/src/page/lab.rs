@@ -7,7 +7,6 @@ use super::tabs;
 use crate::panel::drawing::drawn;
 use crate::panel::headline;
 use crate::panel::note::note_form;
-use crate::panel::part::Part;
 use crate::panel::undo::Undo;
 use crate::panel::why::why_line;
 use crate::ports;
@@ -15,34 +14,35 @@ use crate::tools::tool::Slot;
 use scenario::say;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
-use view::internal::{CardView, Subject};
+use view::internal::{CardView, Page, Subject};
 use yew::prelude::*;
 
 impl App {
     pub(super) fn lab(&self) -> Html {
-        let frame = &self.page.frame;
-        let language = frame.language;
+        let Page { chrome, run, .. } = &self.page;
+        let language = chrome.language;
         let dispatch = || self.dispatch.clone();
         // A change of language rebuilds the page, because a browser that translates replaces text nodes.
         let key = |place: u8| format!("{} {place}", language.code());
         // With two runs, why something happened stands where the roles were.
-        let has_pair = frame.pair.is_some();
+        let has_pair = run.pair.is_some();
         // The scenario editor has its column to itself, so the lesson takes the place of the roles.
-        let is_writing = self.page.draft.is_some();
+        let is_writing = self.is_writing();
         // A phone's headline has room for only one button, which is the repair.
-        let is_watch_below_headline =
-            self.page.offers_walkthrough && self.page.headline.is_some() && ports::has_room();
+        let is_watch_below_headline = self.page.chrome.offers_walkthrough
+            && self.page.headline.is_some()
+            && ports::has_room();
         let header = Header {
-            header: Part::of(frame, |frame| &frame.header),
+            header: Rc::clone(&chrome.header),
             language,
-            tool: frame.drawer.as_ref().map(|drawer| drawer.tool),
-            is_log: frame.is_log,
+            tool: self.page.drawer.as_ref().map(|drawer| drawer.view.tool),
+            is_log: run.is_log,
             is_editing: self.page.editor.is_some(),
-            is_violated: self.page.is_violated,
-            is_foreign: self.page.annex.is_foreign,
-            undo: if self.is_undo_beside_play() { None } else { Undo::of(&self.page) },
+            is_violated: self.page.chrome.is_violated,
+            is_foreign: self.page.chrome.has_user_code,
+            undo: if self.is_undo_beside_play() { None } else { Undo::of(chrome) },
             offers_last_run: self.stored.offers_last_run,
-            offers_walkthrough: self.page.offers_walkthrough && !is_watch_below_headline,
+            offers_walkthrough: self.page.chrome.offers_walkthrough && !is_watch_below_headline,
             back_to_code: self.back_to_code.clone(),
             dispatch: dispatch(),
         };
@@ -52,7 +52,7 @@ impl App {
                 <>
                     { drawn(key(0), header) }
                     { editor }
-                    { notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }
+                    { notice(key(3), chrome.notice.as_ref(), language, &self.dispatch) }
                     { self.dialog() }
                 </>
             };
@@ -64,7 +64,7 @@ impl App {
                     { self.panel(Panel::Cluster) }
                     if self.is_pending_below_ring() { { self.pending() } }
                     { self.recoveries() }
-                    { tabs::tabs(frame, self.instead_of_why(), &self.dispatch) }
+                    { tabs::tabs(&self.page, self.instead_of_why(), &self.dispatch) }
                     <div class="column story">
                         if is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
                         { self.panel(Panel::Tab(Tab::Roles)) }
@@ -89,11 +89,11 @@ impl App {
                     </div>
                 </main>
                 { self.panel(Panel::Timeline) }
-                { notice(key(3), frame.notice.as_ref(), language, &self.dispatch) }
-                if let Some(text) = &self.page.note { { note_form(text, language, &self.dispatch) } }
+                { notice(key(3), chrome.notice.as_ref(), language, &self.dispatch) }
+                if let Some(text) = &self.page.chrome.note { { note_form(text, language, &self.dispatch) } }
                 { self.dialog() }
                 <p key={key(5)} class="unseen" role="status" aria-live="polite">
-                    <span key={frame.announcement.clone()}>{ &frame.announcement }</span>
+                    <span key={run.why.announcement.clone()}>{ &run.why.announcement }</span>
                 </p>
             </>
         }
@@ -101,69 +101,74 @@ impl App {
 
     /// True unless the header has Undo: the log editor has no Play, and a narrow window covers it or scrolls it away.
     pub(super) fn is_undo_beside_play(&self) -> bool {
-        self.page.frame.embed.is_none() && self.page.editor.is_none() && !ports::is_one_column()
+        self.page.chrome.embed.is_none() && self.page.editor.is_none() && !ports::is_one_column()
+    }
+
+    /// True if the scenario editor is open.
+    fn is_writing(&self) -> bool {
+        self.page.drawer.as_ref().is_some_and(|drawer| drawer.draft.is_some())
     }
 
     /// True if the last column has more than the sentence, Why and the client.
     fn is_column_busy(&self) -> bool {
-        let frame = &self.page.frame;
-        frame.lesson.is_some()
-            || frame.drawer.is_some()
-            || frame.pair.is_some()
+        let page = &self.page;
+        page.lesson.is_some()
+            || page.drawer.is_some()
+            || page.run.pair.is_some()
             || self.page.pending.is_some()
     }
 
     /// True if the pending messages take the card's place, so that Why keeps its column.
     fn is_pending_below_ring(&self) -> bool {
-        let frame = &self.page.frame;
+        let page = &self.page;
         let has_own_column =
-            frame.lesson.is_none() && frame.drawer.is_none() && frame.pair.is_none();
+            page.lesson.is_none() && page.drawer.is_none() && page.run.pair.is_none();
         self.page.pending.is_some() && has_own_column && ports::is_desktop()
     }
 
     /// True if the card is in Why's column during a selection, because there is no room below the ring.
     pub(super) fn is_card_beside(&self) -> bool {
         let lacks_height = !self.is_column_busy() && ports::is_short_window();
-        self.page.frame.embed.is_none() && (lacks_height || self.is_pending_below_ring())
+        self.page.chrome.embed.is_none() && (lacks_height || self.is_pending_below_ring())
     }
 
     fn card_beside(&self) -> Option<&Rc<CardView>> {
-        let card = self.page.card.as_ref()?;
+        let card = self.page.run.card.view.as_ref()?;
         if card.subject != Subject::Leader && self.is_card_beside() { Some(card) } else { None }
     }
 
     /// The classes that select the grid of the panels.
     fn panels_class(&self) -> Classes {
         let page = &self.page;
-        let frame = &page.frame;
-        let is_writing = page.draft.is_some();
-        let has_wide_drawer = frame.drawer.as_ref().is_some_and(|it| it.is_wide || is_writing);
+        let Page { chrome, run, .. } = page;
+        let is_writing = self.is_writing();
+        let has_wide_drawer = page.drawer.as_ref().is_some_and(|it| it.view.is_wide || is_writing);
         // The run without the difference stands at the left.
         let is_turned =
-            page.compared.frame.is_some() && frame.pair.as_ref().is_some_and(|it| it.is_changed);
+            page.compared.is_some() && run.pair.as_ref().is_some_and(|it| it.is_changed);
         classes!(
             "panels",
-            frame.drawer.is_some().then_some("has-drawer"),
+            page.drawer.is_some().then_some("has-drawer"),
             has_wide_drawer.then_some("is-wide"),
-            tabs::class(frame.tab),
-            (frame.is_looking || frame.menu.is_some()).then_some("has-sheet"),
-            (frame.menu.is_some() && frame.inspector.is_none()).then_some("has-cluster-menu"),
-            (frame.cluster.servers.len() > 9).then_some("has-many-servers"),
-            frame.pair.is_some().then_some("is-comparing"),
-            frame.lesson.is_some().then_some("has-lesson"),
-            page.compared.frame.is_some().then_some("has-both"),
+            tabs::class(chrome.tab),
+            (run.card.is_looking || run.card.menu.is_some()).then_some("has-sheet"),
+            run.card.has_cluster_menu().then_some("has-cluster-menu"),
+            (run.cluster.view.servers.len() > 9).then_some("has-many-servers"),
+            run.pair.is_some().then_some("is-comparing"),
+            page.lesson.is_some().then_some("has-lesson"),
+            page.compared.is_some().then_some("has-both"),
             self.is_column_busy().then_some("is-column-busy"),
             is_turned.then_some("is-turned"),
             is_writing.then_some("is-writing"),
             page.pending.is_some().then_some("is-manual"),
-            page.algorithm.is_some().then_some("with-algorithm"),
-            page.has_initial_logs.then_some("has-table"),
-            page.presents_lab.then_some("is-enlarged"),
+            page.run.why.algorithm.is_some().then_some("with-algorithm"),
+            run.logs.has_initial_logs.then_some("has-table"),
+            page.lesson.as_ref().is_some_and(|lesson| lesson.is_presented).then_some("is-enlarged"),
         )
     }
 
     /// The name of the panel that has the tab of Why, if another one does.
     fn instead_of_why(&self) -> Option<&'static str> {
-        self.page.pending.as_ref().map(|_| say!(self.page.frame.language, "pending-tab"))
+        self.page.pending.as_ref().map(|_| say!(self.page.chrome.language, "pending-tab"))
     }
 }

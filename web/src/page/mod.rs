@@ -1,4 +1,4 @@
-//! The page: components that draw slices of a `Page`, and the component that
+//! The page: components that draw a `Page`, and the component that
 //! owns the store.
 //!
 //! Invariant: props go down, and one `Dispatch` goes up.

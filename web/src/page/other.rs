@@ -3,9 +3,8 @@
 use super::app::App;
 use super::motion::{Mover, Scene};
 use crate::ports;
-use view::choice::{Panel, Tab};
 use view::frame::Motion;
-use view::geometry::{Lanes, Ring, Scale};
+use view::geometry::{Lanes, Scale};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -18,10 +17,10 @@ impl App {
     pub(super) fn other_panels(&self) -> Html {
         html! {
             <div class="column other" data-name={OTHER}>
-                if let Some(other) = &self.page.compared.frame {
-                    { self.panel_of(other, Panel::Cluster) }
-                    { self.panel_of(other, Panel::Tab(Tab::Logs)) }
-                    { self.panel_of(other, Panel::Tab(Tab::Why)) }
+                if let Some(other) = &self.page.compared {
+                    { self.cluster(other, other.card.view.clone()) }
+                    { self.logs(other) }
+                    { self.violation_or_why(other) }
                 }
             </div>
         }
@@ -29,8 +28,7 @@ impl App {
 
     /// Finds the elements of the other run after they were drawn.
     pub(super) fn attach_compared_mover(&mut self, playground: &Element) {
-        let place =
-            self.page.compared.frame.as_ref().and_then(|_| ports::element(playground, OTHER));
+        let place = self.page.compared.as_ref().and_then(|_| ports::element(playground, OTHER));
         self.compared_mover =
             place.map(|place| self.compared_mover.take().unwrap_or_else(|| Mover::new(place)));
         self.compared_mover.iter_mut().for_each(Mover::redrawn);
@@ -38,20 +36,14 @@ impl App {
 
     /// Moves what moves in the other run.
     pub(super) fn animate_compared_run(&mut self) {
-        let (Some(second), Some(other)) = (&mut self.compared_mover, &self.page.compared.frame)
-        else {
+        let (Some(second), Some(other)) = (&mut self.compared_mover, &self.page.compared) else {
             return;
         };
         let Some(motion) = self.store.of_other(Motion::of) else { return };
-        let timeline = &other.timeline;
-        let servers = other.cluster.servers.iter().map(|server| server.id).collect();
+        let timeline = &other.timeline.view;
         second.show(&Scene {
             motion: &motion,
-            ring: &Ring::with_sites(
-                servers,
-                &self.page.compared.panel_details.sites.settings,
-                self.sizes.stage,
-            ),
+            ring: &other.cluster.ring(self.sizes.stage),
             scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
             scrubber: None,
             lanes: Lanes::of(1, timeline.overview.to, self.sizes.overview),

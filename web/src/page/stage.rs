@@ -16,23 +16,24 @@ use scenario::{Word, say};
 use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
 use view::intent::Intent;
-use view::internal::Edit;
-use view::internal::Section;
 use view::internal::sources::further_reading;
+use view::internal::{Edit, LessonPanel, Section, StagePanel};
 use view::msg::{LessonAsk, Msg};
-use view::stage::{Narration, Screen, unbroken};
+use view::stage::{Screen, unbroken};
 use yew::prelude::*;
 
 impl App {
     /// The page with a lesson on the stage.
-    fn staged(&self, narration: &Narration, lesson: &LessonView) -> Html {
-        let language = self.page.frame.language;
+    fn staged(&self, stage: &StagePanel, panel: &LessonPanel) -> Html {
+        let narration = &stage.narration;
+        let lesson = &panel.view;
+        let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
-        let stage_details = &self.page.stage_details;
+        let stage_details = &stage.details;
         let edit_logs = Intent::EditTable(Edit::OpenInitial);
-        let presents = self.page.screen == Screen::Present;
+        let presents = self.page.chrome.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
-        let lines = if presents { None } else { self.page.note_lines };
+        let lines = if presents { None } else { stage.note_lines };
         let title = self.article_title().unwrap_or(&lesson.title);
         let page_class = classes!(
             "front",
@@ -43,14 +44,14 @@ impl App {
 
         html! {
             <div key={format!("{} stage", language.code())} class={page_class}>
-                { self.stage_bar() }
+                { self.stage_bar(stage) }
                 <main>
                     <div class="front-play">
                         if let Some(tabs) = &stage_details.runs { { runs(tabs, language, dispatch) } }
                         if let Some(row) = &stage_details.clients { { clients(row, &narration.scene) } }
                         { scene(&narration.scene, stage_details, &dispatch.reform(Intent::Press)) }
                         { faults(&stage_details.footnotes(&narration.scene)) }
-                        { self.below(lesson) }
+                        { self.below(stage, lesson) }
                     </div>
                     <div class="telling">
                         <h1 title={title.to_owned()}>
@@ -60,27 +61,27 @@ impl App {
                             }
                             { title }
                         </h1>
-                        if let Some(list) = &self.page.modifications {
+                        if let Some(list) = &stage.modifications {
                             <p key={list.clone()} class="telling-modified">
                                 { say!(language, "modified-raft") }
                                 { colon(language) }
                                 { list }
                             </p>
                         }
-                        { self.text(narration, lesson) }
-                        { for self.page.pinned.as_ref().map(|it| pinned(it, language)) }
+                        { self.text(stage, panel) }
+                        { for self.page.run.pinned.as_ref().map(|it| pinned(it, language)) }
                         if !narration.status.is_empty() {
                             <p class="telling-status">{ &narration.status }</p>
                         }
-                        if lesson.is_last && self.page.asks_figure_8 {
+                        if lesson.is_last && panel.asks_figure_8 {
                             { crate::panel::lesson::figure_8(language, dispatch) }
                         }
-                        if lesson.is_last && self.page.has_initial_logs && !presents && self.page.walkthrough.is_none() {
+                        if lesson.is_last && panel.offers_log_editor && !presents && stage.walkthrough.is_none() {
                             <p>
                                 { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
                             </p>
                         }
-                        { exercise_link(lesson, self.page.annex.exercise.as_ref(), language) }
+                        { exercise_link(lesson, panel.exercise.as_ref(), language) }
                         { steps(lesson) }
                         <div
                             class="telling-turn"
@@ -95,7 +96,7 @@ impl App {
                                 { say!(language, "note-of", place = lesson.place, of = lesson.of) }
                             </span>
                             if !presents { { self.article_link(lesson) } }
-                            if lesson.is_last && self.page.walkthrough.is_some() {
+                            if lesson.is_last && stage.walkthrough.is_some() {
                                 { button("primary", say!(language, "watch-done"), Msg::CloseLesson, dispatch) }
                             } else {
                                 { onward(lesson, language, dispatch) }
@@ -115,15 +116,15 @@ impl App {
         }
     }
 
-    fn stage_bar(&self) -> Html {
-        let language = self.page.frame.language;
+    fn stage_bar(&self, stage: &StagePanel) -> Html {
+        let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
-        let preferences = preferences(language, self.page.frame.theme, dispatch);
+        let preferences = preferences(language, self.page.chrome.theme, dispatch);
         html! {
             <header class="site front-bar has-tools">
                 { site::navigation(Some(Section::Learn), preferences, language) }
                 <span class="front-spring" />
-                if self.page.walkthrough.is_some() {
+                if stage.walkthrough.is_some() {
                     { button("lab", say!(language, "close"), Msg::CloseLesson, dispatch) }
                 } else {
                     if crate::ports::reachable_course(language).is_none() {
@@ -139,14 +140,14 @@ impl App {
 
     /// The name that the course gives this lesson. Without the articles, the list of lessons has the short one.
     fn article_title(&self) -> Option<&str> {
-        let language = self.page.frame.language;
+        let language = self.page.chrome.language;
         crate::ports::reachable_course(language)?;
         language.find("article", self.store.playback().lesson()?.name?, "")
     }
 
     /// The link to this step in the lesson's article, if the site has one.
     fn article_link(&self, lesson: &LessonView) -> Html {
-        let language = self.page.frame.language;
+        let language = self.page.chrome.language;
         let name = self.store.playback().lesson().and_then(|it| it.name);
         let (Some(folder), Some(name)) = (crate::ports::reachable_course(language), name) else {
             return Html::default();
@@ -160,30 +161,30 @@ impl App {
     }
 
     /// The same with what may lie over it.
-    pub(super) fn stage_page(&self, narration: &Narration, lesson: &LessonView) -> Html {
-        let frame = &self.page.frame;
+    pub(super) fn stage_page(&self, stage: &StagePanel, lesson: &LessonPanel) -> Html {
+        let chrome = &self.page.chrome;
         let notice =
-            notice("notice".to_owned(), frame.notice.as_ref(), frame.language, &self.dispatch);
-        html! { <>{ self.staged(narration, lesson) }{ notice }{ self.dialog() }</> }
+            notice("notice".to_owned(), chrome.notice.as_ref(), chrome.language, &self.dispatch);
+        html! { <>{ self.staged(stage, lesson) }{ notice }{ self.dialog() }</> }
     }
 
     /// The line below the picture.
-    fn below(&self, lesson: &LessonView) -> Html {
-        let language = self.page.frame.language;
+    fn below(&self, stage: &StagePanel, lesson: &LessonView) -> Html {
+        let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
-        let is_playing = self.page.walkthrough.unwrap_or(self.store.is_moving());
+        let is_playing = stage.walkthrough.unwrap_or(self.store.is_moving());
         let plays = if is_playing { say!(language, "pause") } else { say!(language, "play") };
         html! {
             <footer>
                 if lesson.goal.is_some() {
                     { button("plain", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
-                } else if lesson.place > 1 && self.page.walkthrough.is_none() {
+                } else if lesson.place > 1 && stage.walkthrough.is_none() {
                     <button class="plain" onclick={on_click(&self.dispatch, Intent::Replay)}>
                         { glyph(AGAIN) }
                         { say!(language, "stage-replay") }
                     </button>
                 }
-                if is_playing || self.page.walkthrough.is_some() || !self.store.playback().is_at_note() {
+                if is_playing || stage.walkthrough.is_some() || !self.store.playback().is_at_note() {
                     { button("plain", plays, Msg::PlayOrPause, dispatch) }
                 }
             </footer>
@@ -191,11 +192,12 @@ impl App {
     }
 
     /// The text, which is the only live region.
-    fn text(&self, narration: &Narration, lesson: &LessonView) -> Html {
-        let language = self.page.frame.language;
+    fn text(&self, stage: &StagePanel, panel: &LessonPanel) -> Html {
+        let narration = &stage.narration;
+        let lesson = &panel.view;
+        let language = self.page.chrome.language;
         let is_large = |word: &&Word| word.find(&narration.large, language).is_some();
-        let (large, rest): (Vec<Word>, Vec<Word>) =
-            self.page.annex.words.iter().partition(is_large);
+        let (large, rest): (Vec<Word>, Vec<Word>) = panel.words.iter().partition(is_large);
         // A question follows its setup, which scrolls if both do not fit.
         let is_asking = lesson.question.as_ref().is_some_and(|it| !it.text.is_empty());
         let setup = is_asking.then_some("is-setup");
@@ -257,10 +259,10 @@ impl App {
                     { self.answers(question) }
                 }
                 if !is_asking { { note() } }
-                if let Some(texts) = &self.page.stage_details.violation {
+                if let Some(texts) = &stage.details.violation {
                     { violation(texts, &narration.scene) }
                 }
-                if let (Some(label), None) = (self.page.stage_details.replay, self.page.walkthrough) {
+                if let (Some(label), None) = (stage.details.replay, stage.walkthrough) {
                     <p>{ button("small", label, Msg::PlayAgain, &self.dispatch) }</p>
                 }
                 if lesson.is_left {
@@ -277,7 +279,7 @@ impl App {
 
     /// The answers as buttons, unless all are servers; afterwards the right ones and the reader's.
     fn answers(&self, question: &QuestionView) -> Html {
-        let language = self.page.frame.language;
+        let language = self.page.chrome.language;
         // One button beside several servers would stand out as the answer.
         let has_buttons = question.answers.iter().any(|it| it.server.is_none());
         let answer = |(place, it): (usize, &AnswerView)| {

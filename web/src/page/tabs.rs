@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::say;
 use view::choice::Tab;
-use view::frame::Frame;
+use view::internal::Page;
 use view::msg::Msg;
 use yew::prelude::*;
 
@@ -12,9 +12,9 @@ const ORDER: [Tab; 5] = [Tab::Logs, Tab::Roles, Tab::Why, Tab::Client, Tab::Less
 
 /// The row of names. Where there is room for all panels, it is not drawn. `why` names the panel that
 /// replaces Why.
-pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch) -> Html {
-    let shown = frame.tab;
-    let language = frame.language;
+pub(crate) fn tabs(page: &Page, why: Option<&'static str>, dispatch: &Dispatch) -> Html {
+    let shown = page.chrome.tab;
+    let language = page.chrome.language;
 
     let tab = |tab: &Tab| {
         let tab = *tab;
@@ -33,8 +33,8 @@ pub(crate) fn tabs(frame: &Frame, why: Option<&'static str>, dispatch: &Dispatch
         }
     };
     let there = ORDER.iter().filter(|tab| match tab {
-        Tab::Lesson => frame.lesson.is_some(),
-        Tab::Client => !frame.is_log,
+        Tab::Lesson => page.lesson.is_some(),
+        Tab::Client => !page.run.is_log,
         Tab::Why | Tab::Logs | Tab::Roles => true,
     });
     html! {

@@ -1,12 +1,12 @@
 //! The explanation of a broken property: each step is a moment to go to.
 
 use super::drawing::Drawing;
-use super::part::Part;
 use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::internal::typography::colon;
 use scenario::say;
+use std::rc::Rc;
 use view::frame::{BrokenView, LineView, StepKind, StepView};
 use view::msg::{Copied, DrawerMsg, Msg};
 use view::words::Language;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The panel that replaces the last events while a broken property is explained.
 #[derive(PartialEq)]
 pub(crate) struct Broken {
-    pub(crate) broken: Part<Option<BrokenView>>,
+    pub(crate) broken: Rc<BrokenView>,
     /// True if a log shows it, to which no link leads.
     pub(crate) is_log: bool,
     /// The number of edits before the violation.
@@ -27,7 +27,6 @@ pub(crate) struct Broken {
 impl Drawing for Broken {
     fn draw(&self) -> Html {
         let Self { broken, is_log, edits, language, dispatch } = self;
-        let Some(broken) = &**broken else { return Html::default() };
         let close = say!(language, "broke-close");
         let entries = broken
             .entries

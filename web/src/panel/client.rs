@@ -2,15 +2,15 @@
 
 use super::button::{choice, on_click};
 use super::drawing::Drawing;
-use super::part::Part;
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
-use raft::{NodeId, NodeSet, RequestId};
+use raft::{NodeId, NodeSet};
 use scenario::{Pin, say};
 use sim::{Act, ReadBy};
-use view::frame::{self, RequestState, RequestView};
+use std::rc::Rc;
+use view::frame::{RequestState, RequestView};
 use view::intent::Intent;
-use view::internal::StoryMsg;
+use view::internal::{ClientPanel, StoryMsg};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -22,11 +22,9 @@ pub(crate) const INPUT: &str = "console";
 /// The console: a request, its target, and the answers.
 #[derive(PartialEq)]
 pub(crate) struct Client {
-    pub(crate) client: Part<frame::Client>,
+    pub(crate) panel: Rc<ClientPanel>,
     pub(crate) language: Language,
     pub(crate) servers: u8,
-    /// The requests whose entries were overwritten, each with that event of the story.
-    pub(crate) overwritten: Vec<(RequestId, usize)>,
     /// True if there is no cluster that could be asked, but the log of one.
     pub(crate) is_log: bool,
     pub(crate) dispatch: Dispatch,
@@ -34,7 +32,8 @@ pub(crate) struct Client {
 
 impl Drawing for Client {
     fn draw(&self) -> Html {
-        let Self { client, language, servers, overwritten, is_log, dispatch } = self;
+        let Self { panel, language, servers, is_log, dispatch } = self;
+        let client = &panel.view;
         if *is_log {
             return Html::default();
         }
@@ -82,7 +81,7 @@ impl Drawing for Client {
                     if let Some(error) = &client.error { <span key={error.clone()}>{ error }</span> }
                 </p>
                 <ul class="requests" tabindex="0" aria-label={say!(language, "requests")}>
-                    { for client.requests.iter().map(|it| request(it, overwritten, *language, dispatch)) }
+                    { for client.requests.iter().map(|it| request(it, panel, *language, dispatch)) }
                 </ul>
             </section>
         }
@@ -129,12 +128,12 @@ pub(crate) const fn outcome_class(state: RequestState) -> &'static str {
 
 fn request(
     request: &RequestView,
-    overwritten: &[(RequestId, usize)],
+    panel: &ClientPanel,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
     let id = request.id;
-    let overwrite = overwritten.iter().find(|(request, _)| *request == id);
+    let overwrite = panel.overwritten.iter().find(|(request, _)| *request == id);
     let overwrite = overwrite.map(|(_, event)| StoryMsg::Reveal(*event));
     let class = classes!(outcome_class(request.state), overwrite.map(|_| "has-trace"));
     let pin = Intent::TogglePin(Pin::Reply(Some(id.0)));
@@ -153,7 +152,7 @@ fn request(
                 { &request.text }
             </button>
             <span class="to" translate="no">{ request.server.to_string() }</span>
-            <span key={request.outcome.clone()} {class} title={request.hint.clone()}>
+            <span key={request.outcome.clone()} {class} title={panel.hint(request).cloned()}>
                 { &request.outcome }
                 if let Some(msg) = overwrite {
                     { "; " }
@@ -171,7 +170,7 @@ fn request(
             if let Some(unwatch) = &request.unwatch {
                 { action(unwatch, "×", say!(language, "unwatch"), dispatch) }
             }
-            if let Some(reason) = visible_hint(request) {
+            if let Some(reason) = visible_hint(request, panel) {
                 <p key={reason.clone()} class="reason">{ reason }</p>
             }
             if let Some(detail) = &request.detail {
@@ -185,11 +184,11 @@ fn request(
 }
 
 /// The hint of a request, if it has a line of its own. An unknown outcome is common, and gets one only when open.
-fn visible_hint(request: &RequestView) -> Option<&String> {
+fn visible_hint<'a>(request: &'a RequestView, panel: &'a ClientPanel) -> Option<&'a String> {
     if request.state == RequestState::Unknown && request.detail.is_none() {
         return None;
     }
-    request.hint.as_ref()
+    panel.hint(request)
 }
 
 /// A button that performs an action of the request's client.

@@ -14,7 +14,6 @@ pub(crate) use server::name_of;
 use super::drawing::{Drawing, drawn};
 use super::logs::write_button;
 use super::pair::{label, run_label, switch};
-use super::part::Part;
 use dock::dock;
 use message::{message_of, nearest, parse_id};
 use raft::NodeId;
@@ -27,7 +26,7 @@ use view::frame;
 use view::geometry::{Rect, Ring, Round, Size, path};
 use view::intent::Intent;
 use view::internal::drawing::{RingDrawing, receivers};
-use view::internal::{CardView, PanelDetails, SiteBox};
+use view::internal::{CardView, ClusterPanel, SiteBox};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -45,18 +44,15 @@ pub(crate) const MESSAGES: &str = "messages";
 /// The panel with the ring.
 #[derive(PartialEq)]
 pub(crate) struct Cluster {
-    pub(crate) cluster: Part<frame::Cluster>,
-    pub(crate) pair: Part<Option<frame::Names>>,
+    pub(crate) panel: Rc<ClusterPanel>,
+    pub(crate) pair: Option<Rc<frame::Names>>,
     /// The card, if it stands below the ring.
     pub(crate) card: Option<Rc<CardView>>,
-    /// True if a server can be added with one click.
-    pub(crate) can_add: bool,
     pub(crate) tools: Tools,
     pub(crate) ring: Rc<Ring>,
     pub(crate) size: Size,
     /// True if the cluster is known from a log: nothing can be done to it.
     pub(crate) is_log: bool,
-    pub(crate) details: Rc<PanelDetails>,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
     pub(crate) has_legend: bool,
@@ -68,15 +64,14 @@ pub(crate) struct Cluster {
 
 impl Drawing for Cluster {
     fn draw(&self) -> Html {
-        let Self { cluster, pair, card, ring, size, is_log, has_both, language, dispatch, .. } =
-            self;
+        let Self { panel, pair, card, ring, size, is_log, has_both, language, dispatch, .. } = self;
 
+        let cluster = &panel.view;
         let Size { width, height } = *size;
         let composing = cluster.composing.as_ref();
 
         // The timers are moved by their handles.
-        let RingDrawing { network, servers } =
-            RingDrawing::of(cluster, &self.details, ring, &[], *language);
+        let RingDrawing { network, servers } = RingDrawing::of(panel, ring, &[], *language);
         let servers = cluster.servers.iter().zip(servers).map(|(server, drawing)| {
             let dispatch = dispatch.clone();
             drawn(
@@ -84,8 +79,7 @@ impl Drawing for Cluster {
                 Server { server: server.clone(), drawing, radius: ring.radius, dispatch },
             )
         });
-        let receivers =
-            receivers(&self.details.paused_messages, cluster, &self.details, ring, *language);
+        let receivers = receivers(&panel.paused_messages, panel, ring, *language);
         let targets = LinkTargets {
             ring: Rc::clone(ring),
             selected: cluster.selected,
@@ -105,20 +99,20 @@ impl Drawing for Cluster {
         html! {
             <section
                 class="panel cluster"
-                aria-label={label(say!(language, "panel.cluster"), pair.as_ref())}
+                aria-label={label(say!(language, "panel.cluster"), pair.as_deref())}
             >
                 <div class={panel_head_class}>
                     <h2>{ say!(language, "panel.cluster") }</h2>
                     if self.has_legend { { super::legend::menu(cluster, *is_log, *language) } }
                     if *has_both {
-                        { run_label(pair.as_ref()) }
-                    } else if let Some(names) = &**pair {
+                        { run_label(pair.as_deref()) }
+                    } else if let Some(names) = pair {
                         { switch(names, dispatch) }
                     }
                     if *is_log {
                         <p key="log" class="hint">{ say!(language, "log-readonly") }</p>
                     } else {
-                        { head(cluster, self.can_add, self.next_write.as_deref(), *language, dispatch) }
+                        { head(cluster, panel.can_add, self.next_write.as_deref(), *language, dispatch) }
                     }
                 </div>
                 <div data-name={STAGE} translate="no" class={stage_class}>

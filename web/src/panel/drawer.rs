@@ -1,7 +1,6 @@
 //! The drawer with one tool.
 
 use super::drawing::Drawing;
-use super::part::Part;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
 use crate::site;
@@ -9,8 +8,8 @@ use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
 use view::choice::Tool;
-use view::frame::{Annex, DrawerView};
-use view::internal::{Answers, DraftView, LogReport, SitesView, TrialsView};
+use view::frame::DrawerView;
+use view::internal::DrawerPanel;
 use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
@@ -116,47 +115,17 @@ fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html 
 /// A card in the column of Why and Client; a sheet from below where there is no such column.
 #[derive(PartialEq)]
 pub(crate) struct Drawer {
-    pub(crate) drawer: Part<Option<DrawerView>>,
-    /// True if the contents can only be read.
-    pub(crate) is_readonly: bool,
+    pub(crate) panel: Option<Rc<DrawerPanel>>,
     pub(crate) tools: Tools,
-    pub(crate) draft: Option<Rc<DraftView>>,
-    pub(crate) answers: Option<Rc<Answers>>,
-    pub(crate) sites: Option<Rc<SitesView>>,
-    pub(crate) trials: Option<Rc<TrialsView>>,
-    /// The tools that can be opened.
-    pub(crate) offered: &'static [Tool],
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
-    pub(crate) annex: Rc<Annex>,
-    pub(crate) report: Option<Rc<LogReport>>,
 }
 
 impl Drawing for Drawer {
     fn draw(&self) -> Html {
-        self.drawer.as_ref().map_or_else(Html::default, |view| self.open(view))
-    }
-}
-
-impl Drawer {
-    /// Draws the open drawer.
-    fn open(&self, view: &DrawerView) -> Html {
-        let Self { is_readonly, language, dispatch, .. } = self;
-        let tool = view.tool;
-        let is_wide = view.is_wide;
-        let annex = &*self.annex;
-        let report = self.report.as_deref();
-        let draft = self.draft.as_deref();
-
-        let slot = Slot::Drawer {
-            content: &view.content,
-            annex,
-            report,
-            draft,
-            answers: self.answers.as_deref(),
-            sites: self.sites.as_deref(),
-            trials: self.trials.as_deref(),
-        };
+        let Self { panel, tools, language, dispatch } = self;
+        let Some(panel) = panel else { return Html::default() };
+        let DrawerView { tool, is_wide, .. } = panel.view;
         let close = Msg::Drawer(DrawerMsg::Shut);
 
         html! {
@@ -169,7 +138,7 @@ impl Drawer {
                     <h2 data-name={HEADING} tabindex="-1">
                         { language.part("panel", tool.id(), 0) }
                     </h2>
-                    { siblings(tool, self.offered, *language, dispatch) }
+                    { siblings(tool, panel.offered, *language, dispatch) }
                     <span class="filler" />
                     { site::manual_link(manual_part(tool), *language) }
                     <button
@@ -183,7 +152,7 @@ impl Drawer {
                     </button>
                     { sign_button("plain icon", say!(language, "close-drawer"), "×", close, dispatch) }
                 </header>
-                { content(*is_readonly && tool != Tool::Status, self.tools.view(slot, *language, dispatch)) }
+                { content(panel.is_readonly && tool != Tool::Status, tools.view(Slot::Drawer(panel), *language, dispatch)) }
             </section>
         }
     }

@@ -1,18 +1,17 @@
 //! The open lesson, at the reader's pace.
 
 use super::drawing::Drawing;
-use super::part::Part;
 use super::pins;
 use super::question::{goal, question};
 use super::word::glossary_text;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
-use scenario::{Word, say};
+use scenario::say;
 use std::rc::Rc;
 use view::frame::LessonView;
 use view::intent::Intent;
 use view::internal::sources::further_reading;
-use view::internal::{Edit, Pinned};
+use view::internal::{Edit, LessonPanel, Pinned};
 use view::internal::{SearchMsg, figure_8_title};
 use view::msg::Msg;
 use view::stage::Screen;
@@ -25,47 +24,23 @@ pub(crate) const NOTE: &str = "lesson-note";
 /// The lesson. Back and Next are in its head, so they never move, and it is as high as its text.
 #[derive(PartialEq)]
 pub(crate) struct Lesson {
-    pub(crate) lesson: Part<Option<LessonView>>,
-    pub(crate) language: Language,
-    pub(crate) dispatch: Dispatch,
-    /// The words that explain themselves.
-    pub(crate) words: Vec<Word>,
-    /// The address of the exercise that comes after it.
-    pub(crate) exercise: Option<String>,
-    /// True if the stage can show the lesson.
-    pub(crate) fits_stage: bool,
-    /// True if it is presented in the lab.
-    pub(crate) is_presented: bool,
-    /// True if the run starts from given logs, which the last note offers to edit.
-    pub(crate) has_initial_logs: bool,
-    /// True if the last note offers the questions about Figure 8.
-    pub(crate) asks_figure_8: bool,
+    pub(crate) panel: Option<Rc<LessonPanel>>,
     /// The pinned values, for screens on which the log table is another tab.
     pub(crate) pinned: Option<Rc<Pinned>>,
+    pub(crate) language: Language,
+    pub(crate) dispatch: Dispatch,
 }
 
 impl Drawing for Lesson {
     fn draw(&self) -> Html {
-        let Self {
-            lesson,
-            language,
-            dispatch,
-            words,
-            fits_stage,
-            exercise,
-            is_presented,
-            has_initial_logs,
-            asks_figure_8,
-            pinned,
-        } = self;
-        let Some(lesson) = &**lesson else {
-            return Html::default();
-        };
+        let Self { panel, pinned, language, dispatch } = self;
+        let Some(panel) = panel else { return Html::default() };
+        let lesson = &panel.view;
 
         let note_class = classes!("note", lesson.is_passing.then_some("is-passing"));
-        let (screen, screen_label) = if *fits_stage {
+        let (screen, screen_label) = if panel.fits_stage {
             (Screen::Stage, say!(language, "stage-return"))
-        } else if *is_presented {
+        } else if panel.is_presented {
             (Screen::Lab, say!(language, "stage-leave"))
         } else {
             (Screen::Present, say!(language, "stage-present"))
@@ -105,7 +80,7 @@ impl Drawing for Lesson {
                     aria-label={say!(language, "panel.lesson")}
                 >
                     if !lesson.note.is_empty() {
-                        <p key={lesson.note.clone()}>{ glossary_text(&lesson.note, words, *language) }</p>
+                        <p key={lesson.note.clone()}>{ glossary_text(&lesson.note, &panel.words, *language) }</p>
                     }
                     { for pinned.as_ref().map(|it| pins::pinned(it, *language)) }
                     if let Some(asked) = &lesson.question {
@@ -117,13 +92,13 @@ impl Drawing for Lesson {
                             { further_reading(&lesson.section, *language) }
                         </p>
                     }
-                    if lesson.is_last && *has_initial_logs {
+                    if lesson.is_last && panel.offers_log_editor {
                         <p>
                             { button("small", say!(language, "table-edit-these"), edit_logs, dispatch) }
                         </p>
                     }
-                    if lesson.is_last && *asks_figure_8 { { figure_8(*language, dispatch) } }
-                    { exercise_link(lesson, exercise.as_ref(), *language) }
+                    if lesson.is_last && panel.asks_figure_8 { { figure_8(*language, dispatch) } }
+                    { exercise_link(lesson, panel.exercise.as_ref(), *language) }
                     if lesson.is_left { <p class="left">{ say!(language, "lesson-left") }</p> }
                 </div>
             </section>

@@ -5,7 +5,6 @@ pub(crate) mod table;
 use super::button::{button, on_click};
 use super::drawing::Drawing;
 use super::pair::{label, run_label};
-use super::part::Part;
 use super::pins;
 use crate::dispatch::Dispatch;
 use raft::NodeId;
@@ -15,7 +14,7 @@ use std::rc::Rc;
 use view::frame;
 use view::intent::Intent;
 use view::internal::drawing::{LanesDrawing, LogsDrawing};
-use view::internal::{Edit, PanelDetails, Pinned, StoryMsg, Table};
+use view::internal::{Edit, LogsPanel, Pinned, StoryMsg, Table};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -29,23 +28,14 @@ pub(crate) const EDIT_LOGS: &str = "edit-logs";
 /// The panel with the table.
 #[derive(PartialEq)]
 pub(crate) struct Logs {
-    pub(crate) pair: Part<Option<frame::Names>>,
-    pub(crate) lamps: Part<frame::PropertyBadges>,
-    pub(crate) table: Rc<Table>,
+    pub(crate) panel: Rc<LogsPanel>,
     pub(crate) lanes: Rc<LanesDrawing>,
-    /// The command that Write sends, if this panel has the button.
-    pub(crate) next_write: Option<String>,
-    /// True if entries can be selected and the logs edited.
-    pub(crate) can_ask: bool,
-    pub(crate) selected: Option<NodeId>,
-    /// The entry that was asked about.
-    pub(crate) asked: Option<(NodeId, usize)>,
     pub(crate) pinned: Option<Rc<Pinned>>,
-    /// The exception of a user server, which takes the place of the lamps.
-    pub(crate) exception: Option<String>,
+    pub(crate) pair: Option<Rc<frame::Names>>,
+    /// True if Write is in this panel.
+    pub(crate) has_write: bool,
     /// True if the run is an imported log, which says nothing about disks and peers.
     pub(crate) is_log: bool,
-    pub(crate) details: Rc<PanelDetails>,
     pub(crate) language: Language,
     pub(crate) back_to_code: Callback<MouseEvent>,
     pub(crate) dispatch: Dispatch,
@@ -53,38 +43,33 @@ pub(crate) struct Logs {
 
 impl Drawing for Logs {
     fn draw(&self) -> Html {
-        let Self { pair, lamps, table, can_ask, asked, pinned, .. } = self;
-        let Self { exception, is_log, language, back_to_code, dispatch, .. } = self;
+        let Self { panel, lanes, pinned, pair, is_log, language, back_to_code, dispatch, .. } =
+            self;
+        let LogsPanel { table, badges, exception, controls, .. } = &**panel;
         let variables = pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
-        let drawing = LogsDrawing {
-            table,
-            details: &self.details,
-            pinned: variables,
-            lanes: &self.lanes,
-            language: *language,
-        };
+        let drawing = LogsDrawing { panel, pinned: variables, lanes, language: *language };
         let has_leader = table.logs.rows.iter().any(|row| row.standing == RoleKind::Leader);
         let is_crowded = table.widths.is_narrow || table.is_opened;
 
         html! {
             <section
                 class="panel logs"
-                aria-label={label(say!(language, "panel.logs"), pair.as_ref())}
+                aria-label={label(say!(language, "panel.logs"), pair.as_deref())}
             >
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.logs") }</h2>
-                    { run_label(pair.as_ref()) }
+                    { run_label(pair.as_deref()) }
                     if exception.is_none() {
-                        { super::badges::badges(lamps, is_crowded, *language, dispatch) }
+                        { super::badges::badges(badges, is_crowded, *language, dispatch) }
                     }
                     <span class="spring" />
                     if table.is_opened {
                         { button("small newest", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) }
                     }
-                    if let Some(command) = &self.next_write {
+                    if let (Some(command), true) = (&controls.next_write, self.has_write) {
                         { write_button(command, has_leader, *language, dispatch) }
                     }
-                    if *can_ask {
+                    if controls.can_ask {
                         <button
                             data-name={EDIT_LOGS}
                             class="small edit"
@@ -105,7 +90,7 @@ impl Drawing for Logs {
                     role="group"
                     aria-label={say!(language, "panel.logs")}
                 >
-                    { table::draw(&drawing, self.selected, *asked, on_table_click(table, *can_ask, dispatch), dispatch) }
+                    { table::draw(&drawing, panel.selected, controls.asked, on_table_click(table, controls.can_ask, dispatch), dispatch) }
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(says) = exception {

@@ -1,4 +1,4 @@
-//! The panels: each draws its part of the frame, `frame::x` in `panel::x`.
+//! The panels: each draws its type from `view/src/panel`.
 //!
 //! Invariant: a panel knows neither another one nor the page around it.
 
@@ -18,7 +18,6 @@ pub(crate) mod listing;
 pub(crate) mod logs;
 pub(crate) mod note;
 mod pair;
-pub(crate) mod part;
 pub(crate) mod pending;
 pub(crate) mod pins;
 pub(crate) mod question;

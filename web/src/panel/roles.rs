@@ -2,18 +2,15 @@
 
 use super::button::{on_click, on_key_press};
 use super::drawing::Drawing;
-use super::part::Part;
 use super::shape;
 use super::walk::walk;
 use super::word::{Reach, named};
 use crate::dispatch::Dispatch;
-use raft::NodeId;
 use scenario::say;
 use std::rc::Rc;
-use view::frame;
 use view::geometry::{Round, Size};
 use view::intent::Intent;
-use view::internal::PanelDetails;
+use view::internal::RolesPanel;
 use view::internal::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
 use view::msg::Msg;
 use view::words::Language;
@@ -25,21 +22,19 @@ pub(crate) const DIAGRAM: &str = "roles";
 /// The role diagram with the servers on their roles. The last transition is highlighted.
 #[derive(PartialEq)]
 pub(crate) struct Roles {
-    pub(crate) roles: Part<frame::Roles>,
+    pub(crate) panel: Rc<RolesPanel>,
     /// The size of the area.
     pub(crate) room: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
-    pub(crate) selected: Option<NodeId>,
-    pub(crate) details: Rc<PanelDetails>,
 }
 
 impl Drawing for Roles {
     fn draw(&self) -> Html {
-        let Self { roles, details, selected, room, language, dispatch } = self;
+        let Self { panel, room, language, dispatch } = self;
         let RolesDrawing { view_box, arrows, boxes, latest } =
-            RolesDrawing::of(roles, details, *room, *language);
-        let majority = &details.majority;
+            RolesDrawing::of(panel, *room, *language);
+        let majority = &panel.majority;
         html! {
             <section class="panel roles" aria-label={say!(language, "panel.roles")}>
                 <div class="panel-head">
@@ -58,7 +53,7 @@ impl Drawing for Roles {
                         aria-label={say!(language, "panel.roles")}
                     >
                         { for arrows.into_iter().enumerate().map(|(place, it)| arrow(it, place == 0, dispatch)) }
-                        { for boxes.into_iter().map(|it| role_box(it, details, *selected, dispatch)) }
+                        { for boxes.into_iter().map(|it| role_box(it, panel, dispatch)) }
                         { for latest.iter().map(shape::draw) }
                     </svg>
                 </div>
@@ -89,8 +84,7 @@ fn arrow(arrow: ArrowDrawing, is_tab_stop: bool, dispatch: &Dispatch) -> Html {
 
 fn role_box(
     RoleBox { servers, description, shape }: RoleBox,
-    details: &PanelDetails,
-    selected: Option<NodeId>,
+    panel: &RolesPanel,
     dispatch: &Dispatch,
 ) -> Html {
     let mut element = shape::element(&shape);
@@ -99,7 +93,7 @@ fn role_box(
     element.add_children(servers.into_iter().map(|(id, rect)| {
         html! {
             <rect
-                class={classes!("chip-target", (selected == Some(id)).then_some("is-selected"))}
+                class={classes!("chip-target", (panel.selected == Some(id)).then_some("is-selected"))}
                 x={(rect.x - 2.0).px().to_string()}
                 y={(rect.y - 2.0).px().to_string()}
                 width={(rect.width + 4.0).px().to_string()}
@@ -107,7 +101,7 @@ fn role_box(
                 rx={(rect.height / 2.0 + 2.0).px().to_string()}
                 onclick={on_click(dispatch, Msg::Select(id))}
             >
-                <title>{ details.name(id).map_or_else(|| id.to_string(), str::to_owned) }</title>
+                <title>{ panel.names.full(id).map_or_else(|| id.to_string(), str::to_owned) }</title>
             </rect>
         }
     }));

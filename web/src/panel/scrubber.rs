@@ -1,15 +1,16 @@
 //! The transport buttons and the time slider of an embed.
 
 use super::drawing::Drawing;
-use super::part::Part;
 use super::timeline::{
     BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button, kind_class, pointer_x,
 };
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::say;
-use view::frame::{EmbedView, MarkerView, TimelineView};
+use std::rc::Rc;
+use view::frame::{EmbedView, MarkerView};
 use view::geometry::{Round, Scale, Size};
+use view::internal::{EmbedChrome, TimelinePanel};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -38,8 +39,8 @@ pub(crate) fn scale(embed: &EmbedView, size: Size) -> Scale {
 /// Start, back, play, forward; clock; line; speed.
 #[derive(PartialEq)]
 pub(crate) struct Scrubber {
-    pub(crate) embed: Part<Option<EmbedView>>,
-    pub(crate) timeline: Part<TimelineView>,
+    pub(crate) embed: Rc<EmbedChrome>,
+    pub(crate) timeline: Rc<TimelinePanel>,
     pub(crate) size: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
@@ -48,7 +49,8 @@ pub(crate) struct Scrubber {
 impl Drawing for Scrubber {
     fn draw(&self) -> Html {
         let Self { embed, timeline, size, language, dispatch } = self;
-        let Some(embed) = &**embed else { return Html::default() };
+        let embed = &embed.view;
+        let timeline = &timeline.view;
         let scale = scale(embed, *size);
 
         let (play_icon, play) = if timeline.is_playing {

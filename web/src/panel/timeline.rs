@@ -15,10 +15,9 @@ pub(crate) use tracks::{PLAYHEAD, VEIL, kind_class};
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button};
 use view::intent::Intent;
 use view::internal::drawing::TimelineDrawing;
-use view::internal::{PanelDetails, Pending};
+use view::internal::{Pending, TimelinePanel};
 
 use super::note;
-use super::part::Part;
 pub(crate) use gestures::pointer_x;
 use gestures::{Phase, Pointers, pointer_handler, use_wheel};
 use overview::Overview;
@@ -26,7 +25,7 @@ use scenario::say;
 use sim::Time;
 use transport::transport;
 use view::choice::Opening;
-use view::frame::{self, BrokenView, Names, TimelineView};
+use view::frame::Names;
 use view::geometry::{Round, Size};
 use view::keys::ZOOM;
 use view::msg::{DrawerMsg, Msg};
@@ -38,16 +37,11 @@ pub(crate) const TRACKS: &str = "tracks";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) timeline: Part<TimelineView>,
-    pub(crate) broken: Part<Option<BrokenView>>,
-    pub(crate) overview: Part<frame::Overview>,
-    pub(crate) details: Rc<PanelDetails>,
+    pub(crate) panel: Rc<TimelinePanel>,
     pub(crate) now: Time,
     pub(crate) size: Size,
     /// The size of the overview.
     pub(crate) strip: Size,
-    /// True if the tracks do not show all of the run, so that the overview, the jumps and the zoom buttons have a use.
-    pub(crate) has_overview: bool,
     /// True if the page is embedded in another, which then keeps the wheel.
     pub(crate) is_embedded: bool,
     pub(crate) is_log: bool,
@@ -61,24 +55,11 @@ pub(crate) struct Props {
 /// The panel.
 #[component]
 pub(crate) fn Timeline(props: &Props) -> Html {
-    let Props {
-        timeline,
-        broken,
-        overview,
-        details,
-        now,
-        size,
-        strip,
-        has_overview,
-        is_embedded,
-        is_log,
-        undo,
-        pending,
-        language,
-        dispatch,
-    } = props;
+    let Props { panel, now, size, strip, is_embedded, is_log, undo, pending, language, dispatch } =
+        props;
 
-    let drawing = TimelineDrawing::of(timeline, broken.as_ref(), details, *now, *size);
+    let timeline = &panel.view;
+    let drawing = TimelineDrawing::of(panel, *now, *size);
     let scale = drawing.scale;
     let width = size.width.max(1.0);
     let height = size.height.max(1.0);
@@ -90,7 +71,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let onpointerup = pointer_handler(Phase::Up, &surface, &pointers, scale, width, dispatch);
     use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
 
-    let is_short = !has_overview && !timeline.is_stretched;
+    let is_short = !panel.has_overview && !timeline.is_stretched;
     let panel_class = classes!(
         "panel",
         "timeline",
@@ -118,7 +99,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
                     </button>
                 }
                 <Overview
-                    overview={overview.clone()}
+                    timeline={Rc::clone(panel)}
                     size={*strip}
                     language={*language}
                     dispatch={dispatch.clone()}

@@ -4,7 +4,7 @@ use super::button::{button, on_click, sign_button};
 use crate::dispatch::Dispatch;
 use scenario::say;
 use view::intent::Intent;
-use view::internal::Page;
+use view::internal::Chrome;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -19,12 +19,12 @@ pub(crate) struct Undo {
 
 impl Undo {
     /// None if there is neither. Undo stays while there is Redo, or one click too many on it would redo.
-    pub(crate) fn of(page: &Page) -> Option<Self> {
-        let last_change = page.frame.header.undo.clone();
-        if last_change.is_none() && !page.can_redo {
+    pub(crate) fn of(chrome: &Chrome) -> Option<Self> {
+        let last_change = chrome.header.undo.clone();
+        if last_change.is_none() && !chrome.can_redo {
             return None;
         }
-        Some(Self { last_change, can_redo: page.can_redo })
+        Some(Self { last_change, can_redo: chrome.can_redo })
     }
 
     /// The buttons. Beside Play they have borders, and Redo has room only for a sign.

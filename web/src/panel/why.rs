@@ -3,14 +3,13 @@
 use super::button::{choice, on_click};
 use super::drawing::Drawing;
 use super::pair::{label, run_label};
-use super::part::Part;
 use super::reason::{cited, paragraph};
 use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
-use view::frame::{Names, Reason, Why};
+use view::frame::{self, Names, Reason};
 use view::intent::Intent;
 use view::internal::{AlgorithmView, Page, StoryMsg, StoryView};
 use view::msg::Msg;
@@ -19,13 +18,13 @@ use yew::prelude::*;
 
 /// The panel Why.
 #[derive(PartialEq)]
-pub(crate) struct WhyPanel {
+pub(crate) struct Why {
     pub(crate) contents: Contents,
     /// The algorithm, if it is shown and its code has arrived.
     pub(crate) algorithm: Option<Rc<AlgorithmView>>,
     /// False for a run whose records have only sentences.
     pub(crate) has_handlers: bool,
-    pub(crate) pair: Part<Option<Names>>,
+    pub(crate) pair: Option<Rc<Names>>,
     /// The second fact about the cluster, for a window in which its sentence has no room for it.
     pub(crate) fact: String,
     pub(crate) tools: Tools,
@@ -42,10 +41,10 @@ pub(crate) enum Contents {
     /// The story; none until its code has arrived.
     Story(Option<Rc<StoryView>>),
     /// The last records, and true if lost messages are among them; none if no message was lost.
-    Records(Part<Vec<Why>>, Option<bool>),
+    Records(Rc<Vec<frame::Why>>, Option<bool>),
 }
 
-impl Drawing for WhyPanel {
+impl Drawing for Why {
     fn draw(&self) -> Html {
         let Self { contents, pair, is_log, language, dispatch, .. } = self;
         let is_story = matches!(contents, Contents::Story(_));
@@ -59,11 +58,11 @@ impl Drawing for WhyPanel {
         html! {
             <section
                 class={classes!("panel", "why", is_log.then_some("of-log"))}
-                aria-label={label(say!(language, "panel.why"), pair.as_ref())}
+                aria-label={label(say!(language, "panel.why"), pair.as_deref())}
             >
                 <div class="panel-head">
                     <h2>{ say!(language, "panel.why") }</h2>
-                    { run_label(pair.as_ref()) }
+                    { run_label(pair.as_deref()) }
                     if let (&Contents::Records(_, Some(is_on)), false) = (contents, self.has_listing()) {
                         { choice("plain small losses", say!(language, "why-losses"), is_on, Intent::ShowLosses(!is_on), dispatch) }
                     }
@@ -84,7 +83,7 @@ impl Drawing for WhyPanel {
     }
 }
 
-impl WhyPanel {
+impl Why {
     fn has_listing(&self) -> bool {
         self.algorithm.as_ref().is_some_and(|view| !view.listings.is_empty())
     }
@@ -120,7 +119,7 @@ impl WhyPanel {
     }
 }
 
-fn earlier(why: &Why, dispatch: &Dispatch) -> Html {
+fn earlier(why: &frame::Why, dispatch: &Dispatch) -> Html {
     html! {
         <li key={why.record} class={term_class(why.term)}>
             <button class="earlier" onclick={on_click(dispatch, Msg::SeekRecord(why.record))}>
@@ -133,7 +132,7 @@ fn earlier(why: &Why, dispatch: &Dispatch) -> Html {
 
 /// The newest record in full. The record is its key: a browser that translates the page wraps texts
 /// in elements of its own, and a text that only changed would stay translated.
-fn in_full(why: &Why, is_log: bool, language: Language, dispatch: &Dispatch) -> Html {
+fn in_full(why: &frame::Why, is_log: bool, language: Language, dispatch: &Dispatch) -> Html {
     let detail = html! { <p class="detail" translate="no">{ &why.detail }</p> };
     html! {
         <article key={why.record} tabindex="0" class={classes!("newest", term_class(why.term))}>
@@ -150,11 +149,11 @@ fn in_full(why: &Why, is_log: bool, language: Language, dispatch: &Dispatch) -> 
 
 /// The newest row or record, for while the drawer has the place of the others.
 pub(crate) fn why_line(page: &Page) -> Html {
-    let frame = &page.frame;
-    let language = frame.language;
+    let panel = &page.run.why;
+    let language = page.run.language;
     // A long text scrolls, except in an embed, which grows.
-    let tabindex = if frame.embed.is_none() { Some("0") } else { None };
-    if let Some(broken) = &frame.broken {
+    let tabindex = if page.chrome.embed.is_none() { Some("0") } else { None };
+    if let Some(broken) = &panel.violation {
         return html! {
             <p class="panel why-line is-broken" key={broken.title.clone()} {tabindex}>
                 <b class="headline">{ "✗ " }{ &broken.title }</b>
@@ -163,8 +162,8 @@ pub(crate) fn why_line(page: &Page) -> Html {
         };
     }
 
-    let row = page.story.as_ref().and_then(|story| story.rows.first());
-    let (term, headline, reason) = match (row, frame.why.first()) {
+    let row = panel.story.as_ref().and_then(|story| story.rows.first());
+    let (term, headline, reason) = match (row, panel.records.first()) {
         (Some(row), _) => (row.term, &row.sentence, None),
         (None, Some(why)) => (why.term, &why.headline, why.reasons.first()),
         (None, None) => return Html::default(),

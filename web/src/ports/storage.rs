@@ -5,7 +5,7 @@
 use super::address::is_embedded;
 use super::document::{document, media_matches, window};
 use view::choice::Theme;
-use view::frame::Frame;
+use view::internal::Chrome;
 use view::internal::RecentRun;
 use view::learned::Learned;
 use view::words::{self, Language};
@@ -124,10 +124,10 @@ fn keep_json(key: &str, value: &JsValue) -> bool {
 }
 
 /// Sets the document's language, colour theme and title.
-pub(crate) fn apply_frame(frame: &Frame) {
+pub(crate) fn apply_chrome(chrome: &Chrome) {
     const PAGE: &str = "Raft Playground";
-    apply_preferences(frame.language, frame.theme);
-    match frame.header.title.as_str() {
+    apply_preferences(chrome.language, chrome.theme);
+    match chrome.header.title.as_str() {
         "" => document().set_title(PAGE),
         title => document().set_title(&format!("{title} · {PAGE}")),
     }

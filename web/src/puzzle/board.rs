@@ -6,16 +6,11 @@ use crate::panel::drawing::drawn;
 use crate::panel::{cluster, logs, shape};
 use raft::NodeId;
 use scenario::say;
-use view::geometry::{Ring, Round, Size, translate};
-use view::internal::drawing::{LogsDrawing, RingDrawing};
+use view::geometry::{Round, Size, translate};
+use view::internal::drawing::RingDrawing;
 use view::internal::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
 use view::msg::Msg;
 use yew::prelude::*;
-
-pub(super) fn ring_of(view: &PuzzleView, size: Size) -> Ring {
-    let servers = view.frame.cluster.servers.iter().map(|server| server.id).collect();
-    Ring::with_sites(servers, &view.details.sites.settings, size)
-}
 
 /// Draws the board, with a ring of this size. `dispatch` takes the intents of the log table.
 pub(super) fn board(
@@ -38,9 +33,9 @@ pub(super) fn board(
 }
 
 fn ring(view: &PuzzleView, size: Size) -> Html {
-    let frame = &view.frame;
+    let run = &view.run;
     let RingDrawing { network, servers } =
-        RingDrawing::of(&frame.cluster, &view.details, &ring_of(view, size), &[], frame.language);
+        RingDrawing::of(&run.cluster, &run.cluster.ring(size), &[], run.language);
     let descriptions: Vec<&str> =
         servers.iter().map(|server| server.description.as_str()).collect();
 
@@ -64,9 +59,10 @@ fn ring(view: &PuzzleView, size: Size) -> Html {
 }
 
 fn log_table(view: &PuzzleView, dispatch: &Dispatch) -> Html {
-    let PuzzleView { table, details, lanes, pinned, .. } = view;
-    let language = view.frame.language;
-    let drawing = LogsDrawing { table, details, pinned: &pinned.variables, lanes, language };
+    let run = &view.run;
+    let language = run.language;
+    let table = &run.logs.table;
+    let drawing = run.logs_drawing(run.pinned.as_ref().map_or(&[], |pinned| &pinned.variables));
 
     html! {
         <section class="panel logs" aria-label={say!(language, "panel.logs")}>

@@ -1,6 +1,6 @@
 //! The component that owns a session, and connects it to the address, the storage and an embedding page.
 
-use super::board::{board, ring_of};
+use super::board::board;
 use super::progress;
 use super::side::{HEADING, Side, levels};
 use crate::dispatch::Dispatch;
@@ -118,7 +118,7 @@ impl Component for Puzzle {
         if let Ok((session, view)) = &mut self.open {
             *view = PuzzleView::of(session);
             if let Some(host) = &mut self.host {
-                host.send_events(session.store(), &view.frame);
+                host.send_events(session.store(), &view.chrome);
             }
         }
         true
@@ -138,7 +138,7 @@ impl Component for Puzzle {
         self.mover.redrawn();
         self.mover.place_messages(
             &Motion::of(store),
-            &ring_of(view, self.sizes.stage),
+            &view.run.cluster.ring(self.sizes.stage),
             None,
             false,
             self.language,
@@ -218,7 +218,7 @@ impl Puzzle {
         match &mut self.open {
             Ok((session, _)) => {
                 session.update(PuzzleMsg::Preferences(language, theme));
-                ports::apply_frame(&PuzzleView::of(session).frame);
+                ports::apply_chrome(&PuzzleView::of(session).chrome);
             }
             Err(_) => self.open = open_address(language, theme),
         }
@@ -240,7 +240,7 @@ impl Puzzle {
                 // A player whose first height exceeds its picture's is cut to that, which would hide the moves.
                 let frame_height = ports::window().inner_height().ok().and_then(|it| it.as_f64());
                 host.report_height(frame_height.unwrap_or_default());
-                host.connect(port, session.store(), &view.frame);
+                host.connect(port, session.store(), &view.chrome);
                 self.watch = None;
             }
             (FromHost::Connected(port), Err(why)) => host.connect_without_run(port, why),
@@ -354,7 +354,7 @@ fn open_address(language: Language, theme: Theme) -> Result<(Session, PuzzleView
     ports::replace_fragment(&address.to_string());
 
     let view = PuzzleView::of(&session);
-    ports::apply_frame(&view.frame);
+    ports::apply_chrome(&view.chrome);
     Ok((session, view))
 }
 

@@ -33,7 +33,7 @@ impl Side<'_> {
                         if let Some(position) = view.position {
                             { say!(language, "puzzle-number", number = position + 1) }{ " · " }
                         }
-                        { &view.frame.header.title }
+                        { &view.chrome.header.title }
                     </p>
                     if view.position.is_some() && !self.is_embedded { { levels(view.position, self.titles, language) } }
                 </div>

@@ -3,10 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
-use view::frame::{Annex, Content, Dialog, MenuView};
+use view::frame::MenuView;
 use view::internal::{
-    AlgorithmView, Answers, CardView, DraftView, EditorView, Effect, LogReport, Page, Sharing,
-    SitesView, StoryView, TrialsView,
+    AlgorithmView, CardView, DialogPanel, DrawerPanel, EditorView, Effect, Page, StoryView,
 };
 use view::store::Store;
 use view::words::Language;
@@ -15,20 +14,11 @@ use yew::Html;
 /// A place in which a tool is drawn, with its view model.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot<'a> {
-    Drawer {
-        content: &'a Content,
-        annex: &'a Annex,
-        report: Option<&'a LogReport>,
-        draft: Option<&'a DraftView>,
-        answers: Option<&'a Answers>,
-        sites: Option<&'a SitesView>,
-        trials: Option<&'a TrialsView>,
-    },
+    Drawer(&'a DrawerPanel),
     Dialog {
-        dialog: &'a Dialog,
-        annex: &'a Annex,
+        panel: &'a DialogPanel,
         engine: &'a str,
-        sharing: &'a Sharing,
+        has_user_code: bool,
     },
     Card(&'a Rc<CardView>),
     /// The rows of Why, and the text above them.

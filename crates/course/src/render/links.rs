@@ -10,7 +10,7 @@ use base64::prelude::BASE64_STANDARD;
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use scenario::Language;
-use view::frame::Frame;
+use view::internal::Chrome;
 
 /// The start of a link to an address in the playground.
 const PLAYGROUND: &str = "playground:";
@@ -114,7 +114,7 @@ fn check_address(fragment: &str) -> Outcome {
     if exercises.any(|address| address.strip_prefix('#') == Some(fragment)) {
         return Ok(());
     }
-    match Frame::of(&lesson::open(fragment, Language::ENGLISH)).notice {
+    match Chrome::of(&lesson::open(fragment, Language::ENGLISH)).notice {
         Some(_) => Err(format!(
             "{PLAYGROUND}{fragment}: expected an address that opens, such as lesson/old-entry;step.3"
         )),

@@ -4,7 +4,7 @@ use crate::verdicts::on;
 use raft::NodeId;
 use view::choice::{Theme, Tool};
 use view::frame::{Content, Frame};
-use view::internal::{Headline, PanelDetails, StageDetails, captioned};
+use view::internal::{Headline, Page, StageDetails, captioned};
 use view::msg::{DrawerMsg, Msg};
 use view::stage::Plan;
 use view::store::Store;
@@ -89,7 +89,8 @@ fn server_views(actions: &str) -> [(&'static str, String); 5] {
 fn network_views(actions: &str) -> [(&'static str, String); 4] {
     let store = at_end(&lines(actions));
     let frame = Frame::of(&store);
-    let mut ring = PanelDetails::of(&store).network.map(|(_, labels)| labels).unwrap_or_default();
+    let network = Page::of(&mut store.clone(), false).run.cluster.network.clone();
+    let mut ring = network.map(|(_, labels)| labels).unwrap_or_default();
     ring.extend(frame.cluster.groups.iter().map(|_| "partition".to_owned()));
     for link in &frame.cluster.links {
         ring.push(if link.cut == (false, false) { link.label.clone() } else { "cut".to_owned() });

@@ -17,7 +17,7 @@ const SMALL: Font = Font::new(11.0).code();
 const LARGE: Font = Font::new(12.5).code();
 
 pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
-    let table = drawing.table;
+    let table = &drawing.panel.table;
     let rows = drawing.rows();
     let width = width - 2.0 * Picture::MARGIN;
 
@@ -96,7 +96,7 @@ fn draw_shared_lane(pen: &mut Pen, drawing: &LogsDrawing, y: f64) {
         font,
         Colour::Muted,
     ));
-    pen.shape(&lane_shape(lane).at(Point::new(drawing.table.widths.name, y)));
+    pen.shape(&lane_shape(lane).at(Point::new(drawing.panel.table.widths.name, y)));
 }
 
 fn lane_shape(lane: &LaneDrawing) -> Shape {
@@ -147,8 +147,10 @@ fn full_commands(drawing: &LogsDrawing, rows: &[RowDrawing]) -> Vec<String> {
     for cell in rows.iter().flat_map(|row| &row.cells) {
         for mark in &cell.marks {
             let CellMark::Command(command) = mark else { continue };
-            let note =
-                format!("{}:\u{a0}{command}", drawing.table.columns[cell.columns.start].first);
+            let note = format!(
+                "{}:\u{a0}{command}",
+                drawing.panel.table.columns[cell.columns.start].first
+            );
             if !drawing.fits(command, cell.columns.clone()) && !parts.contains(&note) {
                 parts.push(note);
             }

@@ -1,6 +1,9 @@
 //! Released names and items that our own code does not use. They keep earlier programs working.
 
+pub(crate) mod annex;
 mod diagram;
+pub(crate) mod frame;
+pub(crate) mod roles;
 pub(crate) mod shapes;
 
 pub use diagram::{Diagram, EdgeLine};

@@ -4,10 +4,10 @@ use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::details::PanelDetails;
-use crate::frame::{Cluster, LinkView, Mark as Fault};
+use crate::frame::{LinkView, Mark as Fault};
 use crate::geometry::curve::heading;
 use crate::geometry::{Anchor, LINE, Point, Ring, Round, path};
+use crate::panel::cluster::ClusterPanel;
 use crate::state::choice::Composed;
 use raft::{NodeId, NodeSet};
 
@@ -15,13 +15,14 @@ use raft::{NodeId, NodeSet};
 const MAX_WITH_ALL_LINKS: usize = 9;
 
 /// All links. Those without a fault of their own share two paths, or the lines between their sites.
-pub(super) fn links(cluster: &Cluster, details: &PanelDetails, ring: &Ring) -> Vec<Shape> {
+pub(super) fn links(panel: &ClusterPanel, ring: &Ring) -> Vec<Shape> {
+    let cluster = &panel.view;
     let planned = match &cluster.composing {
         Some(composer) if composer.of == Composed::Partition => composer.parts.as_slice(),
         Some(_) | None => &[],
     };
     let has_all_links = ring.places().len() <= MAX_WITH_ALL_LINKS && ring.boxes().is_empty();
-    let shared_fault = details.network.as_ref().map(|(fault, _)| *fault);
+    let shared_fault = panel.network.as_ref().map(|(fault, _)| *fault);
 
     let mut working = String::new();
     let mut cut = String::new();
@@ -32,9 +33,9 @@ pub(super) fn links(cluster: &Cluster, details: &PanelDetails, ring: &Ring) -> V
             // The marks of a partition and of an isolated server stand for all their links.
             let is_separated = separates(&cluster.groups, one, other)
                 || separates(planned, one, other)
-                || details.sites.separates(one, other)
-                || details.isolated.contains(one)
-                || details.isolated.contains(other);
+                || panel.sites.separates(one, other)
+                || panel.isolated.contains(one)
+                || panel.isolated.contains(other);
             let link = cluster.links.iter().find(|link| link.ends == (one, other));
             if !has_all_links && (is_separated || link.is_none()) {
                 continue;
@@ -69,7 +70,7 @@ pub(super) fn links(cluster: &Cluster, details: &PanelDetails, ring: &Ring) -> V
     }
     shapes.extend(lines);
     shapes.extend(labels);
-    shapes.extend(details.network.as_ref().map(|(_, faults)| network_faults(faults, ring)));
+    shapes.extend(panel.network.as_ref().map(|(_, faults)| network_faults(faults, ring)));
     shapes
 }
 

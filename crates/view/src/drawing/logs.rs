@@ -5,12 +5,12 @@ use super::icons;
 use super::lanes::LanesDrawing;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::details::PanelDetails;
 use crate::frame::pins::PinnedVariable;
-use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, Stack, Table};
+use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, Stack};
 use crate::frame::{Cell, LogRow};
 use crate::geometry::folds::LogColumn;
 use crate::geometry::{Point, code_width, text_width};
+use crate::panel::logs::LogsPanel;
 use core::ops::Range;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::{Language, say};
@@ -59,9 +59,7 @@ pub struct SideValue {
 #[derive(Clone, Copy, Debug)]
 pub struct LogsDrawing<'a> {
     /// The columns and their entries.
-    pub table: &'a Table,
-    /// The values that the frame lacks.
-    pub details: &'a PanelDetails,
+    pub panel: &'a LogsPanel,
     /// The pinned variables.
     pub pinned: &'a [PinnedVariable],
     /// The lanes, which also mark cells.
@@ -79,7 +77,7 @@ impl LogsDrawing<'_> {
         }
         let mut headings = [format!("{first}–{last}"), format!("{first}–")].into_iter();
         headings
-            .find(|text| code_width(text, 11.0) + GAP <= self.table.widths.slot)
+            .find(|text| code_width(text, 11.0) + GAP <= self.panel.table.widths.slot)
             .unwrap_or(MORE.into())
     }
 
@@ -96,15 +94,15 @@ impl LogsDrawing<'_> {
     /// True if each row has its own lane. With more rows, they share one.
     #[must_use]
     pub const fn has_own_lanes(&self) -> bool {
-        self.table.logs.rows.len() <= MAX_LANES
+        self.panel.table.logs.rows.len() <= MAX_LANES
     }
 
     /// The rows.
     #[must_use]
     pub fn rows(&self) -> Vec<RowDrawing> {
         let mut rows = Vec::new();
-        for (position, row) in self.table.logs.rows.iter().enumerate() {
-            let side = self.table.widths.side.iter();
+        for (position, row) in self.panel.table.logs.rows.iter().enumerate() {
+            let side = self.panel.table.widths.side.iter();
             rows.push(RowDrawing {
                 id: row.id,
                 role: row.standing,
@@ -121,7 +119,9 @@ impl LogsDrawing<'_> {
     fn spell_terms(&self, rows: &mut [RowDrawing]) {
         let mut spelled = Vec::new();
         for cell in rows.iter_mut().flat_map(|row| &mut row.cells) {
-            if spelled.contains(&cell.term) || self.table.columns[cell.columns.start].is_stack() {
+            if spelled.contains(&cell.term)
+                || self.panel.table.columns[cell.columns.start].is_stack()
+            {
                 continue;
             }
 
@@ -132,7 +132,7 @@ impl LogsDrawing<'_> {
                 let CellMark::Term(text) = mark else { continue };
                 let words = say!(self.language, "term", term = cell.term.0);
                 let fits =
-                    code_width(&words, TERM_SIZE) + COMMAND_PADDING <= self.table.widths.slot;
+                    code_width(&words, TERM_SIZE) + COMMAND_PADDING <= self.panel.table.widths.slot;
                 if fits && (words.is_ascii() || is_noop) {
                     *text = words;
                 }
@@ -142,7 +142,7 @@ impl LogsDrawing<'_> {
     }
 
     fn sign(&self, row: &LogRow) -> Shape {
-        if self.details.gaps.role.contains(row.id) {
+        if self.panel.gaps.role.contains(row.id) {
             let sign =
                 Shape::text("?", Point::new(0.0, 5.0), Font::new(15.0).bold(), Colour::Muted);
             return sign.titled(self.language.part("standing", "unknown", 0));
@@ -159,7 +159,7 @@ impl LogsDrawing<'_> {
         let mut compacted = 0;
         if let Some(last) = row.snapshot {
             // A stack that has entries after the snapshot stays a stack.
-            let columns = self.table.columns.iter().zip(&row.cells);
+            let columns = self.panel.table.columns.iter().zip(&row.cells);
             compacted =
                 columns.take_while(|(it, cell)| it.first <= last.index.0 && cell.is_none()).count();
             if compacted > 0 {
@@ -200,15 +200,15 @@ impl LogsDrawing<'_> {
 
     /// True if a line of the algorithm is about one of the indexes of a cell.
     fn is_pointed(&self, server: NodeId, cell: &CellDrawing) -> bool {
-        let first = self.table.columns[cell.columns.start].first;
-        let last = self.table.columns[cell.columns.end - 1].last;
-        let mut ranges = self.details.pointed.cells.iter();
+        let first = self.panel.table.columns[cell.columns.start].first;
+        let last = self.panel.table.columns[cell.columns.end - 1].last;
+        let mut ranges = self.panel.pointed_cells.iter();
         ranges.any(|(id, range)| *id == server && range.start().0 <= last && range.end().0 >= first)
     }
 
     /// Marks the cell of an index. Within a snapshot, a pointer stays in the column of its index.
     fn add_mark(&self, cells: &mut [CellDrawing], index: Index, mut mark: CellMark) {
-        let Some(column) = self.table.column_of(index) else { return };
+        let Some(column) = self.panel.table.column_of(index) else { return };
         let Some(cell) = cells.iter_mut().find(|cell| cell.columns.contains(&column)) else {
             return;
         };
@@ -228,7 +228,8 @@ impl LogsDrawing<'_> {
         let Some(place) = cells[last..].iter_mut().find(|it| it.marks == [CellMark::Empty]) else {
             return;
         };
-        let leaders = self.table.logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
+        let leaders =
+            self.panel.table.logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
         let Some(leader) = leaders.max_by_key(|row| row.term) else { return };
 
         let room = self.width(place.columns.clone()) - 2.0 * GAP;
@@ -242,7 +243,7 @@ impl LogsDrawing<'_> {
     }
 
     fn width(&self, columns: Range<usize>) -> f64 {
-        self.table.widths.slot * columns.len() as f64
+        self.panel.table.widths.slot * columns.len() as f64
     }
 
     /// True if a cell over these columns shows this text whole.
@@ -259,7 +260,7 @@ impl LogsDrawing<'_> {
         }
 
         let mut marks = vec![CellMark::Snapshot(range)];
-        if !self.table.widths.is_compact {
+        if !self.panel.table.widths.is_compact {
             marks.push(CellMark::Term(last.term.to_string()));
         }
         let title = say!(self.language, "compacted", index = last.index, term = last.term);
@@ -267,8 +268,12 @@ impl LogsDrawing<'_> {
     }
 
     fn stack_at(&self, server: NodeId, position: usize) -> Option<&Stack> {
-        let column = self.table.columns[position];
-        self.table.stacks.iter().find(|it| it.server == server && column.contains(it.held.last))
+        let column = self.panel.table.columns[position];
+        self.panel
+            .table
+            .stacks
+            .iter()
+            .find(|it| it.server == server && column.contains(it.held.last))
     }
 
     /// Several entries, with the state of the last. They have a term only if they share it.
@@ -282,7 +287,7 @@ impl LogsDrawing<'_> {
         });
 
         let mut text = MORE.to_owned();
-        if last < self.table.columns[position].last {
+        if last < self.panel.table.columns[position].last {
             let ends = [say!(self.language, "logs-to", index = last), format!("–{last}")];
             text = ends.into_iter().find(|end| self.fits(end, 0..1)).unwrap_or(text);
         }
@@ -319,7 +324,7 @@ impl LogsDrawing<'_> {
         }
         words.retain(|word| !word.is_empty());
 
-        if self.table.widths.is_compact || entry.label.is_empty() {
+        if self.panel.table.widths.is_compact || entry.label.is_empty() {
             marks.push(CellMark::OnlyTerm);
         } else {
             marks.extend([
@@ -331,8 +336,8 @@ impl LogsDrawing<'_> {
     }
 
     fn value(&self, position: usize, column: SideColumn) -> SideValue {
-        let row = &self.table.logs.rows[position];
-        let gaps = self.details.gaps;
+        let row = &self.panel.table.logs.rows[position];
+        let gaps = self.panel.gaps;
         let mut value = SideValue { column, text: NONE.to_owned(), next: None, is_lost: false };
         match (column, &row.volatile) {
             (SideColumn::Pinned(variable, _), _) => {

@@ -4,9 +4,9 @@ use super::mark::Mark;
 use super::message::MessageDrawing;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::details::PanelDetails;
-use crate::frame::{Cluster, Moving};
+use crate::frame::Moving;
 use crate::geometry::{Point, Ring};
+use crate::panel::cluster::ClusterPanel;
 use scenario::{Language, say};
 
 const FONT: Font = Font::new(11.0);
@@ -20,14 +20,15 @@ const BADGES: f64 = 7.0;
 /// A label such as `to S3` beside each message that has room for one.
 pub fn receivers(
     messages: &[Moving],
-    cluster: &Cluster,
-    details: &PanelDetails,
+    panel: &ClusterPanel,
     ring: &Ring,
     language: Language,
 ) -> Shape {
+    let cluster = &panel.view;
+
     // The labels of faulty links matter more, and have the same room.
     let has_faults =
-        details.network.is_some() || cluster.links.iter().any(|link| !link.label.is_empty());
+        panel.network.is_some() || cluster.links.iter().any(|link| !link.label.is_empty());
     if has_faults || !ring.has_labels() {
         return Shape::group(Vec::new());
     }

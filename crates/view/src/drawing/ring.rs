@@ -6,9 +6,8 @@ use super::paint::Colour;
 use super::server::{ServerDrawing, ServerLayout};
 use super::shape::Shape;
 use super::sites::sites;
-use crate::frame::Cluster;
-use crate::frame::details::PanelDetails;
 use crate::geometry::{Border, Ring, path};
+use crate::panel::cluster::ClusterPanel;
 use crate::state::choice::Composed;
 use raft::{NodeId, NodeSet};
 use scenario::Language;
@@ -26,20 +25,20 @@ impl RingDrawing {
     /// Lays out a cluster. `timers` has the share of each election timeout that has passed.
     #[must_use]
     pub fn of(
-        cluster: &Cluster,
-        details: &PanelDetails,
+        panel: &ClusterPanel,
         ring: &Ring,
         timers: &[(NodeId, f32)],
         language: Language,
     ) -> Self {
-        let mut network = sites(&details.sites, ring, language);
-        network.extend(links(cluster, details, ring));
+        let cluster = &panel.view;
+        let mut network = sites(&panel.sites, ring, language);
+        network.extend(links(panel, ring));
 
         // If no border can separate the clusters, each server gets the letter of its own.
         let mut lettered: &[NodeSet] = &[];
-        match ring.border(&details.clusters) {
+        match ring.border(&panel.clusters) {
             Some(border) => network.push(line(&border, Colour::Ink).marked(Mark::ClusterBorder)),
-            None => lettered = &details.clusters,
+            None => lettered = &panel.clusters,
         }
 
         // Without a border, each server outside the group with a majority, or else the largest, is marked as cut off.
@@ -50,7 +49,7 @@ impl RingDrawing {
             }
             None => {
                 let largest = cluster.groups.iter().max_by_key(|group| group.len());
-                let main = details.majority_group.as_ref().or(largest);
+                let main = panel.majority_group.as_ref().or(largest);
                 minorities.extend(cluster.groups.iter().filter(|group| Some(*group) != main));
                 if minorities.len() > 1 && !ring.has_labels() {
                     lettered = &minorities;
@@ -71,15 +70,15 @@ impl RingDrawing {
             });
             let group = lettered.iter().position(|group| group.contains(server.id));
             let timer = timers.iter().find(|(id, _)| *id == server.id).map_or(0.0, |it| it.1);
-            let cut_off_with = if details.isolated.contains(server.id) {
+            let cut_off_with = if panel.isolated.contains(server.id) {
                 Some(NodeSet::EMPTY)
             } else {
                 let group = minorities.iter().find(|group| group.contains(server.id));
                 group.map(|group| group.iter().filter(|id| *id != server.id).collect())
             };
             let cut_off_with =
-                cut_off_with.filter(|others| !is_shown_by_site(details, server.id, *others));
-            ServerLayout { server, details, ring, composed, group, cut_off_with, timer, language }
+                cut_off_with.filter(|others| !is_shown_by_site(panel, server.id, *others));
+            ServerLayout { server, panel, ring, composed, group, cut_off_with, timer, language }
                 .draw()
         });
         Self { network: Shape::group(network), servers: servers.collect() }
@@ -87,10 +86,10 @@ impl RingDrawing {
 }
 
 /// True if a server is cut off together with its whole site, whose lines show that.
-fn is_shown_by_site(details: &PanelDetails, server: NodeId, others: NodeSet) -> bool {
-    details.sites.settings.of(server).is_some_and(|site| {
+fn is_shown_by_site(panel: &ClusterPanel, server: NodeId, others: NodeSet) -> bool {
+    panel.sites.settings.of(server).is_some_and(|site| {
         let is_whole = site.servers().iter().all(|id| id == server || others.contains(id));
-        is_whole && details.sites.separations(site) > 0
+        is_whole && panel.sites.separations(site) > 0
     })
 }
 

@@ -8,11 +8,10 @@ pub use boxes::RoleBox;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::Roles;
 use crate::frame::clock::clock;
-use crate::frame::details::PanelDetails;
 use crate::geometry::diagram::{LabelArea, RoleLayout, RolePair, view_box};
 use crate::geometry::{Anchor, LINE, Point, Rect, Round, Size};
+use crate::panel::roles::RolesPanel;
 use boxes::role_box;
 use labels::{Label, sentence};
 use scenario::internal::typography::join;
@@ -53,9 +52,9 @@ pub struct ArrowDrawing {
 impl RolesDrawing {
     /// Lays out the diagram in an area of this size.
     #[must_use]
-    pub fn of(roles: &Roles, details: &PanelDetails, room: Size, language: Language) -> Self {
-        let taken = details.transitions.iter().map(|kind| &kind.latest);
-        let has_pre_vote = roles.occurs.pre_vote
+    pub fn of(panel: &RolesPanel, room: Size, language: Language) -> Self {
+        let taken = panel.transitions.iter().map(|kind| &kind.latest);
+        let has_pre_vote = panel.occurs.pre_vote
             || taken.clone().any(|transition| transition.from == RoleKind::PreCandidate);
         let layout = RoleLayout::new(room, has_pre_vote);
 
@@ -67,16 +66,14 @@ impl RolesDrawing {
             }
         }
 
-        let boxes = layout
-            .boxes
-            .iter()
-            .map(|stand| role_box(*stand, layout.name_size, roles, details, language));
+        let boxes =
+            layout.boxes.iter().map(|stand| role_box(*stand, layout.name_size, panel, language));
         let Rect { x, y, width, height } = view_box(layout.size, room);
         Self {
             view_box: format!("{} {} {} {}", x.px(), y.px(), width.px(), height.px()),
-            arrows: pairs.into_iter().map(|pair| arrow(pair, &layout, details, language)).collect(),
+            arrows: pairs.into_iter().map(|pair| arrow(pair, &layout, panel, language)).collect(),
             boxes: boxes.collect(),
-            latest: latest(&details.transitions).map(|it| caption(it, &layout, details, language)),
+            latest: latest(&panel.transitions).map(|it| caption(it, &layout, panel, language)),
         }
     }
 }
@@ -88,13 +85,13 @@ fn latest(kinds: &[TransitionCount]) -> Option<&Transition> {
 fn arrow(
     pair: RolePair,
     layout: &RoleLayout,
-    details: &PanelDetails,
+    panel: &RolesPanel,
     language: Language,
 ) -> ArrowDrawing {
     let place = layout.arrow(pair);
-    let mut taken = details.transitions.clone();
+    let mut taken = panel.transitions.clone();
     taken.retain(|kind| RolePair::of(&kind.latest) == pair);
-    let lit = latest(&details.transitions).filter(|transition| RolePair::of(transition) == pair);
+    let lit = latest(&panel.transitions).filter(|transition| RolePair::of(transition) == pair);
 
     let colour = Colour::Term(lit.map(|transition| transition.term).unwrap_or_default());
     let mut line = Shape::path(&place.curve.data).stroke(colour, 1.2);
@@ -111,7 +108,7 @@ fn arrow(
 
     let lines = Label::new(pair, &taken, !layout.is_narrow, language).lines(place.label, font);
     let mut shapes = vec![line];
-    if details.pointed.arrow == Some(pair) {
+    if panel.pointed_arrow == Some(pair) {
         shapes.insert(0, Shape::path(&place.curve.data).stroke(Colour::Accent, 9.0).opacity(0.3));
     }
     shapes.extend(label(lines, place.label, font, ink));
@@ -121,7 +118,7 @@ fn arrow(
     ArrowDrawing {
         pair,
         is_taken: !taken.is_empty(),
-        description: description(pair, &taken, details, language),
+        description: description(pair, &taken, panel, language),
         line: place.curve.data,
         shape: Shape::group(shapes),
     }
@@ -151,14 +148,14 @@ fn label(lines: Vec<String>, area: LabelArea, font: Font, ink: Colour) -> Vec<Sh
 fn description(
     pair: RolePair,
     taken: &[TransitionCount],
-    details: &PanelDetails,
+    panel: &RolesPanel,
     language: Language,
 ) -> String {
     let [from, to] = [pair.from, Some(pair.to)]
         .map(|role| role.map_or("", |role| language.part("standing", role.id(), 0)));
     let causes = Label::new(pair, taken, true, language).whole();
     let last_use = match latest(taken) {
-        Some(last) => join([&sentence(last, details, language), say!(language, "edge-hint")]),
+        Some(last) => join([&sentence(last, panel, language), say!(language, "edge-hint")]),
         None => say!(language, "edge-never").to_owned(),
     };
     format!("{causes} ({}). {last_use}", format!("{from} → {to}").trim_start())
@@ -168,7 +165,7 @@ fn description(
 fn caption(
     transition: &Transition,
     layout: &RoleLayout,
-    details: &PanelDetails,
+    panel: &RolesPanel,
     language: Language,
 ) -> Shape {
     let name = transition.server.to_string();
@@ -181,7 +178,7 @@ fn caption(
         Shape::text(name, Point::new(0.0, 4.0), font, colour),
     ]);
 
-    let mut whole = sentence(transition, details, language);
+    let mut whole = sentence(transition, panel, language);
     if !layout.is_narrow {
         whole = format!("{} · {whole}", clock(transition.time));
     }

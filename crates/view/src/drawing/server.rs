@@ -6,10 +6,10 @@ use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::{Form, Shape};
-use crate::frame::details::PanelDetails;
 use crate::frame::{Mark as Fault, ServerView};
 use crate::geometry::shapes::CROWN;
 use crate::geometry::{Point, Rect, Ring};
+use crate::panel::cluster::ClusterPanel;
 use crate::state::choice::Composed;
 use playback::internal::ServerState;
 use raft::{NodeId, NodeSet};
@@ -39,7 +39,7 @@ pub struct ServerDrawing {
 /// Everything on which the look of a server depends.
 pub(super) struct ServerLayout<'a> {
     pub(super) server: &'a ServerView,
-    pub(super) details: &'a PanelDetails,
+    pub(super) panel: &'a ClusterPanel,
     pub(super) ring: &'a Ring,
     pub(super) composed: Option<(Composed, usize)>,
     /// The number of its group, if only a letter can show it.
@@ -67,13 +67,13 @@ impl ServerLayout<'_> {
         self.add_labels(&mut shapes, place);
         self.add_badges(&mut shapes);
 
-        let shape = Shape::group(shapes).titled(self.details.name(id).unwrap_or_default());
+        let shape = Shape::group(shapes).titled(self.panel.names.full(id).unwrap_or_default());
         ServerDrawing { id, place, description: self.description(), composed: self.composed, shape }
     }
 
     /// True if an imported log does not say what its role is now.
     fn is_unknown(&self) -> bool {
-        self.details.gaps.role.contains(self.server.id)
+        self.panel.gaps.role.contains(self.server.id)
     }
 
     /// Adds the outer circle, and the election timer on it.
@@ -99,7 +99,7 @@ impl ServerLayout<'_> {
 
     /// True for a removed server that has no role any more. One that has not learned of its removal may still campaign.
     fn is_retired(&self) -> bool {
-        self.details.state(self.server) == ServerState::Removed
+        self.panel.state(self.server) == ServerState::Removed
     }
 
     /// Adds the shape of the role: a circle, or a square for a server without a vote.
@@ -179,7 +179,7 @@ impl ServerLayout<'_> {
             1.0
         };
         shapes.push(self.name(baseline, 15.0));
-        if !self.details.gaps.term.contains(server.id) {
+        if !self.panel.gaps.term.contains(server.id) {
             // The number has room even in clusters that ran for years.
             let term = server.term.0;
             let text = if term < 100 {

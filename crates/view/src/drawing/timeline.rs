@@ -5,12 +5,10 @@ use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
 use super::traffic::Traffic;
-use crate::frame::details::PanelDetails;
-use crate::frame::{
-    Band, BrokenView, Concern, FlightView, MarkerKind, MarkerView, StepView, TimelineView,
-};
+use crate::frame::{Band, Concern, FlightView, MarkerKind, MarkerView, StepView, TimelineView};
 use crate::geometry::shapes::TERM_COLOURS;
 use crate::geometry::{Anchor, Point, Rect, Round, Scale, Size, Tracks, path, place_labels};
+use crate::panel::timeline::TimelinePanel;
 use playback::internal::failover::Period;
 use raft::{NodeId, Term};
 use sim::internal::Stamped;
@@ -52,19 +50,15 @@ pub struct TimelineDrawing {
 impl TimelineDrawing {
     /// Lays out the timeline at this moment, in an area of this size.
     #[must_use]
-    pub fn of(
-        timeline: &TimelineView,
-        violation: Option<&BrokenView>,
-        details: &PanelDetails,
-        now: Time,
-        size: Size,
-    ) -> Self {
+    pub fn of(panel: &TimelinePanel, now: Time, size: Size) -> Self {
+        let timeline = &panel.view;
+        let violation = panel.violation.as_deref();
         let scale = Scale::of(timeline.from, timeline.to, size.width);
         let (mut tracks, other_tracks) = tracks_of(timeline, size.height);
         let leaderless =
-            if size.height >= MIN_HEIGHT_WITH_BRACKET { details.leaderless.as_ref() } else { None };
+            if size.height >= MIN_HEIGHT_WITH_BRACKET { panel.leaderless.as_ref() } else { None };
         let measured =
-            if other_tracks.is_none() { details.measured.as_ref().or(leaderless) } else { None };
+            if other_tracks.is_none() { panel.measured.as_ref().or(leaderless) } else { None };
         if measured.is_some() {
             let lower = Tracks::of(tracks.count, size.height - BRACKET_HEIGHT);
             tracks = Tracks { top: lower.top + BRACKET_HEIGHT, step: lower.step, ..tracks };
@@ -78,12 +72,12 @@ impl TimelineDrawing {
                 runs.extend([plot.divergence(first), other.divergence(first)]);
             }
             let run = Shape::group(vec![
-                other.bands(&beside.bands, details),
+                other.bands(&beside.bands, panel),
                 other.flights(&beside.flights),
             ]);
             runs.push(run.opacity(0.85).marked(Mark::OtherRun));
         }
-        runs.extend([plot.bands(&timeline.bands, details), plot.flights(&timeline.flights)]);
+        runs.extend([plot.bands(&timeline.bands, panel), plot.flights(&timeline.flights)]);
 
         let mut steps = plot.steps(violation.map_or(&[], |violation| &violation.steps));
         if let Some((period, label)) = measured {
@@ -91,7 +85,7 @@ impl TimelineDrawing {
         }
 
         let veil = plot.area_after(now, tracks.above(), tracks.below() - tracks.above());
-        let printed = details.console.chunk_by(|one, next| one.record == next.record);
+        let printed = panel.console.chunk_by(|one, next| one.record == next.record);
         Self {
             scale,
             tracks,
@@ -209,9 +203,9 @@ impl Plot {
         Shape::group(shapes)
     }
 
-    fn bands(&self, bands: &[Band], details: &PanelDetails) -> Shape {
+    fn bands(&self, bands: &[Band], panel: &TimelinePanel) -> Shape {
         let bands = bands.iter().enumerate().map(|(row, band)| {
-            self.band(row, band).titled(details.name(band.id).unwrap_or_default())
+            self.band(row, band).titled(panel.names.full(band.id).unwrap_or_default())
         });
         Shape::group(bands.collect()).marked(Mark::Bands)
     }

@@ -47,7 +47,7 @@ impl PropertyBadges {
         badges
     }
 
-    pub(super) fn of(shown: &Observed<'_>, log: Option<&Trace>, narrator: &Narrator<'_>) -> Self {
+    pub(crate) fn of(shown: &Observed<'_>, log: Option<&Trace>, narrator: &Narrator<'_>) -> Self {
         let lamp = |property: &Property| {
             let first = shown.broken(*property);
             let describe = |(record, violation)| (record, narrator.violation(record, violation));

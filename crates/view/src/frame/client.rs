@@ -78,7 +78,7 @@ pub enum RequestState {
 const SHOWN: usize = 24;
 
 impl Client {
-    pub(super) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let ended = world.ended_from(world.ended().saturating_sub(SHOWN));
         let mut lives: Vec<&RequestLife> = ended.chain(world.pending()).collect();

@@ -38,7 +38,7 @@ pub enum Dialog {
 
 impl Dialog {
     /// The open dialog, unless it belongs to a tool.
-    pub(super) fn of(store: &Store) -> Option<Self> {
+    pub(crate) fn of(store: &Store) -> Option<Self> {
         Some(match store.dialogs.open? {
             Opening::Lessons | Opening::Share => return None,
             Opening::Text => Self::Text(store.dialogs.refused.clone()),

@@ -25,7 +25,7 @@ pub struct EmbedView {
 }
 
 impl EmbedView {
-    pub(super) fn of(store: &Store) -> Option<Self> {
+    pub(crate) fn of(store: &Store) -> Option<Self> {
         let embedded = store.embedded.as_ref()?;
         let mut reach = store.reach()?;
         if let (Some(start), Some(end)) = (embedded.embed.start, embedded.embed.end)

@@ -33,7 +33,7 @@ pub struct Header {
 }
 
 impl Header {
-    pub(super) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         if let Some(log) = store.play.log() {
             return of_log(log, store.language);
         }

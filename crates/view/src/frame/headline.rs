@@ -1,6 +1,5 @@
 //! The sentence about the cluster, with its buttons.
 
-use super::client::{Client, RequestState};
 use crate::state::choice::{Panel, Tab};
 use crate::state::intent::Intent;
 use crate::state::msg::Msg;
@@ -22,7 +21,7 @@ pub struct Headline {
     /// The label and the message of each action that could help.
     pub repairs: Vec<(String, Intent)>,
     /// The reason and the fate of pending requests.
-    fates: Vec<(RequestId, String)>,
+    pub(crate) fates: Vec<(RequestId, String)>,
     /// The kind of the sentence. A screen reader hears only its changes.
     pub kind: (Option<Outcome>, Option<Discriminant<Condition>>),
     /// True if it names a violation.
@@ -108,17 +107,6 @@ impl Headline {
     #[must_use]
     pub const fn has_forecast(&self) -> bool {
         self.kind.0.is_some()
-    }
-
-    /// Replaces the reasons of pending requests by those with a fate.
-    pub(crate) fn add_fates(&self, client: &mut Client) {
-        for request in &mut client.requests {
-            if let Some((_, text)) = self.fates.iter().find(|(id, _)| *id == request.id)
-                && request.state == RequestState::Pending
-            {
-                request.hint = Some(text.clone());
-            }
-        }
     }
 }
 

@@ -32,7 +32,7 @@ pub struct LessonView {
 }
 
 impl LessonView {
-    pub(super) fn of(store: &Store) -> Option<Self> {
+    pub(crate) fn of(store: &Store) -> Option<Self> {
         let lesson = store.play.lesson().filter(|lesson| !lesson.is_closed)?;
         let notes = &lesson.scenario.notes;
         let note = notes.get(lesson.place)?;

@@ -87,7 +87,7 @@ const MAX_STORED: usize = 6;
 
 impl Logs {
     /// The consecutive indexes that `Msg::Columns` and `Msg::ScrollLogs` ask for. The page draws a `Table` instead.
-    pub(super) fn window(store: &Store, shown: &Observed<'_>) -> Self {
+    pub(crate) fn window(store: &Store, shown: &Observed<'_>) -> Self {
         let count = store.layout.columns.max(2);
         let last = shown.servers.iter().map(|server| server.last.0).max().unwrap_or_default();
         let newest = last.saturating_sub(count as u64 - 2).max(1);

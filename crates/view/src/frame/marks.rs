@@ -220,7 +220,7 @@ pub(crate) fn kind(link: &Link, settings: &Settings) -> Option<Mark> {
 }
 
 /// The servers whose links are all cut, in both directions.
-pub(super) fn isolated(world: &World) -> NodeSet {
+pub(crate) fn isolated(world: &World) -> NodeSet {
     let all = world.all();
     if all.len() == 1 {
         return NodeSet::EMPTY;

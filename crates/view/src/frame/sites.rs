@@ -24,7 +24,7 @@ pub struct SiteDetails {
 }
 
 impl SiteDetails {
-    pub(super) fn of(store: &Store) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let world = store.timeline().world();
         let settings = world.settings().sites;
         let sites = settings.among(world.all());

@@ -105,10 +105,10 @@ pub(crate) struct Stack {
 
 impl Table {
     /// The table on the page. Its columns stay in place while the run plays or steps.
-    pub(crate) fn of(store: &Store, recent: &Logs) -> Self {
+    pub(crate) fn of(store: &Store) -> Self {
         let width = f64::from(store.layout.log_width.unwrap_or(DEFAULT_WIDTH));
         let shown = store.play.shown();
-        let widths = TableWidths::new(store, &shown, recent, width);
+        let widths = TableWidths::new(store, &shown, &Logs::window(store, &shown), width);
 
         // Each run of a comparison has columns of its own.
         let branch = store.timeline().current();

@@ -146,7 +146,7 @@ pub enum MarkerKind {
 const MAX_FLIGHTS: usize = 2_500;
 
 impl TimelineView {
-    pub(super) fn of(store: &Store, shown: &Observed<'_>) -> Self {
+    pub(crate) fn of(store: &Store, shown: &Observed<'_>) -> Self {
         let window = store.window;
         let history = shown.history;
         let until = store.seen_until();

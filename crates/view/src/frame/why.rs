@@ -55,7 +55,7 @@ const MAX: usize = 12;
 impl Why {
     /// The recent decisions. If the run has stopped exactly at a record, as after a step, that one comes first,
     /// even if it is only a heartbeat.
-    pub(super) fn all(store: &Store) -> Vec<Self> {
+    pub(crate) fn all(store: &Store) -> Vec<Self> {
         if let Some(log) = store.play.log() {
             return of_log(log, store.language);
         }

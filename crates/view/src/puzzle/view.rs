@@ -6,14 +6,12 @@ use super::history::violation;
 use super::levels::LEVELS;
 use super::rescue::Rescue;
 use super::session::Session;
-use crate::drawing::{LanesDrawing, ScreenSpeed};
-use crate::frame::Frame;
-use crate::frame::details::PanelDetails;
+use crate::drawing::ScreenSpeed;
 use crate::frame::listing::ListingView;
-use crate::frame::pins::Pinned;
 use crate::frame::table::Table;
-use crate::page::panels;
-use crate::tools::algorithm::view::{with_values, without_values};
+use crate::panel::chrome::Chrome;
+use crate::run::RunView;
+use crate::tools::algorithm::view::{Pointed, with_values, without_values};
 use listing::internal::{Handler, Row, State};
 use playback::internal::refusal_of;
 use raft::NodeId;
@@ -69,16 +67,10 @@ pub struct PuzzleView {
     pub can_undo: bool,
     /// The fragment that continues the run in the lab.
     pub lab_link: String,
+    /// The title, and the frame of an embed.
+    pub chrome: Chrome,
     /// The ring and the logs.
-    pub frame: Frame,
-    /// The rest of what those draw.
-    pub details: PanelDetails,
-    /// The layout of the log table.
-    pub table: Table,
-    /// The lanes below its rows.
-    pub lanes: LanesDrawing,
-    /// The variables that the level pins.
-    pub pinned: Pinned,
+    pub run: RunView,
 }
 
 impl PuzzleView {
@@ -105,8 +97,6 @@ impl PuzzleView {
             servers.push((id, buttons::of_server(id, game, &offered, language)));
         }
 
-        let frame = panels(store);
-        let table = Table::of(store, &frame.logs);
         Self {
             phase,
             position: LEVELS.iter().position(|level| level.name == session.level),
@@ -125,11 +115,13 @@ impl PuzzleView {
             next_hint,
             can_undo: !game.turns.is_empty() || !session.abandoned.is_empty(),
             lab_link: session.lab_link.clone(),
-            details: session.details(),
-            lanes: LanesDrawing::of(store, &table, ScreenSpeed::of(store)),
-            pinned: Pinned::of(store).unwrap_or_default(),
-            frame,
-            table,
+            chrome: Chrome::of(store),
+            run: RunView::with_table(
+                store,
+                Table::of(store),
+                ScreenSpeed::of(store),
+                session.pointed(),
+            ),
         }
     }
 }
@@ -234,15 +226,15 @@ impl Session {
         Some(ListingView { title, ..without_values(handler, None, &self.store) })
     }
 
-    /// The details of the panels, with the cells that the saving line reads.
-    fn details(&self) -> PanelDetails {
-        let mut details = PanelDetails::of(&self.store);
+    /// The cells that the saving line reads.
+    fn pointed(&self) -> Pointed {
+        let mut pointed = Pointed::default();
         if let Some(rescue) = self.reached_rescue()
             && let Some(row) = rescue.listing.rows.iter().find(|row| row.line.id == rescue.line.id)
         {
-            details.pointed.cells.clone_from(&row.cells);
+            pointed.cells.clone_from(&row.cells);
         }
-        details
+        pointed
     }
 
     fn moves_so_far(&self) -> Vec<(String, String)> {

@@ -22,6 +22,7 @@ mod marks;
 pub mod measures;
 mod members;
 pub(crate) mod narration;
+pub(crate) mod panel;
 pub(crate) mod runs;
 mod scene;
 mod step;

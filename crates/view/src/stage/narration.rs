@@ -8,7 +8,7 @@ use super::logs::has;
 use super::marks::{light, mark, show_stores};
 use super::scene::{Kind, Scene};
 use crate::frame::headline::Headline;
-use crate::frame::{Frame, GoalView, LessonView, QuestionView, client};
+use crate::frame::{Client, GoalView, LessonView, QuestionView, client};
 use crate::state::details::NoteDetails;
 use crate::state::plan::Plan;
 use crate::state::staging::Screen;
@@ -43,14 +43,17 @@ pub struct Narration {
     pub status: String,
 }
 
-impl Narration {
-    /// The stage of this store with its frame; none while the lab's panels are shown.
-    #[must_use]
-    pub fn of(store: &Store, frame: &Frame) -> Option<Self> {
-        Self::ordered(store, frame, Order::ByNumber)
-    }
+/// The values of other panels that the stage repeats.
+#[derive(Clone, Copy)]
+pub(crate) struct Sources<'a> {
+    pub(crate) is_embedded: bool,
+    pub(crate) lesson: Option<&'a LessonView>,
+    pub(crate) client: &'a Client,
+}
 
-    pub(crate) fn ordered(store: &Store, frame: &Frame, order: Order) -> Option<Self> {
+impl Narration {
+    /// The stage of this store; none while the lab's panels are shown.
+    pub(crate) fn ordered(store: &Store, sources: Sources<'_>, order: Order) -> Option<Self> {
         let is_shown = store.embedded.is_some() || store.staging.screen != Screen::Lab;
         let has_room = store.timeline().world().servers().len() <= Plan::MAX_COLUMNS;
         if !is_shown || !has_room {
@@ -60,20 +63,21 @@ impl Narration {
         let plan = store.staging.plan?;
         let play = &store.play;
         let language = store.language;
-        let (scene, large) = match frame.embed {
-            Some(_) => captioned_in(store, plan, order),
-            None => (Scene::ordered(play, plan, order, language), String::new()),
+        let (scene, large) = if sources.is_embedded {
+            captioned_in(store, plan, order)
+        } else {
+            (Scene::ordered(play, plan, order, language), String::new())
         };
         let scene = Scene { is_free: store.takes_faults(), ..scene };
         let [above, rest, status] = Default::default();
         let mut narration = Self { scene, number: None, above, large, rest, word: None, status };
-        if frame.embed.is_some() {
+        if sources.is_embedded {
             narration.add_details_of_figure(store);
             return Some(narration);
         }
 
         let lesson = play.lesson()?;
-        let view = frame.lesson.as_ref()?;
+        let view = sources.lesson?;
         let place = scenario::lessons::ALL.iter().position(|it| Some(it.name) == lesson.name);
         narration.number = place.map(|place| place + 1);
         narration.word =
@@ -102,7 +106,7 @@ impl Narration {
             narration.status = Headline::of(store).sentence;
         } else if details.has_reply
             && !is_asking
-            && let Some(reply) = last_reply(lesson, play, frame)
+            && let Some(reply) = last_reply(lesson, play, sources.client, language)
         {
             narration.status = reply;
         }
@@ -410,14 +414,19 @@ fn last_action(lesson: &Lesson, play: &Playback, language: Language) -> Option<S
 }
 
 /// The last request with its outcome, unless a card shows it.
-fn last_reply(lesson: &Lesson, play: &Playback, frame: &Frame) -> Option<String> {
+fn last_reply(
+    lesson: &Lesson,
+    play: &Playback,
+    client: &Client,
+    language: Language,
+) -> Option<String> {
     let has_card = play.pins().iter().any(|pin| matches!(pin, Pin::Reply(_)))
         || lesson.scenario.teaching.has_mark(&Marked::Client);
     if has_card || !has_request(lesson) {
         return None;
     }
 
-    let last = frame.client.requests.first()?;
-    let client = say!(frame.language, "panel.client");
-    Some(format!("{client}{}{} · {}", colon(frame.language), last.text, last.outcome))
+    let last = client.requests.first()?;
+    let label = say!(language, "panel.client");
+    Some(format!("{label}{}{} · {}", colon(language), last.text, last.outcome))
 }

@@ -8,7 +8,7 @@ use super::card::inspector::Inspector;
 use super::card::view::CardView;
 use super::compare::trials::view::TrialsView;
 use super::find::question::answers::Answers;
-use super::import::view::LogReport;
+use super::import::view::ImportView;
 use super::scenario::view::DraftView;
 use super::settings::sites::SitesView;
 use super::share::view::Sharing;
@@ -40,7 +40,7 @@ pub(crate) struct Views {
     pub(crate) dialog: Option<Dialog>,
     pub(crate) editor: Option<Rc<EditorView>>,
     pub(crate) answers: Option<Rc<Answers>>,
-    pub(crate) log: Option<Rc<LogReport>>,
+    pub(crate) import: Option<Rc<ImportView>>,
     pub(crate) sharing: Sharing,
     /// The function that draws the lanes of the log table. It is part of the card's download.
     pub(crate) draw_lanes: Option<fn(&Store, &Table, ScreenSpeed) -> LanesDrawing>,
@@ -48,12 +48,8 @@ pub(crate) struct Views {
 
 impl Views {
     /// The lanes of a table; empty until their code has arrived.
-    pub(crate) fn lanes(&self, store: &Store, table: &Table) -> Rc<LanesDrawing> {
-        Rc::new(
-            self.draw_lanes
-                .map(|draw| draw(store, table, ScreenSpeed::of(store)))
-                .unwrap_or_default(),
-        )
+    pub(crate) fn lanes(&self, store: &Store, table: &Table) -> LanesDrawing {
+        self.draw_lanes.map(|draw| draw(store, table, ScreenSpeed::of(store))).unwrap_or_default()
     }
 }
 

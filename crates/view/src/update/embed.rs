@@ -418,14 +418,21 @@ mod tests {
             store.dispatch(msg);
         }
         let page = crate::page::Page::of(&mut store, false);
-        let text = &page.frame.notice.as_ref().unwrap().text;
-        assert!(page.has_no_run && text.contains("\"x\"") && !text.contains("instead"), "{text}");
+        let text = &page.chrome.notice.as_ref().unwrap().text;
+        assert!(
+            page.chrome.embed.as_ref().unwrap().has_no_run
+                && text.contains("\"x\"")
+                && !text.contains("instead"),
+            "{text}"
+        );
         assert!(!store.is_moving());
         for ask in [Question::State, Question::Play] {
             assert_eq!(Asked { id: 1, ask, with: String::new() }.msg(&store), Err(text.clone()));
         }
         store.dispatch(Msg::Fragment("lesson/cut-off-leader".to_owned()));
-        assert!(!crate::page::Page::of(&mut store, false).has_no_run);
+        assert!(
+            !crate::page::Page::of(&mut store, false).chrome.embed.as_ref().unwrap().has_no_run
+        );
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! The algorithm in Why: the shown handler, and its lines as handles.
 
+use crate::support::sharing;
 use crate::support::{act, at_end, open, seek, server};
 use raft::{Index, Rule};
 use sim::{RoleKind, ServerAct, Time};
@@ -45,7 +46,7 @@ fn at_truncation() -> Store {
 }
 
 fn shown(store: &mut Store) -> Rc<AlgorithmView> {
-    Page::of(store, false).algorithm.expect("the algorithm")
+    Page::of(store, false).run.why.algorithm.expect("the algorithm")
 }
 
 fn handlers(store: &mut Store) -> Vec<Handler> {
@@ -57,7 +58,7 @@ fn line(store: &mut Store, id: &str) -> LineView {
 }
 
 fn notice(store: &mut Store) -> String {
-    Page::of(store, false).frame.notice.as_ref().expect("a notice").text.clone()
+    Page::of(store, false).chrome.notice.as_ref().expect("a notice").text.clone()
 }
 
 #[test]
@@ -66,10 +67,7 @@ fn run_to_a_line_shows_its_values_and_marks_its_cells() {
     assert_eq!(shown(store).listings[0].title, "S1 receives AppendEntries from S2");
     assert_eq!(line(store, "limit").says, "min(5, 4) = 4");
     assert_eq!((line(store, "newer").state, &*line(store, "newer").says), (State::No, "2 = 2"));
-    assert_eq!(
-        Page::of(store, false).panel_details.pointed.cells,
-        [(server(1), Index(3)..=Index(4))]
-    );
+    assert_eq!(Page::of(store, false).run.logs.pointed_cells, [(server(1), Index(3)..=Index(4))]);
 
     let check = line(store, "check").id;
     send(store, AlgorithmMsg::Point(Some((0, check))));
@@ -80,7 +78,7 @@ fn run_to_a_line_shows_its_values_and_marks_its_cells() {
 fn a_story_row_leads_to_its_handler_whose_line_marks_its_arrow() {
     let store = &mut at_end(REPAIR);
     let won = |store: &mut Store| {
-        let story = Page::of(store, false).story.unwrap();
+        let story = Page::of(store, false).run.why.story.unwrap();
         story.rows.iter().find(|row| row.sentence.contains("won term 2")).unwrap().clone()
     };
     let row = won(store);
@@ -152,7 +150,7 @@ fn a_link_and_a_reload_keep_the_chosen_line() {
 
     store.dispatch(Msg::Open(view::choice::Opening::Share));
     store.dispatch(Intent::ShareFromStart(false));
-    let sharing = format!("{:?}", Page::of(store, false).sharing);
+    let sharing = format!("{:?}", sharing(store));
     assert!(sharing.contains("line=append-entries.truncate"), "{sharing}");
 }
 
@@ -206,7 +204,7 @@ fn a_selected_server_shows_its_own_handler_and_an_event_without_one_its_sentence
     store.dispatch(Msg::Deselect);
     act(store, ServerAct::Crash(server(3)));
     assert_eq!(handlers(store), []);
-    assert_eq!(Page::of(&mut open("raft.paxos=on&at=1s;algorithm"), false).algorithm, None);
+    assert_eq!(Page::of(&mut open("raft.paxos=on&at=1s;algorithm"), false).run.why.algorithm, None);
 }
 
 #[test]

@@ -23,13 +23,13 @@ fn faulty_cluster(language: Language) -> Store {
 
 /// The messages of all buttons of the card, with each of its sections opened in turn, and of the cluster's card.
 fn offered(store: &mut Store) -> Vec<Msg> {
-    let card = Page::of(store, false).card.unwrap();
+    let card = Page::of(store, false).run.card.view.unwrap();
     assert_eq!(card.actions.len(), 4, "{}", card.title);
 
     let mut rows = card.rows.clone();
     for (section, label) in &card.sections {
         store.dispatch(Intent::ToggleCardSection(*section));
-        let opened = Page::of(store, false).card.unwrap();
+        let opened = Page::of(store, false).run.card.view.unwrap();
         assert!(!opened.rows.is_empty(), "{label} of {} is empty", card.title);
         rows.extend(opened.rows.clone());
     }
@@ -37,7 +37,7 @@ fn offered(store: &mut Store) -> Vec<Msg> {
     // The actions on the whole cluster are in its own card, and only there.
     let mut cluster = store.clone();
     cluster.dispatch(Intent::ToggleClusterMenu);
-    let of_cluster = Page::of(&mut cluster, false).card.unwrap().rows.clone();
+    let of_cluster = Page::of(&mut cluster, false).run.card.view.unwrap().rows.clone();
     assert!(rows.iter().all(|row| !row.name.is_empty()));
     assert!(
         !rows.iter().flat_map(|row| &row.actions).any(|it| ["g", "y", "*"].contains(&it.0.key))

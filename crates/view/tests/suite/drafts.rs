@@ -12,10 +12,10 @@ fn write(store: &mut Store, text: &str) {
 }
 
 fn has_old_draft(store: &mut Store) -> bool {
-    if Page::of(store, false).draft.is_none() {
+    if Page::of(store, false).drawer.and_then(|it| it.draft.clone()).is_none() {
         store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
     }
-    Page::of(store, false).draft.is_some_and(|it| it.has_old_draft)
+    Page::of(store, false).drawer.and_then(|it| it.draft.clone()).is_some_and(|it| it.has_old_draft)
 }
 
 fn restore(store: &mut Store) -> Option<String> {

@@ -25,7 +25,7 @@ fn at(lines: &str, ms: u64) -> Store {
 
 fn step(store: &mut Store, step: CardEdit) -> Option<Editing> {
     store.dispatch(Intent::CardEdit(step));
-    Page::of(store, true).card?.editing.clone()
+    Page::of(store, true).run.card.view?.editing.clone()
 }
 
 fn denials_on_timeline(store: &Store) -> usize {
@@ -52,9 +52,9 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     assert_eq!(step(&mut store, CardEdit::Apply), None);
     assert_eq!(denials_on_timeline(&store), 0);
     let page = Page::of(&mut store, true);
-    assert!(page.frame.header.raft.contains("1 edit") && !page.frame.header.is_standard);
+    assert!(page.chrome.header.raft.contains("1 edit") && !page.chrome.header.is_standard);
     for shown in [
-        format!("{:?}", page.frame.timeline.markers),
+        format!("{:?}", page.run.timeline.view.markers),
         format!("{:?}", page.pending),
         format!("{:?}", Teller::default().news(&store, None)),
     ] {
@@ -149,14 +149,14 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     }
 
     let mut lesson = open_any(&scenario::print(&store.scenario()));
-    let stage_details = Page::of(&mut lesson, true).stage_details;
+    let stage_details = Page::of(&mut lesson, true).stage.unwrap().details;
     assert!(
         format!("{stage_details:?}").contains("This follows from the edit"),
         "{stage_details:?}"
     );
     assert_eq!(stage_details.replay, Some("Replay without the edit"));
 
-    let modifications = Page::of(&mut lesson, true).modifications.unwrap();
+    let modifications = Page::of(&mut lesson, true).stage.unwrap().modifications.unwrap();
     assert_eq!(modifications, "1 edit · S2→S3 voteGranted: false → true");
 
     let moment = lesson.timeline().now();
@@ -166,7 +166,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     assert_eq!(lesson.timeline().world().broken(), []);
 
     lesson.dispatch(Msg::Undo);
-    assert_eq!(Page::of(&mut lesson, true).stage_details, stage_details);
+    assert_eq!(Page::of(&mut lesson, true).stage.unwrap().details, stage_details);
 }
 
 #[test]

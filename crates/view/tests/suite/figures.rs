@@ -41,7 +41,7 @@ fn task(store: &Store) -> TaskView {
 }
 
 fn caption(store: &mut Store) -> String {
-    Page::of(store, false).narration.expect("a stage").large
+    Page::of(store, false).stage.expect("a stage").narration.large
 }
 
 /// The winning sequences of up to four clicks, as letters.
@@ -272,7 +272,10 @@ fn start_again_and_a_link_give_the_same_task_and_another_run_has_none() {
 
     store.dispatch(Msg::Fragment("servers=3".into()));
     let page = Page::of(&mut store, false);
-    assert!(!page.has_task && page.frame.embed.as_ref().unwrap().has_controls);
+    assert!(
+        !page.chrome.embed.as_ref().unwrap().has_task
+            && page.chrome.embed.as_ref().unwrap().view.has_controls
+    );
 }
 
 #[test]
@@ -288,7 +291,10 @@ fn a_readers_fault_plays_past_the_end_and_a_hosts_does_not() {
     let before = store.action_count();
     store.dispatch(Intent::Press(Press::Server(leader)));
     store.dispatch(store.sequel(before).unwrap());
-    assert!(rest(&mut store) <= 12_000 && Page::of(&mut store, false).can_start_again);
+    assert!(
+        rest(&mut store) <= 12_000
+            && Page::of(&mut store, false).chrome.embed.as_ref().unwrap().can_start_again
+    );
     assert!(store.timeline().world().leader().is_some_and(|new| new != leader));
 
     store.dispatch(Intent::Figure(FigureMsg::StartAgain));
@@ -317,7 +323,7 @@ fn a_fitted_span_takes_two_to_twelve_seconds() {
 #[test]
 fn a_stage_suggests_no_conflict_for_an_entry_that_paxos_relabels() {
     let mut store = embed("panels=stage", "lesson/short-log-leads;step.4");
-    let stage = Page::of(&mut store, false).narration.unwrap().scene.stage;
+    let stage = Page::of(&mut store, false).stage.unwrap().narration.scene.stage;
     let leader = stage.leader().unwrap();
     let entries = stage.servers.iter().flat_map(|server| &server.log);
     let relabelled: Vec<_> = entries
@@ -341,7 +347,7 @@ fn the_stage_shows_a_lease_exactly_while_it_serves_reads() {
         let mut store = embed(&format!("panels=stage&start={ms}ms"), &run);
         let is_served =
             scenario::holds("request 1 acknowledged", store.timeline().world()).unwrap();
-        let stage = Page::of(&mut store, false).narration.unwrap().scene.stage;
+        let stage = Page::of(&mut store, false).stage.unwrap().narration.scene.stage;
         assert_eq!(stage.servers[0].note.contains("lease"), is_served, "{ms}");
         seen.push(is_served);
     }
@@ -363,7 +369,7 @@ fn the_reply_to_the_first_click_is_shown() {
     let mut store = embed("", &text("stale-read"));
     press(&mut store, 1).unwrap();
     rest(&mut store);
-    let cards = Page::of(&mut store, false).stage_details.clients.unwrap().cards;
+    let cards = Page::of(&mut store, false).stage.unwrap().details.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[1].request.contains("x = 9"), "{cards:?}");
 }
 
@@ -379,13 +385,18 @@ fn the_player_of_a_step_has_its_details_and_a_scrubber_that_spans_its_clip() {
         rest(&mut played);
 
         let [shown, played] = [shown, played].map(|mut store| Page::of(&mut store, false));
-        let scrubber = played.frame.embed.as_ref().unwrap();
+        let scrubber = &played.chrome.embed.as_ref().unwrap().view;
         assert_eq!((scrubber.from, scrubber.to), (start, end));
         let [shown, played] = [shown, played].map(|page| {
-            let stage = page.narration.unwrap().scene.stage;
+            let stage = page.stage.clone().unwrap().narration.scene.stage;
             let notes: Vec<_> =
                 stage.servers.into_iter().map(|it| (it.note, it.next_row, it.log)).collect();
-            (stage.plan, notes, page.stage_details.hides_candidate_lane, page.pinned)
+            (
+                stage.plan,
+                notes,
+                page.stage.as_ref().unwrap().details.hides_candidate_lane,
+                page.run.pinned,
+            )
         });
         assert_eq!(played, shown, "{lesson}");
     }
@@ -398,7 +409,7 @@ fn a_stale_value_is_shown_beside_a_pending_read() {
         press(&mut store, button).unwrap();
         rest(&mut store);
     }
-    let cards = Page::of(&mut store, false).stage_details.clients.unwrap().cards;
+    let cards = Page::of(&mut store, false).stage.unwrap().details.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[0].outcome.contains("stale"), "{cards:?}");
 }
 

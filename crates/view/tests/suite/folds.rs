@@ -2,7 +2,6 @@
 
 use crate::support::{at_end, seek};
 use raft::Index;
-use std::rc::Rc;
 use view::intent::Intent;
 use view::internal::{Page, Table};
 use view::msg::Msg;
@@ -18,8 +17,8 @@ fn diverged(old: usize, new: usize) -> Store {
     ))
 }
 
-fn table(store: &mut Store) -> Rc<Table> {
-    Page::of(store, false).table
+fn table(store: &mut Store) -> Table {
+    Page::of(store, false).run.logs.table.clone()
 }
 
 #[test]
@@ -60,7 +59,7 @@ fn the_released_message_for_scrolling_opens_its_index() {
     let mut store = diverged(0, 0);
     let folded = table(&mut store);
     store.dispatch(Msg::ScrollLogs(Some(Index(17))));
-    assert_eq!(Page::of(&mut store, false).frame.logs.first, Index(17));
+    assert_eq!(view::frame::Frame::of(&store).logs.first, Index(17));
     let ends: Vec<u64> = table(&mut store).columns.iter().map(|column| column.last).collect();
     assert_eq!(ends, [16, 17, 18, 19, 20, 21, 42]);
 

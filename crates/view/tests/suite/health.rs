@@ -386,7 +386,7 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
     ] {
         let mut store = open_at(&format!("{FIVE}{faults}\nend 2s"), 450);
         let page = Page::of(&mut store, false);
-        assert_eq!(page.frame.cluster.servers[0].cut_off, is_cut_off, "{faults}");
+        assert_eq!(page.run.cluster.view.servers[0].cut_off, is_cut_off, "{faults}");
     }
 }
 
@@ -396,14 +396,17 @@ fn a_timer_that_changed_nothing_is_no_event() {
     for record in 1..300 {
         store.dispatch(Msg::SeekRecord(record));
         let page = Page::of(&mut store, false);
-        assert!(page.frame.why.iter().all(|it| it.headline != "Nothing changed."), "{record}");
+        assert!(
+            page.run.why.records.iter().all(|it| it.headline != "Nothing changed."),
+            "{record}"
+        );
     }
 }
 
 #[test]
 fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
     let mut store = open_at(&format!("{FIVE}end 2s"), 500);
-    let start = |store: &mut Store| Page::of(store, false).frame.timeline.from;
+    let start = |store: &mut Store| Page::of(store, false).run.timeline.view.from;
     store.dispatch(Msg::Act(set_manual(true).expect("a setting")));
     assert_eq!(start(&mut store), Time::ZERO);
     store.dispatch(Msg::Act(put(Target::Leader, "y")));
@@ -522,7 +525,7 @@ fn lost_messages_do_not_push_decisions_out_of_why() {
         700,
     );
     let lost = |store: &mut Store| {
-        let whys = Page::of(store, false).frame.why.clone();
+        let whys = Page::of(store, false).run.why.records.clone();
         (whys.iter().filter(|it| it.headline.contains("lost")).count(), whys.len())
     };
     assert_eq!(lost(&mut store), (0, 12));

@@ -52,13 +52,13 @@ impl Tab {
     }
 
     fn moment(&mut self) -> (String, Time) {
-        (self.page().frame.header.engine.clone(), self.store.timeline().now())
+        (self.page().chrome.header.engine.clone(), self.store.timeline().now())
     }
 
     /// The dialog, the drawer and the log editor.
     fn views(&mut self) -> [bool; 3] {
-        let Page { frame, editor, .. } = self.page();
-        [frame.dialog.is_some(), frame.drawer.is_some(), editor.is_some()]
+        let Page { dialog, drawer, editor, .. } = self.page();
+        [dialog.is_some(), drawer.is_some(), editor.is_some()]
     }
 }
 
@@ -114,8 +114,12 @@ fn check_reload(tab: &mut Tab) {
     assert_eq!(reloaded.run(), tab.run(), "reload");
     assert_eq!((reloaded.moment(), reloaded.views()), (tab.moment(), tab.views()), "reload");
     let (new, old) = (reloaded.page(), tab.page());
-    assert_eq!((&new.pinned, &new.frame.inspector), (&old.pinned, &old.frame.inspector), "reload");
-    assert_eq!(new.frame.header.undo.is_some(), old.frame.header.undo.is_some(), "reload");
+    assert_eq!(
+        (&new.run.pinned, &new.run.card.inspector),
+        (&old.run.pinned, &old.run.card.inspector),
+        "reload"
+    );
+    assert_eq!(new.chrome.header.undo.is_some(), old.chrome.header.undo.is_some(), "reload");
 }
 
 proptest! {
@@ -163,7 +167,7 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
         tab.send(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())).into());
         tab.send(Intent::SeekToLine(4));
     }
-    assert_eq!((tab.page().frame.header.servers, tab.moment().1), (3, Time(2_000_000)));
+    assert_eq!((tab.page().chrome.header.servers, tab.moment().1), (3, Time(2_000_000)));
     tab.send(Intent::SeekToLine(3));
     assert_eq!(tab.moment().1, Time(500_000));
     tab.send(Msg::Undo.into());

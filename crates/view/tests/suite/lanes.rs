@@ -29,7 +29,7 @@ fn repair() -> Store {
 }
 
 fn lane(store: &mut Store, number: u8) -> String {
-    let lanes = Page::of(store, false).lanes;
+    let lanes = Page::of(store, false).run.lanes;
     lanes.lane(server(number)).map(|lane| lane.description.clone()).unwrap_or_default()
 }
 
@@ -145,7 +145,11 @@ fn the_table_of_an_idle_cluster_stands_still() {
         while store.timeline().now() < Time::ms(1_000) {
             store.dispatch(Msg::Tick(50.0));
             let page = Page::of(&mut store, false);
-            assert_eq!((&page.table, &page.lanes), (&first.table, &first.lanes), "{fault}");
+            assert_eq!(
+                (&page.run.logs.table, &page.run.lanes),
+                (&first.run.logs.table, &first.run.lanes),
+                "{fault}"
+            );
         }
     }
 }
@@ -192,7 +196,7 @@ fn no_text_overlaps_another_or_leaves_its_lane() {
         store.dispatch(Intent::SetLogWidth([280, 350, 568, 900][seed as usize % 4]));
         for ms in (300..1_600).step_by(7) {
             seek(&mut store, ms);
-            let table = Page::of(&mut store, false).table;
+            let table = Page::of(&mut store, false).run.logs.table.clone();
             for lane in LanesDrawing::of(&store, &table, ScreenSpeed::Paused).lanes {
                 let mut edges = vec![(f64::MIN, 0.0), (table.widths.lane(), f64::MAX)];
                 for (shape, _) in &lane.shapes {

@@ -1,5 +1,6 @@
 //! Manual mode: nothing happens until the user chooses it.
 
+use crate::support::sharing;
 use crate::support::{act, open, press, server};
 use proptest::prelude::*;
 use sim::internal::set_manual;
@@ -77,8 +78,9 @@ fn a_preview_shows_the_effect_and_changes_nothing() {
     let digest = store.timeline().world().digest();
     press(&mut store, "ArrowDown");
     assert!(pending(&mut store).preview.unwrap().1.contains("S3"));
-    let votes =
-        |store: &mut Store| Page::of(store, false).pinned.unwrap().variables[0].values[2].clone();
+    let votes = |store: &mut Store| {
+        Page::of(store, false).run.pinned.unwrap().variables[0].values[2].clone()
+    };
     assert_eq!(votes(&mut store), ("–".into(), Some("S1".into())));
     assert_eq!(store.timeline().world().digest(), digest);
     press(&mut store, "Enter");
@@ -183,7 +185,7 @@ fn share_warns_about_timed_notes_from_another_branch() {
     let mut store = open("raft-scenario 1\nat 1s crash S1\nnote S1 is down.\n");
     let warns = |store: &mut Store| {
         store.dispatch(Msg::Open(view::choice::Opening::Share));
-        Page::of(store, false).sharing.has_other_notes
+        sharing(store).has_other_notes
     };
     assert!(!warns(&mut store));
     store.dispatch(Msg::Seek(Time::ms(500)));

@@ -1,5 +1,6 @@
 //! The names of servers that join and leave, and the sites that are cut off.
 
+use crate::support::run_view;
 use crate::support::{at_end, headline, server};
 use playback::internal::{ServerState, removed_servers};
 use proptest::prelude::RngExt;
@@ -7,7 +8,6 @@ use proptest::test_runner::{RngAlgorithm, TestRng};
 use raft::{NodeSet, Payload};
 use sim::World;
 use view::frame::Frame;
-use view::internal::PanelDetails;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -58,7 +58,7 @@ fn names(store: &mut Store, number: u8) -> [String; 2] {
     store.dispatch(Msg::Select(server(number)));
     let frame = Frame::of(store);
     let shown = frame.cluster.servers.iter().find(|it| it.id == server(number)).expect("a server");
-    let in_ring = PanelDetails::of(store).state_name(shown, Language::ENGLISH);
+    let in_ring = run_view(store).cluster.state_name(shown, Language::ENGLISH);
     [in_ring.to_owned(), frame.inspector.expect("a card").state]
 }
 
@@ -84,7 +84,7 @@ fn nobody_is_removed_without_a_committed_removal_and_each_server_has_one_name() 
         }
 
         // The sentence and the picture agree about the site that has a majority.
-        let sites = PanelDetails::of(&store).sites;
+        let sites = run_view(&store).cluster.sites.clone();
         if let Some(position) = sites.majority {
             let servers = sites.settings.among(world.all())[position].servers();
             let is_majority = |voters: NodeSet| 2 * voters.and(servers).len() > voters.len();
@@ -131,7 +131,7 @@ fn only_voters_decide_which_site_is_cut_off() {
                 "site a S1 S2; site b S3 S4 S5; rtt a b 10ms; at 0us timeout S1; at 500ms {change}; \
                  at 1.2s isolate {site}; end 3s"
             ));
-            assert_eq!(PanelDetails::of(&store).sites.majority, Some(0), "{change}");
+            assert_eq!(run_view(&store).cluster.sites.majority, Some(0), "{change}");
         }
     }
 }

@@ -1,5 +1,6 @@
 //! A shared link shows its author's evidence: the screen, the pins and the notes.
 
+use crate::support::sharing;
 use crate::support::{act, open, server};
 use scenario::{Pin, Variable};
 use sim::{ServerAct, Time};
@@ -70,9 +71,11 @@ fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
         assert_eq!(other.playback().pins(), []);
     }
     store.dispatch(Intent::BeginNote);
-    assert_eq!(Page::of(&mut store, false).note.unwrap().0, "Later.");
+    assert_eq!(Page::of(&mut store, false).chrome.note.unwrap().0, "Later.");
     note(&mut store, &"x".repeat(2_001));
-    assert!(Frame::of(&store).notice.is_some() && Page::of(&mut store, false).note.is_some());
+    assert!(
+        Frame::of(&store).notice.is_some() && Page::of(&mut store, false).chrome.note.is_some()
+    );
     note(&mut store, " ");
     assert_eq!(store.scenario().notes.len(), 1);
 }
@@ -95,7 +98,7 @@ fn a_pinned_message_keeps_its_fields_after_delivery() {
     let mut store = open(text);
     let mut states = Vec::new();
     for _ in 0..4 {
-        let card = Page::of(&mut store, false).pinned.unwrap().cards[0].clone();
+        let card = Page::of(&mut store, false).run.pinned.unwrap().cards[0].clone();
         states.push((card.state, card.text.contains("voteGranted=true")));
         store.dispatch(Msg::StepForward);
     }
@@ -120,10 +123,10 @@ fn share_warns_only_about_text_that_the_run_lacks() {
     let mut store = open("servers=3");
     let text = "raft-scenario 1\nat 1s crash S1";
     store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
-    assert!(Page::of(&mut store, false).sharing.has_draft);
+    assert!(sharing(&store).has_draft);
 
     store.dispatch(Intent::SeekToLine(2));
-    assert!(!Page::of(&mut store, false).sharing.has_draft);
+    assert!(!sharing(&store).has_draft);
 }
 
 #[test]
@@ -137,11 +140,11 @@ fn drafts_survive_a_reload() {
     let mut other = reloaded(&store);
     let page = Page::of(&mut other, false);
     assert!(
-        page.sharing.has_draft
-            && page.frame.drawer.as_ref().is_some_and(|it| it.tool == Tool::Text)
+        sharing(&other).has_draft
+            && page.drawer.as_ref().is_some_and(|it| it.view.tool == Tool::Text)
     );
     assert_eq!(
-        (other.visit().draft, page.note.map(|it| it.0)),
+        (other.visit().draft, page.chrome.note.map(|it| it.0)),
         (store.visit().draft, Some("Half a".into()))
     );
 }
@@ -152,7 +155,11 @@ fn every_lesson_can_be_presented() {
         let mut store = open(&format!("lesson/{}", lesson.name));
         store.dispatch(Intent::Screen(Screen::Present));
         let page = Page::of(&mut store, false);
-        assert!(page.presents_lab != (page.screen == Screen::Present), "{}", lesson.name);
+        assert!(
+            page.lesson.as_ref().unwrap().is_presented != (page.chrome.screen == Screen::Present),
+            "{}",
+            lesson.name
+        );
     }
 }
 
@@ -161,7 +168,7 @@ fn a_pinned_next_index_says_that_it_advances_on_sending() {
     let mut store = open("servers=3&manual=on");
     for (variable, is_explained) in [(Variable::MatchIndex, false), (Variable::NextIndex, true)] {
         store.dispatch(Intent::TogglePin(Pin::Variable(variable)));
-        let footnote = Page::of(&mut store, false).pinned.expect("a pin").footnote;
+        let footnote = Page::of(&mut store, false).run.pinned.expect("a pin").footnote;
         assert_eq!(footnote.is_some_and(|it| it.contains("advances on sending")), is_explained);
     }
 }

@@ -30,7 +30,12 @@ fn search(store: &mut Store, msg: SearchMsg, ms: f64) {
 }
 
 fn views(store: &mut Store) -> Vec<SearchView> {
-    Page::of(store, false).asked.expect("the panel").searches.clone()
+    Page::of(store, false)
+        .drawer
+        .and_then(|it| it.answers.clone())
+        .expect("the panel")
+        .searches
+        .clone()
 }
 
 fn safety(store: &mut Store) -> SearchView {
@@ -233,9 +238,14 @@ fn the_search_answers_what_the_logs_leave_open() {
 fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let lesson = || Store::open("", "lesson/old-entry", Language::ENGLISH, Theme::default());
     let mut store = lesson();
-    assert!(Page::of(&mut store, false).asks_figure_8);
+    assert!(Page::of(&mut store, false).lesson.unwrap().asks_figure_8);
     store.dispatch(Intent::Search(SearchMsg::Figure8(false)));
-    let fate = Page::of(&mut store, false).asked.expect("the panel").fate.clone();
+    let fate = Page::of(&mut store, false)
+        .drawer
+        .and_then(|it| it.answers.clone())
+        .expect("the panel")
+        .fate
+        .clone();
     assert!(fate.is_some_and(|(text, has_run)| has_run && text.contains("can still be lost")));
     let mut store = lesson();
     search(&mut store, SearchMsg::Figure8(true), 150.0);
@@ -261,7 +271,8 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
     ));
     store.dispatch(Msg::Seek(Time::ms(7)));
     store.dispatch(Intent::EditTable(Edit::Select(server(1), 1)));
-    let answers = Page::of(&mut store, false).asked.expect("the panel");
+    let answers =
+        Page::of(&mut store, false).drawer.and_then(|it| it.answers.clone()).expect("the panel");
     assert!(
         answers
             .election
@@ -429,6 +440,7 @@ fn q_asks_about_a_server_whose_log_is_empty() {
         effects
             .contains(&Effect::Request(view::store::Request::Focus(view::choice::Place::Drawer)))
     );
-    let answers = Page::of(&mut store, false).asked.expect("the tool");
+    let answers =
+        Page::of(&mut store, false).drawer.and_then(|it| it.answers.clone()).expect("the tool");
     assert!(answers.election.as_ref().is_some_and(|it| it.0.starts_with("S3 can be elected")));
 }

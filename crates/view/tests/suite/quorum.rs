@@ -2,13 +2,13 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use crate::support::run_view;
 use crate::support::seek;
 use raft::NodeId;
 use scenario::{Aim, Language};
 use sim::RoleKind;
 use view::choice::{Theme, Tool};
 use view::frame::{Content, Frame};
-use view::internal::PanelDetails;
 use view::msg::{DrawerMsg, Msg};
 use view::stage::Stage;
 use view::store::Store;
@@ -44,9 +44,9 @@ fn a_leader_without_its_old_majority_is_unhealthy() {
 
 #[test]
 fn the_role_diagram_names_both_majorities() {
-    assert_eq!(PanelDetails::of(&open_at(JOINT, 390)).majority, "majority: 3 of 5");
+    assert_eq!(run_view(&open_at(JOINT, 390)).roles.majority, "majority: 3 of 5");
     assert_eq!(
-        PanelDetails::of(&open_at(JOINT, 1_400)).majority,
+        run_view(&open_at(JOINT, 1_400)).roles.majority,
         "majority: 3 of 5 old and 2 of 2 new"
     );
 }

@@ -1,10 +1,9 @@
 //! The role diagram draws each transition on its arrow, with its cause.
 
+use crate::support::run_view;
 use crate::support::{act, at_end, open, seek, server};
-use view::frame::Frame;
 use view::geometry::Size;
 use view::intent::Intent;
-use view::internal::PanelDetails;
 use view::internal::drawing::{ArrowDrawing, RolesDrawing};
 use view::store::Store;
 
@@ -13,7 +12,7 @@ const QUORUM: &str =
 
 fn drawing(store: &Store) -> RolesDrawing {
     let room = Size { width: 600.0, height: 300.0 };
-    RolesDrawing::of(&Frame::of(store).roles, &PanelDetails::of(store), room, store.language())
+    RolesDrawing::of(&run_view(store).roles, room, store.language())
 }
 
 fn arrow(store: &Store, roles: &str) -> ArrowDrawing {

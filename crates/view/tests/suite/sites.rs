@@ -12,7 +12,7 @@ const RUN: &str = "profile etcd-real; site virginia S1 S2; site ohio S3 S4; site
     rtt virginia ohio 12ms; rtt virginia oregon 70ms; rtt ohio oregon 50ms; at 0us timeout S1; end 2s";
 
 fn press(store: &mut Store, label: &str) {
-    let card = Page::of(store, false).card.expect("a card");
+    let card = Page::of(store, false).run.card.view.expect("a card");
     let action = card.actions.iter().find(|it| it.label == label).expect(label);
     store.dispatch(action.message.clone());
 }
@@ -35,20 +35,20 @@ fn a_site_fails_with_one_click_one_row_one_marker_and_one_undo() {
         assert!(text(&store).contains(line), "{}", text(&store));
 
         let after = Page::of(&mut store, false);
-        let rows = |page: &Page| page.story.as_ref().expect("a story").rows.len();
+        let rows = |page: &Page| page.run.why.story.as_ref().expect("a story").rows.len();
         assert_eq!(rows(&after), rows(&before) + 1, "{label}");
         assert_eq!(
-            after.frame.timeline.markers.len(),
-            before.frame.timeline.markers.len() + 1,
+            after.run.timeline.view.markers.len(),
+            before.run.timeline.view.markers.len() + 1,
             "{label}"
         );
         assert!(
-            after.frame.header.undo.as_ref().is_some_and(|it| it.contains("virginia")),
+            after.chrome.header.undo.as_ref().is_some_and(|it| it.contains("virginia")),
             "{label}"
         );
 
         store.dispatch(Msg::Undo);
-        assert_eq!(Frame::of(&store).header.engine, before.frame.header.engine, "{label}");
+        assert_eq!(Frame::of(&store).header.engine, before.chrome.header.engine, "{label}");
     }
 }
 
@@ -86,7 +86,10 @@ fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
         (SiteField::RoundTrip(0, 1), "far"),
     ] {
         store.dispatch(Intent::Sites(typed(field, wrong)));
-        let view = Page::of(&mut store, false).sites.expect("the section");
+        let view = Page::of(&mut store, false)
+            .drawer
+            .and_then(|it| it.sites.clone())
+            .expect("the section");
         let mut inputs = view.sites.iter().flatten().chain(&view.round_trips);
         assert!(
             inputs.any(|it| it.field == field && it.text == wrong && it.error.is_some()),

@@ -9,7 +9,7 @@ use view::store::Store;
 const RIVALS: &str = "at 1ms timeout S1; at 1ms timeout S2";
 
 fn lost_elections(store: &mut Store) -> StoryRow {
-    let story = Page::of(store, false).story.expect("a story");
+    let story = Page::of(store, false).run.why.story.expect("a story");
     story.rows.iter().rfind(|row| row.sentence.contains("failed to win")).expect("a row").clone()
 }
 
@@ -51,7 +51,7 @@ fn the_timeline_brackets_the_longest_period_without_a_leader_so_far() {
         &mut at_end("servers 3; at 0us timeout S1; at 200ms crash S1; at 1s crash leader; end 3s");
     for (ms, start) in [(3_000, Some(1_000_000)), (1_010, Some(200_000)), (150, None)] {
         seek(store, ms);
-        let details = Page::of(store, false).panel_details;
+        let details = Page::of(store, false).run.timeline;
         assert_eq!(details.leaderless.as_ref().map(|(period, _)| period.from), start);
     }
 }

@@ -30,8 +30,8 @@ fn at(name: &str, step: usize) -> Store {
 
 fn stage_details(store: &mut Store) -> StageDetails {
     let page = Page::of(store, false);
-    assert!(page.narration.is_some(), "it is in the lesson view");
-    page.stage_details
+    assert!(page.stage.is_some(), "it is in the lesson view");
+    page.stage.unwrap().details
 }
 
 fn is_second_run(store: &mut Store) -> bool {
@@ -224,21 +224,31 @@ fn a_forced_recovery_shows_each_cluster_and_what_each_server_knows() {
     let known = stage_details(&mut at("forced-recovery", 1)).commit_indexes;
     assert_eq!([known[0], known[3], known[4]], [Index(3), Index(2), Index(2)]);
     let page = Page::of(&mut at("forced-recovery", 5), false);
-    let clusters = page.stage_details.clusters.unwrap();
+    let clusters = page.stage.as_ref().unwrap().details.clusters.clone().unwrap();
     let clusters = clusters.iter().map(|it| (&*it.name, it.columns.clone()));
     assert_eq!(
         clusters.collect::<Vec<_>>(),
         [("Old cluster", 0..3), ("New cluster", 3..4), ("New cluster", 4..5)]
     );
-    assert!(page.narration.unwrap().scene.stage.servers.iter().all(|it| it.note.is_empty()));
+    assert!(
+        page.stage
+            .clone()
+            .unwrap()
+            .narration
+            .scene
+            .stage
+            .servers
+            .iter()
+            .all(|it| it.note.is_empty())
+    );
 }
 
 #[test]
 fn a_shortened_log_says_so_and_figure_7_is_whole() {
     let heading = |name, step| {
         let page = Page::of(&mut at(name, step), false);
-        let scene = page.narration.unwrap().scene;
-        marks(&scene, &page.stage_details).into_iter().find_map(|mark| {
+        let scene = page.stage.clone().unwrap().narration.scene;
+        marks(&scene, &page.stage.as_ref().unwrap().details).into_iter().find_map(|mark| {
             let StageMark::Lane(None, [name, _]) = mark else { return None };
             Some(name)
         })
@@ -246,7 +256,7 @@ fn a_shortened_log_says_so_and_figure_7_is_whole() {
     assert_eq!(heading("made-fast", 2).unwrap(), "Log");
     assert_eq!(heading("made-fast", 4).unwrap(), "Log: last 8");
     assert_eq!(heading("figure-7", 1).unwrap(), "Log");
-    let scene = Page::of(&mut open_any("figure-7"), false).narration.unwrap().scene;
+    let scene = Page::of(&mut open_any("figure-7"), false).stage.unwrap().narration.scene;
     let terms: Vec<String> = scene.stage.servers[2].log.iter().map(|it| scene.entry(it)).collect();
     assert_eq!(terms, ["1", "1", "1", "4"]);
 }
@@ -281,7 +291,7 @@ fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
     store.dispatch(Intent::PresentDraft);
     assert_eq!(store.screen(), Screen::Present);
     press(&mut store, "Escape");
-    assert!(Page::of(&mut store, false).draft.is_some());
+    assert!(Page::of(&mut store, false).drawer.and_then(|it| it.draft.clone()).is_some());
 
     store.dispatch(Intent::Screen(Screen::Present));
     press(&mut store, "Escape");
@@ -323,7 +333,7 @@ fn an_embed_draws_the_client_of_its_moment() {
 #[test]
 fn an_embed_of_the_first_run_never_shows_the_note_about_the_second() {
     let mut store = embedded("?embed&panels=lesson&start=5.3s", "lesson/lossy-link");
-    let note = Page::of(&mut store, false).frame.lesson.clone().unwrap().note;
+    let note = Page::of(&mut store, false).lesson.as_ref().map(|it| it.view.clone()).unwrap().note;
     assert!(note.starts_with("S3 won again"), "{note}");
 }
 
@@ -338,7 +348,12 @@ fn a_merged_card_counts_every_request() {
 #[test]
 fn the_steps_before_a_question_about_votes_do_not_show_the_majority() {
     let hides = |step| {
-        Page::of(&mut at("clean-election", step), false).narration.unwrap().scene.hides_majority
+        Page::of(&mut at("clean-election", step), false)
+            .stage
+            .unwrap()
+            .narration
+            .scene
+            .hides_majority
     };
     assert_eq!([1, 2, 3, 4, 5].map(hides), [true, true, true, true, false]);
 }
@@ -348,7 +363,7 @@ fn followers_whose_terms_share_a_colour_name_them() {
     let mut store = open_any(
         "raft-scenario 1\nservers 3\nmanual on\nterm S1 2\nterm S2 12\nterm S3 3\nnote A.",
     );
-    let servers = Page::of(&mut store, false).narration.unwrap().scene.stage.servers;
+    let servers = Page::of(&mut store, false).stage.unwrap().narration.scene.stage.servers;
     let notes: Vec<_> = servers.iter().map(|it| it.note.as_str()).collect();
     assert_eq!(notes, ["term 2", "term 12", ""]);
 }
@@ -368,7 +383,7 @@ fn a_second_run_without_a_comparison_gets_a_warning() {
 fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
     type IsShown = fn(&Page) -> bool;
     fn scene(page: &Page) -> &view::stage::Scene {
-        &page.narration.as_ref().unwrap().scene
+        &page.stage.as_ref().unwrap().narration.scene
     }
     let number = "Look.\nask How many?\nright 2\nwrong 1";
     let cases: [(&str, &str, &str, IsShown); 6] = [
@@ -376,9 +391,11 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
             scene(it).stage.servers[1].note == "applied: x=1"
         }),
         ("index", "See index 2.", "Look.", |it| scene(it).stage.first.is_some()),
-        ("candidates", "Each has a vote.", "Look.", |it| !it.stage_details.hides_candidate_lane),
+        ("candidates", "Each has a vote.", "Look.", |it| {
+            !it.stage.as_ref().unwrap().details.hides_candidate_lane
+        }),
         ("reply", "The client is done.", "Look.", |it| {
-            !it.narration.as_ref().unwrap().status.is_empty()
+            !it.stage.as_ref().unwrap().narration.status.is_empty()
         }),
         ("majority", "Look.", number, |it| !scene(it).hides_majority),
         ("index-answers", "Look.\nask Which index?\nright 2\nwrong 1", number, |it| {
@@ -406,7 +423,7 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
 fn a_stage_without_indexes_shows_a_snapshot() {
     let run = "servers 3\nat 0us timeout S1\nat 200ms put balance 2500\nat 400ms snapshot S1";
     let mut store = open_any(&format!("scenario/raft-scenario 1\n{run}\nat 600ms note Look.\n"));
-    let scene = Page::of(&mut store, false).narration.unwrap().scene;
+    let scene = Page::of(&mut store, false).stage.unwrap().narration.scene;
     let entries = scene.stage.servers.iter().flat_map(|server| &server.log);
     let texts: Vec<String> = entries.map(|entry| scene.entry(entry)).collect();
     assert_eq!(texts, ["snapshot", "balance=2500", "balance=2500"]);
@@ -415,7 +432,7 @@ fn a_stage_without_indexes_shows_a_snapshot() {
 fn step_of(address: &str) -> view::stage::Scene {
     let mut store =
         Store::open("", address, scenario::Language::ENGLISH, view::choice::Theme::Light);
-    Page::of(&mut store, false).narration.unwrap().scene
+    Page::of(&mut store, false).stage.unwrap().narration.scene
 }
 
 #[test]
@@ -444,7 +461,7 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
         store.dispatch(Msg::Open(view::choice::Opening::Lessons));
         let file = format!("raft-scenario 1\nservers {servers}\nat 1s\nnote Mine.");
         store.dispatch(Msg::Drawer(DrawerMsg::File(file.into_bytes())));
-        assert_eq!(Page::of(&mut store, false).narration.map(|it| it.large).as_deref(), note);
+        assert_eq!(Page::of(&mut store, false).stage.map(|it| it.narration.large).as_deref(), note);
     }
 }
 

@@ -18,7 +18,7 @@ fn pages(lines: &str) -> Vec<(String, Page)> {
     loop {
         store.dispatch(Intent::Story(StoryMsg::ResumeWatching(pages.len())));
         let page = Page::of(&mut store, false);
-        let lesson = page.frame.lesson.clone().expect("a step");
+        let lesson = page.lesson.as_ref().map(|it| it.view.clone()).expect("a step");
         pages.push((lesson.note, page));
         if lesson.is_last {
             return pages;
@@ -29,7 +29,7 @@ fn pages(lines: &str) -> Vec<(String, Page)> {
 /// The text and the picture of each step.
 fn steps(lines: &str) -> Vec<(String, Stage)> {
     let pages = pages(lines).into_iter();
-    pages.map(|(text, page)| (text, page.narration.expect("a stage").scene.stage)).collect()
+    pages.map(|(text, page)| (text, page.stage.expect("a stage").narration.scene.stage)).collect()
 }
 
 fn find<'a, T>(steps: &'a [(String, T)], words: &str) -> &'a (String, T) {
@@ -135,7 +135,7 @@ fn a_truncation_of_committed_entries_is_one_sentence_too() {
          at 110ms put y 2; at 150ms crash S1 S2; at 150ms wipe S2; at 150ms restart S2; at 150ms heal; \
          at 151ms timeout S3; at 400ms restart S1; end 1s",
     );
-    let story = Page::of(store, false).story.expect("a story");
+    let story = Page::of(store, false).run.why.story.expect("a story");
     let rows: Vec<_> =
         story.rows.iter().map(|row| &row.sentence).filter(|it| it.contains("overwr")).collect();
     assert_eq!(
@@ -172,8 +172,15 @@ fn a_step_draws_its_own_request_and_no_other() {
         ("“get x”", "S2: get x = 2, Acknowledged"),
         ("overwritten", "S1: put x 1, Unknown"),
     ] {
-        let clients =
-            find(&pages, words).1.stage_details.clients.as_ref().expect("a row of clients");
+        let clients = find(&pages, words)
+            .1
+            .stage
+            .as_ref()
+            .unwrap()
+            .details
+            .clients
+            .as_ref()
+            .expect("a row of clients");
         let cards = clients.cards.iter();
         let cards = cards.map(|it| format!("{}: {}, {:?}", it.server, it.request, it.state));
         assert_eq!(cards.collect::<Vec<_>>(), [expected], "{words}");
@@ -194,7 +201,8 @@ fn the_client_row_has_the_outcome_that_the_text_tells() {
         ("crash S1; at 510ms put x 1 to S1", "not possible", "request not sent"),
     ] {
         let pages = pages(&format!("{start} {lines}; end 2s"));
-        let clients = find(&pages, words).1.stage_details.clients.as_ref().expect("a row");
+        let clients =
+            find(&pages, words).1.stage.as_ref().unwrap().details.clients.as_ref().expect("a row");
         assert_eq!(clients.cards.first().map_or(clients.idle, |it| &it.outcome), outcome);
     }
 }

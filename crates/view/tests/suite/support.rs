@@ -5,9 +5,9 @@ pub(crate) mod clusters;
 use raft::NodeId;
 use sim::internal::wait_until;
 use sim::{Act, ClientAct, Command, Span, Target, Time, World};
-use view::choice::Theme;
+use view::choice::{Opening, Theme};
 use view::frame::Frame;
-use view::internal::{Effect, Headline, Keystroke, Page};
+use view::internal::{Effect, Headline, Keystroke, Page, RunView, Sharing};
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -72,4 +72,18 @@ pub(crate) fn at_end(lines: &str) -> Store {
         store.dispatch(Msg::Tick(16.0));
     }
     store
+}
+
+/// The panels of the shown run.
+pub(crate) fn run_view(store: &Store) -> RunView {
+    Page::of(&mut store.clone(), false).run
+}
+
+/// The contents that the Share dialog has now.
+pub(crate) fn sharing(store: &Store) -> Sharing {
+    let mut store = store.clone();
+    if Page::of(&mut store, false).dialog.is_none() {
+        store.dispatch(Msg::Open(Opening::Share));
+    }
+    Page::of(&mut store, false).dialog.expect("the dialog").sharing.clone()
 }

@@ -92,7 +92,7 @@ fn an_unfinished_table_survives_a_reload() {
 fn a_violation_after_an_impossible_start_is_attributed_to_it() {
     let mut store = open("raft-scenario 1\nservers 3\nlog S1 1 2 3\nlog S2 1 1 3\n");
     store.dispatch(Msg::Seek(Time::ms(2_000)));
-    let shown = format!("{:?}{:?}", Frame::of(&store), Page::of(&mut store, false).annex);
+    let shown = format!("{:?}", Page::of(&mut store, false));
     assert!(shown.contains("impossible start"), "{shown}");
 }
 
@@ -101,7 +101,14 @@ fn no_entry_is_called_safe_while_a_rule_is_off() {
     let answer = |rules: &str| {
         let mut store = open(&format!("raft-scenario 1\nservers 3\n{rules}log S1 1\nlog S2 1\n"));
         edit(&mut store, Edit::Select(server(1), 1));
-        Page::of(&mut store, false).asked.unwrap().fate.clone().unwrap_or_default().0
+        Page::of(&mut store, false)
+            .drawer
+            .and_then(|it| it.answers.clone())
+            .unwrap()
+            .fate
+            .clone()
+            .unwrap_or_default()
+            .0
     };
     assert!(answer("").contains("cannot be lost"), "{}", answer(""));
     assert!(!answer("rules off up-to-date-log\n").contains("cannot be lost"));
@@ -139,8 +146,8 @@ fn figure_7_is_shown_from_its_first_entry_if_exactly_its_entries_fit() {
     let mut store = open("lesson/figure-7");
     store.dispatch(Intent::SetLogWidth(330));
     let page = Page::of(&mut store, false);
-    assert!(page.table.widths.is_compact && page.table.columns.len() >= 12);
-    assert!(page.table.columns.iter().all(|column| !column.is_stack()));
+    assert!(page.run.logs.table.widths.is_compact && page.run.logs.table.columns.len() >= 12);
+    assert!(page.run.logs.table.columns.iter().all(|column| !column.is_stack()));
 }
 
 #[test]

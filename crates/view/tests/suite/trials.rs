@@ -37,11 +37,17 @@ fn send(store: &mut Store, intent: impl Into<Intent>) -> usize {
 }
 
 fn study(store: &mut Store) -> StudyView {
-    Page::of(store, false).trials.expect("the tool").study.clone().expect("a study")
+    Page::of(store, false)
+        .drawer
+        .and_then(|it| it.trials.clone())
+        .expect("the tool")
+        .study
+        .clone()
+        .expect("a study")
 }
 
 fn bracket(store: &mut Store) -> Option<String> {
-    Page::of(store, false).panel_details.measured.clone().map(|(_, label)| label)
+    Page::of(store, false).run.timeline.measured.clone().map(|(_, label)| label)
 }
 
 #[test]
@@ -56,7 +62,7 @@ fn each_point_opens_a_run_that_ends_its_plotted_time() {
             assert_eq!((&after.report, after.open_point), (&before.report, Some(point)));
 
             let (period, _) =
-                Page::of(&mut store, false).panel_details.measured.clone().expect("a bracket");
+                Page::of(&mut store, false).run.timeline.measured.clone().expect("a bracket");
             let (value, _) = before.report.plot.curves[point.curve].values.points[point.rank];
             assert_eq!((period.length().0, period.to), (value, store.timeline().now().0));
             assert!(!store.timeline().world().record().followed.settled.is_empty());
@@ -125,7 +131,15 @@ fn the_workers_stop_with_cancel_and_with_the_drawer() {
 fn manual_mode_gets_a_reason_until_it_is_undone() {
     let mut store = open_and_tick(RUN);
     send(&mut store, Msg::Act(sim::internal::set_manual(true).unwrap()));
-    assert!(Page::of(&mut store, false).trials.unwrap().obstacle.unwrap().contains("manual mode"));
+    assert!(
+        Page::of(&mut store, false)
+            .drawer
+            .and_then(|it| it.trials.clone())
+            .unwrap()
+            .obstacle
+            .unwrap()
+            .contains("manual mode")
+    );
     send(&mut store, Msg::Undo);
     assert_eq!(study(&mut store).report.variants.len(), 2);
 }
@@ -146,7 +160,7 @@ fn each_row_opens_a_run_that_shows_its_number() {
     {
         send(&mut store, TrialsMsg::Open(example, Measure::Failover));
         let (period, _) =
-            Page::of(&mut store, false).panel_details.measured.clone().expect("a bracket");
+            Page::of(&mut store, false).run.timeline.measured.clone().expect("a bracket");
         assert_eq!(&view::internal::failover::rounded_time(period.length().0), cell);
         assert_eq!(period.to, store.timeline().now().0);
     }

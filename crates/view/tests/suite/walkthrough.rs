@@ -1,6 +1,7 @@
 //! Watch what happened, and the ways back in a story.
 
 use crate::support::open;
+use crate::support::sharing;
 use raft::NodeId;
 use sim::{LinkAct, Time};
 use view::choice::Opening;
@@ -28,7 +29,7 @@ fn page(store: &mut Store) -> Page {
 }
 
 fn note(store: &mut Store) -> String {
-    page(store).frame.lesson.clone().expect("a step").note
+    page(store).lesson.as_ref().map(|it| it.view.clone()).expect("a step").note
 }
 
 fn digest(store: &Store) -> impl PartialEq + std::fmt::Debug + use<> {
@@ -65,12 +66,12 @@ fn a_link_with_any_fault_plays_to_its_moment_and_stays_as_it_was() {
     ] {
         let mut store = recipient(lines, 2_000);
         let before = store.visit();
-        assert!(page(&mut store).offers_walkthrough, "{lines}");
+        assert!(page(&mut store).chrome.offers_walkthrough, "{lines}");
 
         let notes = watch(&mut store);
         assert!(notes.last().unwrap().contains("The outcome: "), "{notes:#?}");
         assert_eq!(digest(store.on_screen()), digest(&store), "{lines}");
-        assert_eq!(page(&mut store).narration.is_some(), !lines.contains("servers 12"), "{lines}");
+        assert_eq!(page(&mut store).stage.is_some(), !lines.contains("servers 12"), "{lines}");
 
         store.dispatch(Msg::Act(LinkAct::Heal().into()));
         assert_eq!(store.visit(), before, "{lines}");
@@ -114,14 +115,14 @@ fn a_long_story_keeps_an_early_lost_write_and_its_causes() {
 #[test]
 fn only_an_untouched_run_with_actions_and_without_notes_offers_it() {
     for lines in ["seed 3", "at 500ms crash S1; at 600ms note S1 is down."] {
-        assert!(!page(&mut recipient(lines, 900)).offers_walkthrough, "{lines}");
+        assert!(!page(&mut recipient(lines, 900)).chrome.offers_walkthrough, "{lines}");
     }
 
     let mut store = recipient(LOST_WRITE, 1_600);
     store.dispatch(Msg::Send);
-    assert!(!page(&mut store).offers_walkthrough);
+    assert!(!page(&mut store).chrome.offers_walkthrough);
     store.dispatch(Msg::Undo);
-    assert!(page(&mut store).offers_walkthrough);
+    assert!(page(&mut store).chrome.offers_walkthrough);
 }
 
 #[test]
@@ -154,7 +155,7 @@ fn the_sender_previews_the_same_steps_and_turns_them_into_notes() {
     assert_eq!(steps, watch(&mut open(&link)));
 
     store.dispatch(Msg::CloseLesson);
-    assert!(page(&mut store).sharing.has_walkthrough);
+    assert!(sharing(&store).has_walkthrough);
     store.dispatch(Intent::Story(StoryMsg::TurnIntoNotes));
     let shared = open(&store.link().unwrap());
     let notes = shared.scenario().notes;
@@ -167,6 +168,8 @@ fn the_sender_previews_the_same_steps_and_turns_them_into_notes() {
 
 fn rows(store: &mut Store) -> Vec<(String, bool)> {
     page(store)
+        .run
+        .why
         .story
         .expect("a story")
         .rows
@@ -213,9 +216,9 @@ fn no_later_row_answers_a_question() {
 #[test]
 fn the_timeline_of_a_link_shows_its_actions_and_its_moment() {
     for ms in [100, 1_600, 2_300, 6_000, 60_000] {
-        let frame = page(&mut recipient(LOST_WRITE, ms)).frame;
-        assert!(frame.timeline.from <= Time::ms(ms.min(400)), "{ms}");
-        assert!(frame.timeline.to >= Time::ms(ms.max(1_400)), "{ms}");
+        let timeline = page(&mut recipient(LOST_WRITE, ms)).run.timeline;
+        assert!(timeline.view.from <= Time::ms(ms.min(400)), "{ms}");
+        assert!(timeline.view.to >= Time::ms(ms.max(1_400)), "{ms}");
     }
 }
 
@@ -236,7 +239,7 @@ fn a_click_that_is_200_ms_late_catches_its_message() {
     let mut store = sender("seed 7", 400);
     store.dispatch(Msg::PlayOrPause);
     store.dispatch(Intent::ClickLink(NodeId::new(3).unwrap(), NodeId::new(4).unwrap()));
-    assert_eq!(page(&mut store).card.unwrap().title, "S3 – S4");
+    assert_eq!(page(&mut store).run.card.view.unwrap().title, "S3 – S4");
     assert_eq!(store.timeline().now(), Time::ms(400));
 }
 

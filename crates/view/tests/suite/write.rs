@@ -12,7 +12,10 @@ fn last_action(store: &Store) -> String {
 
 fn offers(store: &mut Store) -> [String; 2] {
     let page = Page::of(store, false);
-    [page.next_write.expect("a button"), page.frame.client.input.clone()]
+    [
+        page.run.logs.controls.next_write.clone().expect("a button"),
+        page.run.client.view.input.clone(),
+    ]
 }
 
 #[test]

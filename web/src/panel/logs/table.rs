@@ -25,7 +25,8 @@ pub(crate) fn draw(
     onclick: Callback<MouseEvent>,
     dispatch: &Dispatch,
 ) -> Html {
-    let LogsDrawing { table, details, lanes, language, .. } = *drawing;
+    let LogsDrawing { panel, lanes, language, .. } = *drawing;
+    let table = &panel.table;
 
     // The content security policy forbids `style`, but not the older `width`.
     let mut widths = vec![table.widths.name];
@@ -40,7 +41,7 @@ pub(crate) fn draw(
     let class = classes!(
         table.widths.is_compact.then_some("is-compact"),
         (!drawing.has_own_lanes()).then_some("shares-lane"),
-        (!details.names.is_empty()).then_some("has-names")
+        (!panel.names.is_empty()).then_some("has-names")
     );
 
     html! {
@@ -62,7 +63,7 @@ pub(crate) fn draw(
 /// The lane below a row, or with `is_shared` the one below all rows, which names its server. An empty lane keeps its
 /// height. Screen readers get its words from the server's row.
 fn lane_row(lane: Option<&LaneDrawing>, is_shared: bool, drawing: &LogsDrawing) -> Html {
-    let widths = &drawing.table.widths;
+    let widths = &drawing.panel.table.widths;
     let colspan = widths.slots + widths.side.len();
     let shapes = lane.iter().flat_map(|lane| &lane.shapes).map(|(shape, event)| {
         let mut element = shape::element(shape);
@@ -147,7 +148,7 @@ fn row(
 ) -> Html {
     let RowDrawing { id, role, sign, cells, values } = row;
     let cells = cells.into_iter().map(|it| {
-        let index = drawing.table.columns[it.columns.start].first;
+        let index = drawing.panel.table.columns[it.columns.start].first;
         cell(it, index, asked == Some((id, index as usize)))
     });
     let class = classes!(role_class(role), (selected == Some(id)).then_some("is-selected"));
@@ -162,8 +163,8 @@ fn row(
                         { shape::draw(&sign.titled("")) }
                     </svg>
                     { id.to_string() }
-                    if let Some(name) = drawing.details.short_name(id) {
-                        <small class="log-name" title={drawing.details.name(id).map(str::to_owned)}>
+                    if let Some(name) = drawing.panel.names.short(id) {
+                        <small class="log-name" title={drawing.panel.names.full(id).map(str::to_owned)}>
                             { name }
                         </small>
                     }

@@ -2,14 +2,15 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};
-use crate::panel::part::Part;
 use crate::panel::term_class;
 use scenario::say;
 use sim::Sorted;
 use std::fmt::Write as _;
+use std::rc::Rc;
 use view::choice::Opening;
 use view::frame::{self, Lane};
 use view::geometry::{Lanes, Point, Round, Size, text_width, translate};
+use view::internal::TimelinePanel;
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -23,17 +24,27 @@ pub(crate) const NOW: &str = "overview-now";
 const NAME_GAP: f64 = 8.0;
 const NAME_SIZE: f64 = 11.5;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties)]
 pub(crate) struct Props {
-    pub(crate) overview: Part<frame::Overview>,
+    pub(crate) timeline: Rc<TimelinePanel>,
     pub(crate) size: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
 
+/// The rest of the timeline changes more often, and is not drawn here.
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        self.timeline.view.overview == other.timeline.view.overview
+            && (self.size, self.language) == (other.size, other.language)
+            && self.dispatch == other.dispatch
+    }
+}
+
 /// The strip. Its frame is the window, and can be dragged; beside it a click moves it there.
 #[component]
-pub(crate) fn Overview(Props { overview, size, language, dispatch }: &Props) -> Html {
+pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> Html {
+    let overview = &timeline.view.overview;
     let lanes = Lanes::of(overview.lanes.len(), overview.to, *size);
     let strip = use_node_ref();
     let from = lanes.x(overview.window.0);

@@ -22,10 +22,9 @@ pub(super) struct Compare {
 
 impl Tool for Compare {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content: Content::Compare(view), trials, .. } = slot else {
-            return None;
-        };
-        let content = match trials {
+        let Slot::Drawer(drawer) = slot else { return None };
+        let Content::Compare(view) = &drawer.view.content else { return None };
+        let content = match &drawer.trials {
             Some(trials) => trials::compare(view, trials, language, dispatch),
             None => panel::one_run(view, language, dispatch),
         };

@@ -12,7 +12,8 @@ pub(super) struct Course;
 
 impl Tool for Course {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Dialog { dialog: Dialog::Lessons(view), .. } = slot else { return None };
+        let Slot::Dialog { panel, .. } = slot else { return None };
+        let Dialog::Lessons(view) = &panel.view else { return None };
         Some(dialog::course(view, language, dispatch))
     }
 }

@@ -26,8 +26,9 @@ pub(super) struct Find {
 
 impl Tool for Find {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content: Content::Find(view), answers, .. } = slot else { return None };
-        Some(panel::find(view, answers, language, dispatch))
+        let Slot::Drawer(drawer) = slot else { return None };
+        let Content::Find(view) = &drawer.view.content else { return None };
+        Some(panel::find(view, drawer.answers.as_deref(), language, dispatch))
     }
 
     fn perform(&self, effect: &Effect, _: &Store, dispatch: &Dispatch) {

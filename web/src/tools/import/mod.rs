@@ -28,10 +28,9 @@ pub(super) struct Import {
 
 impl Tool for Import {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content: Content::Log(view), annex, report, .. } = slot else {
-            return None;
-        };
-        Some(panel::own_log(view, (annex, report), language, dispatch))
+        let Slot::Drawer(drawer) = slot else { return None };
+        let Content::Log(view) = &drawer.view.content else { return None };
+        Some(panel::own_log(view, drawer.import.as_ref()?, language, dispatch))
     }
 
     fn perform(&self, effect: &Effect, store: &Store, dispatch: &Dispatch) {

@@ -5,9 +5,9 @@ use super::files;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::say;
-use view::frame::{Annex, ClusterRow, LeftOutView, LogFile, LogView};
+use view::frame::{ClusterRow, LeftOutView, LogFile, LogView};
 use view::intent::Intent;
-use view::internal::LogReport;
+use view::internal::ImportView;
 use view::msg::{DrawerMsg, Msg, Unit};
 use view::words::Language;
 use wasm_bindgen::JsCast;
@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 pub(crate) fn own_log(
     view: &LogView,
-    (annex, report): (&Annex, Option<&LogReport>),
+    import: &ImportView,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
@@ -24,9 +24,9 @@ pub(crate) fn own_log(
     html! {
         <>
             <div class="drawer-body trace">
-                { chooser(view.file.as_ref(), annex.follows, language, dispatch) }
-                if !annex.clusters.is_empty() { { clusters(&annex.clusters, language, dispatch) } }
-                if let Some(it) = report { { diagnosis(it, language, dispatch) } }
+                { chooser(view.file.as_ref(), import.follows, language, dispatch) }
+                if !import.clusters.is_empty() { { clusters(&import.clusters, language, dispatch) } }
+                if let Some(it) = &import.report { { diagnosis(it, language, dispatch) } }
                 if let Some(file) = &view.file {
                     { understood(file, language, dispatch) }
                 } else {

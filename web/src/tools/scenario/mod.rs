@@ -15,9 +15,9 @@ pub(super) struct Scenario;
 
 impl Tool for Scenario {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content: Content::Text(view), draft: Some(draft), .. } = slot else {
-            return None;
-        };
+        let Slot::Drawer(drawer) = slot else { return None };
+        let Content::Text(view) = &drawer.view.content else { return None };
+        let draft = drawer.draft.as_deref()?;
         Some(html! {
             <Editor
                 view={view.clone()}

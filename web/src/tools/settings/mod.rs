@@ -17,9 +17,11 @@ pub(super) struct Settings;
 
 impl Tool for Settings {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content, sites, .. } = slot else { return None };
-        match content {
-            Content::Settings(view) => Some(general::settings(view, sites?, language, dispatch)),
+        let Slot::Drawer(drawer) = slot else { return None };
+        match &drawer.view.content {
+            Content::Settings(view) => {
+                Some(general::settings(view, drawer.sites.as_ref()?, language, dispatch))
+            }
             Content::Network(view) => Some(network::network(view, language, dispatch)),
             Content::Rules(view) => Some(rules::rules(view, language, dispatch)),
             _ => None,

@@ -23,8 +23,9 @@ pub(super) struct Share {
 
 impl Tool for Share {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Dialog { dialog, annex, engine, sharing } = slot else { return None };
-        let Dialog::Share { text, film, .. } = dialog else { return None };
+        let Slot::Dialog { panel, engine, has_user_code } = slot else { return None };
+        let Dialog::Share { text, film, .. } = &panel.view else { return None };
+        let sharing = &panel.sharing;
         let exports = sharing.exports.clone()?;
         Some(html! {
             <ShareDialog
@@ -33,8 +34,8 @@ impl Tool for Share {
                 film={film.clone().map(|it| (it, exports.animation.clone()))}
                 {exports}
                 picture={self.drawn.borrow().picture()?}
-                begins={annex.begins}
-                is_foreign={annex.is_foreign}
+                begins={sharing.is_from_start}
+                is_foreign={has_user_code}
                 engine={engine.to_owned()}
                 {language}
                 dispatch={dispatch.clone()}
@@ -43,7 +44,8 @@ impl Tool for Share {
     }
 
     fn prepare(&self, page: &Page, store: &Store) {
-        let is_from_start = page.annex.begins == Some(true);
-        self.drawn.borrow_mut().follow(page.frame.dialog.as_ref(), is_from_start, store);
+        let dialog = page.dialog.as_ref();
+        let is_from_start = dialog.is_some_and(|it| it.sharing.is_from_start == Some(true));
+        self.drawn.borrow_mut().follow(dialog.map(|it| &it.view), is_from_start, store);
     }
 }

@@ -6,6 +6,7 @@ use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab};
 use view::frame::Dialog;
 use view::intent::Intent;
+use view::internal::Chrome;
 use view::internal::{StoryMsg, file_name};
 use view::msg::Msg;
 use view::stage::{Plan, Screen};
@@ -71,17 +72,13 @@ fn still(store: &Store) -> Result<String, String> {
     let stage = is_staged.then(|| Plan::of(&store.scenario())).flatten();
     let panels = [Panel::Cluster, Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
     let panels = panels[..if stage.is_some() { 1 } else { 3 }].to_vec();
-    let picture = picture::Picture {
-        panels,
-        theme: view::internal::panels(store).theme,
-        ..Default::default()
-    };
+    let picture = picture::Picture { panels, theme: Chrome::of(store).theme, ..Default::default() };
     picture.draw_on(store, stage).map_err(|why| why.to_string())
 }
 
 fn whole_run(store: &Store) -> Option<String> {
     let panels = vec![Panel::Cluster, Panel::Timeline];
-    let theme = view::internal::panels(store).theme;
+    let theme = Chrome::of(store).theme;
     picture::Picture { panels, theme, ..Default::default() }.draw(store).ok()
 }
 
@@ -98,8 +95,7 @@ fn at_first_step(store: &Store) -> Store {
 /// The current moment as an embed shows it.
 fn embedded(store: &Store) -> Option<String> {
     let stage = Plan::of(&store.scenario());
-    let mut picture =
-        picture::Picture { theme: view::internal::panels(store).theme, ..Default::default() };
+    let mut picture = picture::Picture { theme: Chrome::of(store).theme, ..Default::default() };
     if store.algorithm_word().is_some() {
         picture.panels = vec![Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
         return picture.draw(store).ok();

@@ -13,7 +13,8 @@ pub(super) struct Status;
 
 impl Tool for Status {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer { content: Content::Status(Some(view)), .. } = slot else { return None };
+        let Slot::Drawer(drawer) = slot else { return None };
+        let Content::Status(Some(view)) = &drawer.view.content else { return None };
         Some(servers::status(view, language, dispatch))
     }
 }

@@ -3,10 +3,9 @@
 use crate::drawing::mark::Mark;
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
-use crate::frame::Roles;
-use crate::frame::details::PanelDetails;
 use crate::geometry::chips::{Chip, chips};
 use crate::geometry::{Anchor, Point, Rect, Stand, text_width};
+use crate::panel::roles::RolesPanel;
 use raft::{NodeId, Term};
 use scenario::{Language, say};
 use sim::RoleKind;
@@ -30,8 +29,7 @@ pub struct RoleBox {
 pub(super) fn role_box(
     stand: Stand,
     font_size: f64,
-    roles: &Roles,
-    details: &PanelDetails,
+    panel: &RolesPanel,
     language: Language,
 ) -> RoleBox {
     let Stand { standing: role, rect } = stand;
@@ -56,7 +54,7 @@ pub(super) fn role_box(
     }
     shapes.push(Shape::text(name, at, font, if is_down { Colour::Muted } else { Colour::Ink }));
 
-    let mut servers = roles.servers.clone();
+    let mut servers = panel.servers.clone();
     servers.retain(|(_, standing, _)| diagram_role(*standing) == role);
     let ids: Vec<NodeId> = servers.iter().map(|(id, ..)| *id).collect();
     let name_width = text_width(name, font.size).max(41.0);
@@ -78,7 +76,7 @@ pub(super) fn role_box(
     let mut names = Vec::new();
     let mut places = Vec::new();
     for (&(id, standing, term), place) in servers.iter().zip(placed) {
-        let mut name = details.name(id).map_or_else(|| id.to_string(), str::to_owned);
+        let mut name = panel.names.full(id).map_or_else(|| id.to_string(), str::to_owned);
         if standing == RoleKind::Learner {
             name = format!("{name} ({})", say!(language, "roles-no-vote"));
         }

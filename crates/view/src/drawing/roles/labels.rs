@@ -1,8 +1,8 @@
 //! The words of the role diagram: the label of an arrow, and the sentence about a transition.
 
 use crate::drawing::paint::Font;
-use crate::frame::details::PanelDetails;
 use crate::geometry::diagram::{LabelArea, RolePair};
+use crate::panel::roles::RolesPanel;
 use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
 use sim::RoleKind;
@@ -115,13 +115,9 @@ fn trigger_id(transition: &Transition) -> Option<&'static str> {
 }
 
 /// The sentence that says why a server took a transition.
-pub(super) fn sentence(
-    transition: &Transition,
-    details: &PanelDetails,
-    language: Language,
-) -> String {
+pub(super) fn sentence(transition: &Transition, panel: &RolesPanel, language: Language) -> String {
     let Transition { server, from, to, term, trigger, sender, .. } = *transition;
-    let server = details.short_name(server).unwrap_or_else(|| server.to_string());
+    let server = panel.names.short(server).unwrap_or_else(|| server.to_string());
     let sender = sender.map(|id| id.to_string()).unwrap_or_default();
     match trigger {
         Trigger::Restart => say!(language, "roles-restart", server = server, term = term),

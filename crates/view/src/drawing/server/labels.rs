@@ -40,7 +40,7 @@ impl ServerLayout<'_> {
             notes = vec![say!(self.language, "fault-count", count = server.troubles.len())];
         }
 
-        notes.extend(self.details.short_name(server.id));
+        notes.extend(self.panel.names.short(server.id));
         let (font, colour) = if server.troubles.is_empty() {
             (font, Colour::Muted)
         } else if server.refuses {
@@ -124,7 +124,7 @@ impl ServerLayout<'_> {
         if self.is_unknown() {
             self.language.part("standing", "unknown", 0)
         } else {
-            self.details.state_name(self.server, self.language)
+            self.panel.state_name(self.server, self.language)
         }
     }
 
@@ -154,13 +154,13 @@ impl ServerLayout<'_> {
     }
 
     pub(super) fn description(&self) -> String {
-        let Self { server, details, language, .. } = *self;
+        let Self { server, panel, language, .. } = *self;
         let mut words = vec![server.id.to_string(), self.state_name().to_owned()];
-        if !details.gaps.term.contains(server.id) {
+        if !panel.gaps.term.contains(server.id) {
             words.push(say!(language, "term", term = server.term.0));
         }
-        words.extend(details.name(server.id).map(str::to_owned));
-        words.extend(details.sites.settings.of(server.id).map(ToString::to_string));
+        words.extend(panel.names.full(server.id).map(str::to_owned));
+        words.extend(panel.sites.settings.of(server.id).map(ToString::to_string));
         words.extend(self.additions());
         if !server.cut_off {
             words.extend(self.cut_off_words());

@@ -3,7 +3,6 @@
 use super::facts;
 use super::state::{Replayed, Subject};
 use crate::frame::Reason;
-use crate::frame::details::Pointed;
 use crate::frame::listing::{LineView, ListingView};
 use crate::geometry::diagram::RolePair;
 use crate::state::store::Store;
@@ -13,6 +12,16 @@ use playback::internal::headline;
 use raft::{Fired, Rule};
 use scenario::{Language, say};
 use sim::Record;
+use std::ops::RangeInclusive;
+
+/// The things that a line of the algorithm is about.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Pointed {
+    /// The entries that it reads or writes.
+    pub cells: Vec<(raft::NodeId, RangeInclusive<raft::Index>)>,
+    /// The arrow that its server takes.
+    pub arrow: Option<RolePair>,
+}
 
 /// The maximum number of listings of one event, and of the sentences after them.
 const MAX_LISTINGS: usize = 3;

@@ -11,7 +11,7 @@ use sim::{
 };
 
 impl MenuBuilder<'_> {
-    pub(super) fn main_server_actions(&self, server: &Server) -> Vec<Item> {
+    pub(crate) fn main_server_actions(&self, server: &Server) -> Vec<Item> {
         let language = self.store.language;
         let id = server.node().id();
 
@@ -35,7 +35,7 @@ impl MenuBuilder<'_> {
         actions
     }
 
-    pub(super) fn main_message_actions(&self, id: MessageId) -> Vec<Item> {
+    pub(crate) fn main_message_actions(&self, id: MessageId) -> Vec<Item> {
         let delay = say!(self.store.language, "menu.delay").to_owned();
         let mut actions = self.destructive_row("x", MessageAct::Drop(id)).items;
         actions.extend(self.row("G", MessageAct::Deliver(id)).items);

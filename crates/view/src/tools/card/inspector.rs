@@ -1,9 +1,7 @@
 //! The inspector: the fields of the selection by the paper's names, and acts on it.
 
-use super::menu::MenuBuilder;
 use super::site::sites;
 use crate::frame::clock::clock;
-use crate::frame::menu_items::Item;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
@@ -31,7 +29,7 @@ pub struct Inspector {
     pub fields: Vec<(&'static str, String)>,
     /// A leader's knowledge of each other server.
     pub peers: Vec<PeerView>,
-    /// The actions on the selection, with the reason for each that is not possible.
+    /// The main actions that are possible on the selection. Only [`Frame::of`](crate::frame::Frame::of) lists them.
     pub doings: Vec<Doing>,
 }
 
@@ -146,7 +144,6 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         })),
     }
 
-    let keys: &[&str] = if is_down { &["r"] } else { &["c", "z", "I"] };
     Inspector {
         title: id.to_string(),
         server: Some(id),
@@ -154,7 +151,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         state: ServerState::of(store.timeline().world(), server).name(language).to_owned(),
         fields,
         peers,
-        doings: doings(&MenuBuilder { store }.main_server_actions(server), keys),
+        doings: Vec::new(),
     }
 }
 
@@ -173,7 +170,7 @@ fn message(store: &Store, flight: &InFlight) -> Inspector {
         state: String::new(),
         fields,
         peers: Vec::new(),
-        doings: doings(&MenuBuilder { store }.main_message_actions(flight.id), &["x", "G"]),
+        doings: Vec::new(),
     }
 }
 
@@ -233,13 +230,6 @@ fn on_disk(index: Index, waiting: usize) -> String {
 fn list(ids: impl IntoIterator<Item = NodeId>) -> String {
     let names: Vec<String> = ids.into_iter().map(|id| id.to_string()).collect();
     if names.is_empty() { NONE.to_owned() } else { names.join(" ") }
-}
-
-/// The released form of the main actions: those with these shortcuts, if they are possible now.
-fn doings(actions: &[Item], keys: &[&str]) -> Vec<Doing> {
-    let chosen = keys.iter().filter_map(|key| actions.iter().find(|action| action.key == *key));
-    let possible = chosen.filter(|action| action.refusal.is_none()).cloned();
-    possible.map(|Item { label, message, is_harm, .. }| Doing { label, message, is_harm }).collect()
 }
 
 #[cfg(test)]

@@ -51,8 +51,8 @@ const SHARES: [u32; 3] = [0, 20, 50];
 const SLOWER: [u64; 3] = [1, 4, 10];
 
 /// Makes the rows.
-pub(super) struct MenuBuilder<'a> {
-    pub(super) store: &'a Store,
+pub(crate) struct MenuBuilder<'a> {
+    pub(crate) store: &'a Store,
 }
 
 /// The row that starts a selection of several servers.

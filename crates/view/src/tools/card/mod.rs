@@ -4,7 +4,7 @@ mod actions;
 pub(crate) mod edit;
 pub(crate) mod groups;
 pub(crate) mod inspector;
-mod menu;
+pub(crate) mod menu;
 mod recovery;
 mod site;
 pub(crate) mod view;

@@ -12,7 +12,7 @@ use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::store::{Handler, Request, Store};
 use crate::state::tool_id::ToolId;
 use std::rc::Rc;
-use view::{LogReport, LogView};
+use view::{ImportView, LogView};
 
 #[derive(Debug)]
 pub(super) struct Import;
@@ -48,6 +48,6 @@ impl Handler for Import {
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.shown_tool() == Some(Tool::Log) {
         views.drawer = Some(Content::Log(LogView::of(store)));
-        views.log = LogReport::of(store).map(Rc::new);
+        views.import = Some(Rc::new(ImportView::of(store)));
     }
 }

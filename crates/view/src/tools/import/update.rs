@@ -259,16 +259,16 @@ mod tests {
             store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log)));
             store.dispatch(Msg::SeekRecord(u64::MAX));
             let page = crate::page::Page::of(&mut store, false);
-            let leader = &page.frame.cluster.servers[0];
+            let leader = &page.run.cluster.view.servers[0];
             assert_eq!(leader.standing != sim::RoleKind::Leader, is_lost);
-            assert_eq!(page.panel_details.gaps.role.contains(leader.id), is_lost);
-            assert_eq!(page.frame.header.raft.contains("no leader"), is_lost);
+            assert_eq!(page.run.cluster.gaps.role.contains(leader.id), is_lost);
+            assert_eq!(page.chrome.header.raft.contains("no leader"), is_lost);
             assert_eq!(
-                page.frame.timeline.bands[0].pieces[0].to < page.frame.timeline.end,
+                page.run.timeline.view.bands[0].pieces[0].to < page.run.timeline.view.end,
                 is_lost
             );
             assert_eq!(
-                (page.panel_details.gaps.commit.len(), page.panel_details.gaps.term.len()),
+                (page.run.cluster.gaps.commit.len(), page.run.cluster.gaps.term.len()),
                 (2, 0)
             );
             store.dispatch(Msg::SeekRecord(2));

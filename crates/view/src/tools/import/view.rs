@@ -2,8 +2,9 @@
 
 use crate::state::store::Store;
 use playback::internal::{Claim, Diagnosis, checked, warnings};
-use playback::messages::LogFile;
+use playback::messages::{LogFile, count_broken};
 use scenario::say;
+use std::rc::Rc;
 use trace::internal::Details;
 
 /// The drawer of a log.
@@ -28,6 +29,62 @@ impl LogView {
     }
 }
 
+/// The parts of the drawer that the released [`LogView`] lacks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ImportView {
+    /// True if the log is read on while it grows; none if the browser cannot do that.
+    pub follows: Option<bool>,
+    /// The clusters of the log, if it has several.
+    pub clusters: Vec<ClusterRow>,
+    /// The verdict on the shown cluster.
+    pub report: Option<LogReport>,
+}
+
+impl ImportView {
+    pub(super) fn of(store: &Store) -> Self {
+        Self {
+            follows: store.import.follows,
+            clusters: cluster_rows(store),
+            report: LogReport::of(store),
+        }
+    }
+}
+
+/// A cluster of a log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClusterRow {
+    /// The name of its group or test.
+    pub name: String,
+    /// `servers: 3, elections: 2`.
+    pub told: String,
+    /// `1 property broken`; none if nothing broke.
+    pub broken: Option<String>,
+    /// True if it is shown.
+    pub is_shown: bool,
+}
+
+/// The clusters of the imported log; empty unless it has several.
+pub(crate) fn cluster_rows(store: &Store) -> Vec<ClusterRow> {
+    let language = store.language;
+    let Some(log) = store.play.log().filter(|log| log.clusters.len() > 1) else {
+        return Vec::new();
+    };
+
+    let mut rows = Vec::new();
+    for trace in log.clusters.iter() {
+        let servers = trace.servers().len();
+        let leaders = trace.leaders().len();
+        let violations = trace.broken().len();
+        rows.push(ClusterRow {
+            name: trace.name().unwrap_or(say!(language, "log-cluster-unnamed")).to_owned(),
+            told: say!(language, "log-cluster-told", servers = servers, leaders = leaders),
+            broken: if violations > 0 { Some(count_broken(violations, language)) } else { None },
+            is_shown: Rc::ptr_eq(trace, &log.trace),
+        });
+    }
+    rows
+}
+
 /// The verdict on the cluster of an imported log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogReport {
@@ -42,7 +99,7 @@ pub struct LogReport {
 }
 
 impl LogReport {
-    pub(super) fn of(store: &Store) -> Option<Self> {
+    fn of(store: &Store) -> Option<Self> {
         let trace = store.open_trace()?;
         let language = store.language;
         (0 < trace.records()).then(|| Self {

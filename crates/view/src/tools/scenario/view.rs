@@ -3,7 +3,7 @@
 use crate::state::store::Store;
 use crate::text::words::Language;
 use scenario::internal::typography::join;
-use scenario::{Completion, ParseError, Verdict, complete, say};
+use scenario::{Completion, ParseError, Verdict, say};
 use sim::Time;
 
 /// The scenario as text.
@@ -15,7 +15,7 @@ pub struct TextView {
     pub is_draft: bool,
     /// The mistakes, in the order of their lines.
     pub mistakes: Vec<Mistake>,
-    /// Words that could end the one that is being written.
+    /// Words that could end the one that is being written. Only [`Frame::of`](crate::frame::Frame::of) lists them.
     pub completions: Vec<Completion>,
     /// The number of expectations that hold, failed and wait, and their total.
     pub tally: String,
@@ -100,7 +100,6 @@ impl TextView {
         let run = || judged.map(|judged| judged.text.clone()).unwrap_or_default();
         let mistakes = draft.map_or(&[][..], |draft| &draft.mistakes);
         let mistakes = mistakes.iter().map(|error| mistake(error, language)).collect();
-        let completions = draft.map_or(Vec::new(), |draft| complete(&draft.line, language));
         let verdicts = judged.map_or(&[][..], |judged| &judged.verdicts);
         let verdicts = verdicts.iter().map(|verdict| view(store, verdict));
         let (mut verdicts, others): (Vec<_>, Vec<_>) =
@@ -119,7 +118,7 @@ impl TextView {
             text: draft.map_or_else(run, |draft| draft.text.clone()),
             is_draft: draft.is_some(),
             mistakes,
-            completions,
+            completions: Vec::new(),
             tally,
             verdicts,
         }

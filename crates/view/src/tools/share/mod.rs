@@ -44,11 +44,10 @@ impl Handler for Share {
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    let draft = store.scenario.draft.as_ref();
-    views.sharing.has_draft = draft.is_some_and(|it| !it.is_applied || it.is_outdated);
     if store.dialogs.open != Some(Opening::Share) {
         return;
     }
+
     let text = scenario::print(&store.shared_scenario());
     let exports = view::Exports::of(store, &text);
     views.dialog = Some(Dialog::Share {
@@ -59,6 +58,12 @@ pub(super) fn add_view(store: &Store, views: &mut Views) {
         film: view::film(store),
         page: (store.share.form == Shared::Page).then(|| exports.page.clone()),
     });
+
+    let draft = store.scenario.draft.as_ref();
+    views.sharing.has_draft = draft.is_some_and(|it| !it.is_applied || it.is_outdated);
+    if store.editor.is_none() && !store.is_asking() && store.play.first_fragment().is_some() {
+        views.sharing.is_from_start = Some(!store.share.is_here);
+    }
     views.sharing.exports = Some(Rc::new(exports));
     views.sharing.in_lab = store.fits_stage().then(|| store.shares_lab());
     views.sharing.has_walkthrough = store.has_walkthrough();

@@ -40,6 +40,8 @@ pub struct PageFile {
 pub struct Sharing {
     /// The run in each form, while the dialog is open.
     pub exports: Option<Rc<Exports>>,
+    /// True if the link leads to the beginning of the open lesson; none if that is no choice.
+    pub is_from_start: Option<bool>,
     /// True if the link opens in the lab; none if the stage cannot show the run.
     pub in_lab: Option<bool>,
     /// True if the scenario editor has changes that the link lacks.

@@ -1,9 +1,10 @@
-//! The role diagram, live.
+//! The released form of the role diagram.
 
-use super::clock::clock;
+use crate::frame::clock::clock;
 use crate::geometry::Occurs;
+use crate::panel::roles::RolesPanel;
 use playback::Observed;
-use raft::{NodeId, NodeSet, Term};
+use raft::{NodeId, Term};
 use scenario::{Language, say};
 use sim::{Edge, RoleChange, RoleKind};
 
@@ -49,41 +50,25 @@ impl Roles {
         Edge::BecomesVoter,
     ];
 
-    pub(super) fn of(shown: &Observed<'_>, unknown: NodeSet, language: Language) -> Self {
-        let history = shown.history;
-        let here = shown.record;
-        let last = history.last_taken_by(here);
-        let view = |edge: Edge| {
-            let (count, latest) = history.taken_by(edge, here);
-            EdgeView {
-                edge,
-                count: count as u32,
-                lit: last.filter(|change| change.edge == Some(edge)).map(|change| change.term),
-                last: latest.map(|change| cause(change, language)).unwrap_or_default(),
-            }
-        };
-        // The roles of a log are known from its whole length, those of a run from its settings.
-        let known = if shown.world.is_some() { here } else { u64::MAX };
-        let occurs = |role, edge| {
-            shown.servers.iter().any(|server| server.standing == role)
-                || 0 < history.taken_by(edge, known).0
-        };
-        let has_pre_vote = shown.world.is_some_and(|world| world.settings().raft.pre_vote);
+    pub(super) fn of(panel: &RolesPanel, shown: &Observed<'_>, language: Language) -> Self {
         Self {
-            servers: shown
-                .servers
-                .iter()
-                .filter(|it| !unknown.contains(it.id))
-                .map(|it| (it.id, it.standing, it.term))
-                .collect(),
-            edges: Self::EDGES.into_iter().map(view).collect(),
-            occurs: Occurs {
-                pre_vote: has_pre_vote || occurs(RoleKind::PreCandidate, Edge::StartsPreVote),
-                learners: occurs(RoleKind::Learner, Edge::BecomesVoter),
-            },
+            servers: panel.servers.clone(),
+            edges: Self::EDGES.map(|edge| edge_view(edge, shown, language)).into(),
+            occurs: panel.occurs,
             // A log may lack some of its cluster's servers.
             majority: if shown.world.is_some() { shown.majority } else { (0, 0) },
         }
+    }
+}
+
+fn edge_view(edge: Edge, shown: &Observed<'_>, language: Language) -> EdgeView {
+    let (count, latest) = shown.history.taken_by(edge, shown.record);
+    let last_of_any = shown.history.last_taken_by(shown.record);
+    EdgeView {
+        edge,
+        count: count as u32,
+        lit: last_of_any.filter(|change| change.edge == Some(edge)).map(|change| change.term),
+        last: latest.map(|change| cause(change, language)).unwrap_or_default(),
     }
 }
 

@@ -1,0 +1,40 @@
+//! The card and the menu of the selection.
+
+use crate::frame::{Inspector, MenuView};
+use crate::state::store::Store;
+use crate::tools::card::view::CardView;
+use crate::tools::views::Views;
+use std::rc::Rc;
+
+/// The selection. It is empty until the card's code has arrived.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CardPanel {
+    /// The card of the selection, or else the leader's.
+    pub view: Option<Rc<CardView>>,
+    /// The fields of the selected server, message, link or site.
+    pub inspector: Option<Inspector>,
+    /// True if a window with room for one panel shows the selection there.
+    pub is_looking: bool,
+    /// The open menu.
+    pub menu: Option<MenuView>,
+    /// True if that menu lists the forced recoveries.
+    pub lists_recoveries: bool,
+}
+
+impl CardPanel {
+    pub(crate) fn of(store: &Store, tools: &mut Views) -> Self {
+        Self {
+            is_looking: store.selected.is_looking && tools.inspector.is_some(),
+            lists_recoveries: store.selected.is_recovery_open && tools.menu.is_some(),
+            view: tools.card.take(),
+            inspector: tools.inspector.take(),
+            menu: tools.menu.take(),
+        }
+    }
+
+    /// True if the open menu is that of the whole cluster.
+    #[must_use]
+    pub const fn has_cluster_menu(&self) -> bool {
+        self.menu.is_some() && self.inspector.is_none()
+    }
+}

@@ -1,0 +1,86 @@
+//! The panel with the log table.
+
+use super::names::ServerNames;
+use crate::frame::PropertyBadges;
+use crate::frame::table::Table;
+use crate::state::store::Store;
+use playback::Observed;
+use playback::internal::{Gaps, Narrator};
+use raft::{Index, NodeId};
+use scenario::say;
+use sim::internal;
+use std::ops::RangeInclusive;
+
+/// The log table, and the badges of the properties.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LogsPanel {
+    /// The columns and their entries.
+    pub table: Table,
+    /// The servers' names in an imported log.
+    pub names: ServerNames,
+    /// The values that an imported log does not state.
+    pub gaps: Gaps,
+    /// The properties that are checked.
+    pub badges: PropertyBadges,
+    /// The sentence about the first exception in a user server. It takes the place of the badges.
+    pub exception: Option<String>,
+    /// The selected server.
+    pub selected: Option<NodeId>,
+    /// The entries that a line of the algorithm reads or writes.
+    pub pointed_cells: Vec<(NodeId, RangeInclusive<Index>)>,
+    /// True if the run starts from given logs.
+    pub has_initial_logs: bool,
+    /// The controls. The second run of a comparison, a puzzle and a picture have none.
+    pub controls: LogControls,
+}
+
+/// The parts of the log table that change the run, or ask about it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LogControls {
+    /// True if entries can be selected, and the logs edited.
+    pub can_ask: bool,
+    /// The entry that was asked about.
+    pub asked: Option<(NodeId, usize)>,
+    /// The command that Write sends, such as `x=3`; none in an embed and for an imported log.
+    pub next_write: Option<String>,
+}
+
+impl LogControls {
+    pub(crate) fn of(store: &Store) -> Self {
+        let is_built_in = store.play.log().is_none() && store.code().is_none();
+        Self {
+            can_ask: is_built_in && store.embedded.is_none(),
+            asked: store.entry,
+            next_write: store.next_write(),
+        }
+    }
+}
+
+impl LogsPanel {
+    pub(crate) fn of(
+        store: &Store,
+        shown: &Observed<'_>,
+        table: Table,
+        pointed_cells: Vec<(NodeId, RangeInclusive<Index>)>,
+        controls: LogControls,
+    ) -> Self {
+        let language = store.language;
+        let world = store.timeline().world();
+        let exception = internal::faults(world).first().map(|fault| {
+            say!(language, "own-stopped", server = fault.server, handler = fault.value.handler)
+        });
+
+        let narrator = Narrator::of(&store.play, language);
+        Self {
+            table,
+            names: ServerNames::of(store),
+            gaps: Gaps::of(&store.play),
+            badges: PropertyBadges::of(shown, store.open_trace(), &narrator),
+            exception,
+            selected: store.selected.server(),
+            pointed_cells,
+            has_initial_logs: !world.settings().start.is_empty(),
+            controls,
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! The panel that explains the run.
+
+use crate::frame::{BrokenView, Why};
+use crate::state::store::Store;
+use crate::tools::algorithm::view::AlgorithmView;
+use crate::tools::story::view::StoryView;
+use crate::tools::views::Views;
+use sim::internal::is_loss;
+use std::rc::Rc;
+
+/// The story, the last records, the algorithm, or a violation.
+#[derive(Clone, Debug, PartialEq)]
+pub struct WhyPanel {
+    /// The story, if it is shown and its code has arrived.
+    pub story: Option<Rc<StoryView>>,
+    /// The last records with their reasons, the newest first.
+    pub records: Rc<Vec<Why>>,
+    /// True if the records are listed instead of the story.
+    pub shows_records: bool,
+    /// True if lost messages are among them; none if there are none to list.
+    pub shows_losses: Option<bool>,
+    /// The algorithm, if it is shown and its code has arrived.
+    pub algorithm: Option<Rc<AlgorithmView>>,
+    /// True if the user or a link has asked for it.
+    pub wants_algorithm: bool,
+    /// True if the run's servers follow the algorithm's pseudocode.
+    pub has_handlers: bool,
+    /// The explanation of a violation, which takes the place of all those.
+    pub violation: Option<Rc<BrokenView>>,
+    /// The number of edits before that violation.
+    pub edit_count: usize,
+    /// The text for screen readers: the last record, in one sentence.
+    pub announcement: String,
+}
+
+impl WhyPanel {
+    pub(crate) fn of(store: &Store, tools: &mut Views) -> Self {
+        let is_log = store.play.log().is_some();
+        let has_losses = !is_log && store.timeline().recent().any(is_loss);
+        let mut violation = None;
+        if is_log || store.play.account().is_some() {
+            violation = BrokenView::of(&store.play, store.language).map(Rc::new);
+        }
+
+        // A playing run has more events than a screen reader can say.
+        let records = Why::all(store);
+        let announcement = match records.first() {
+            Some(newest) if !store.is_moving() => newest.headline.clone(),
+            Some(_) | None => String::new(),
+        };
+
+        Self {
+            story: tools.story.take(),
+            records: Rc::new(records),
+            shows_records: store.shows_records(),
+            shows_losses: has_losses.then_some(store.layout.shows_losses),
+            algorithm: tools.algorithm.take(),
+            wants_algorithm: store.algorithm_word().is_some(),
+            has_handlers: store.has_handlers(),
+            violation,
+            edit_count: store.play.edit_count(),
+            announcement,
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! The view model of one run: a value for each of its panels.
+
+use crate::drawing::{LanesDrawing, LogsDrawing, ScreenSpeed};
+use crate::frame::Names;
+use crate::frame::headline::Headline;
+use crate::frame::pins::{Pinned, PinnedVariable};
+use crate::frame::table::Table;
+use crate::panel::card::CardPanel;
+use crate::panel::client::ClientPanel;
+use crate::panel::cluster::ClusterPanel;
+use crate::panel::logs::{LogControls, LogsPanel};
+use crate::panel::roles::RolesPanel;
+use crate::panel::timeline::TimelinePanel;
+use crate::panel::why::WhyPanel;
+use crate::state::store::Store;
+use crate::state::tool_id::ToolId;
+use crate::tools::algorithm::view::Pointed;
+use crate::tools::views::{Viewers, Views};
+use scenario::Language;
+use std::rc::Rc;
+
+/// The panels of a run or an imported log, at one moment. The lab, a comparison, puzzles, embeds and pictures draw it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunView {
+    /// The language.
+    pub language: Language,
+    /// True for an imported log, on which no action is possible.
+    pub is_log: bool,
+    /// The names of both runs, if two are compared.
+    pub pair: Option<Rc<Names>>,
+    /// The ring of servers.
+    pub cluster: Rc<ClusterPanel>,
+    /// The role diagram.
+    pub roles: Rc<RolesPanel>,
+    /// The log table.
+    pub logs: Rc<LogsPanel>,
+    /// The lanes below its rows. They are shapes already, because their code is a later download.
+    pub lanes: Rc<LanesDrawing>,
+    /// The pinned values.
+    pub pinned: Option<Rc<Pinned>>,
+    /// The timeline.
+    pub timeline: Rc<TimelinePanel>,
+    /// The explanation.
+    pub why: WhyPanel,
+    /// The selection.
+    pub card: CardPanel,
+    /// The client's console.
+    pub client: Rc<ClientPanel>,
+}
+
+/// The inputs that depend on where a run is drawn.
+struct Placement<'a> {
+    table: Table,
+    lanes: LanesDrawing,
+    pointed: Pointed,
+    controls: LogControls,
+    headline: Option<&'a Headline>,
+}
+
+impl Placement<'_> {
+    /// A run that is only looked at.
+    fn new(table: Table, lanes: LanesDrawing, pointed: Pointed) -> Self {
+        Self { table, lanes, pointed, controls: LogControls::default(), headline: None }
+    }
+}
+
+impl RunView {
+    /// The run on which the user acts.
+    pub(crate) fn of_page(store: &Store, tools: &mut Views, headline: Option<&Headline>) -> Self {
+        let table = Table::of(store);
+        let lanes = tools.lanes(store, &table);
+        let pointed = tools.algorithm.as_ref().map(|it| it.pointed.clone()).unwrap_or_default();
+        let controls = LogControls::of(store);
+        Self::new(store, tools, Placement { table, lanes, pointed, controls, headline })
+    }
+
+    /// The second run of a comparison.
+    pub(crate) fn of_compared(store: &Store, viewers: &Viewers) -> Self {
+        let viewers = viewers.only(&[ToolId::Card, ToolId::Story, ToolId::Algorithm]);
+        let mut tools = viewers.views(store);
+        let table = Table::of(store);
+        let lanes = tools.lanes(store, &table);
+        Self::new(store, &mut tools, Placement::new(table, lanes, Pointed::default()))
+    }
+
+    /// The run without any tool, for a puzzle or a picture.
+    #[must_use]
+    pub fn with_table(store: &Store, table: Table, speed: ScreenSpeed, pointed: Pointed) -> Self {
+        let lanes = LanesDrawing::of(store, &table, speed);
+        Self::new(store, &mut Views::default(), Placement::new(table, lanes, pointed))
+    }
+
+    fn new(store: &Store, tools: &mut Views, placement: Placement<'_>) -> Self {
+        let Placement { table, lanes, pointed, controls, headline } = placement;
+        let shown = store.play.shown();
+        let why = WhyPanel::of(store, tools);
+        let timeline =
+            TimelinePanel::of(store, &shown, why.violation.clone(), tools.leaderless.take());
+
+        Self {
+            language: store.language,
+            is_log: shown.world.is_none(),
+            pair: Names::of(&store.play, store.language).map(Rc::new),
+            cluster: Rc::new(ClusterPanel::of(store, &shown)),
+            roles: Rc::new(RolesPanel::of(store, &shown, pointed.arrow)),
+            logs: Rc::new(LogsPanel::of(store, &shown, table, pointed.cells, controls)),
+            lanes: Rc::new(lanes),
+            pinned: Pinned::of(store).map(Rc::new),
+            timeline: Rc::new(timeline),
+            why,
+            card: CardPanel::of(store, tools),
+            client: Rc::new(ClientPanel::of(store, headline)),
+        }
+    }
+
+    /// The log table, with a column for each of these pinned variables.
+    #[must_use]
+    pub fn logs_drawing<'a>(&'a self, pinned: &'a [PinnedVariable]) -> LogsDrawing<'a> {
+        LogsDrawing { panel: &self.logs, pinned, lanes: &self.lanes, language: self.language }
+    }
+}
