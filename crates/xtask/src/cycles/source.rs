@@ -11,6 +11,8 @@ pub(super) struct Source {
     pub(super) children: BTreeSet<String>,
     /// Every path that it uses.
     pub(super) imports: Vec<Written>,
+    /// The paths in its code that start with a name, such as that of another crate or of an import.
+    pub(super) mentions: Vec<Written>,
     /// The re-exported names, with their paths.
     pub(super) hands_on: BTreeMap<String, Written>,
 }
@@ -40,14 +42,18 @@ impl Source {
                     source.take(tree, is_public);
                     at = end;
                 }
-                "crate" | "super" if words.get(at + 1).is_some_and(|word| word == "::") => {
-                    let mut path = vec![words[at].clone()];
+                first if is_name(first) && words.get(at + 1).is_some_and(|word| word == "::") => {
+                    let mut path = vec![first.to_owned()];
                     while words.get(at + 1).is_some_and(|word| word == "::") && at + 2 < words.len()
                     {
                         path.push(words[at + 2].clone());
                         at += 2;
                     }
-                    source.imports.push(path);
+                    if matches!(first, "crate" | "super") {
+                        source.imports.push(path);
+                    } else {
+                        source.mentions.push(path);
+                    }
                     at += 1;
                 }
                 _ => at += 1,
@@ -67,6 +73,10 @@ impl Source {
     }
 }
 
+fn is_name(word: &str) -> bool {
+    word.starts_with(char::is_alphabetic)
+}
+
 /// True if this word before `use` makes it a re-export: `pub`, or the end of `pub(crate)`.
 fn is_pub(word: &str) -> bool {
     word == "pub" || word == ")"
@@ -79,6 +89,8 @@ fn read_tree(words: &[String], before: &mut Written, found: &mut Vec<(Written, S
     while at < words.len() {
         match words[at].as_str() {
             "::" => {}
+            // `a::{self}` imports `a`.
+            "self" if !path.is_empty() => {}
             "{" => {
                 for branch in branches(&words[at + 1..words.len() - 1]) {
                     read_tree(branch, &mut path, found);
