@@ -4,7 +4,7 @@ use super::app::App;
 use super::events::AppMsg;
 use super::host::FromHost;
 use super::opening::names_lesson;
-use crate::downloads::{self, Request};
+use crate::downloads::{self, Failure, Request};
 use scenario::internal::has_lessons;
 use scenario::say;
 use view::intent::Intent;
@@ -20,49 +20,72 @@ enum Texts {
     Language(Language),
 }
 
-/// The texts that a message needs and that have not arrived.
-fn missing(msg: &AppMsg) -> Option<Texts> {
-    let lessons = |run: &str| (!has_lessons() && names_lesson(run)).then_some(Texts::Lessons);
-    let language = |it: Language| (downloads::usable(it) != it).then_some(Texts::Language(it));
-    #[allow(clippy::wildcard_enum_match_arm, reason = "only these open a run or choose a language")]
+impl Texts {
+    /// The download that a message needs, if that has not arrived.
+    fn missing_for(msg: &AppMsg) -> Option<Self> {
+        if !has_lessons() && opens_lesson(msg) {
+            return Some(Self::Lessons);
+        }
+
+        let language = chosen_language(msg)?;
+        let has_arrived = downloads::usable(language) == language;
+        if has_arrived { None } else { Some(Self::Language(language)) }
+    }
+
+    async fn download(self) -> Result<(), Failure> {
+        match self {
+            Self::Lessons => downloads::lessons().await,
+            Self::Language(language) => downloads::fetch_language(language).await,
+        }
+    }
+}
+
+#[allow(clippy::wildcard_enum_match_arm, reason = "only these open a run")]
+fn opens_lesson(msg: &AppMsg) -> bool {
     match msg {
-        AppMsg::Intent(Intent::Msg(Msg::Speak(it))) => language(*it),
         AppMsg::Intent(Intent::Msg(Msg::Fragment(run)))
         | AppMsg::Host(FromHost::Query(Asked { ask: Question::Open, with: run, .. })) => {
-            lessons(run)
+            names_lesson(run)
         }
-        AppMsg::Intent(Intent::Msg(Msg::Return(visit) | Msg::Reload(visit)))
-            if !has_lessons() && visit.names_lesson() =>
-        {
-            Some(Texts::Lessons)
+        AppMsg::Intent(Intent::Msg(Msg::Return(visit) | Msg::Reload(visit))) => {
+            visit.names_lesson()
         }
-        AppMsg::Host(FromHost::Query(Asked { ask: Question::Set, with, .. })) => {
-            language(words::of_codes([with.to_ascii_lowercase().strip_prefix("lang=")?.trim()])?)
+        _ => false,
+    }
+}
+
+#[allow(clippy::wildcard_enum_match_arm, reason = "only these choose a language")]
+fn chosen_language(msg: &AppMsg) -> Option<Language> {
+    match msg {
+        AppMsg::Intent(Intent::Msg(Msg::Speak(language))) => Some(*language),
+        AppMsg::Host(FromHost::Query(Asked { ask: Question::Set, with: option, .. })) => {
+            let option = option.to_ascii_lowercase();
+            words::of_codes([option.strip_prefix("lang=")?.trim()])
         }
         _ => None,
     }
 }
 
 impl App {
-    /// Returns a message if it can be handled now, and keeps it otherwise. The queries of a host stay in order.
+    /// Returns a message if it can be handled now, and keeps it otherwise.
     pub(super) fn admit(&mut self, ctx: &Context<Self>, msg: AppMsg) -> Option<AppMsg> {
-        let texts = missing(&msg);
-        let waiting = &mut self.waiting;
+        let missing = Texts::missing_for(&msg);
+
+        // The queries of a host stay in order.
         let is_query = matches!(msg, AppMsg::Host(FromHost::Query(_) | FromHost::Task(_)));
-        if texts.is_none() && (!is_query || waiting.messages.is_empty()) {
+        let is_behind_others = is_query && !self.waiting.messages.is_empty();
+        if missing.is_none() && !is_behind_others {
             return Some(msg);
         }
-        waiting.messages.push(msg);
-        if let (Some(texts), None) = (texts, &waiting.request) {
-            let load = move || async move {
-                match texts {
-                    Texts::Lessons => downloads::lessons().await,
-                    Texts::Language(language) => downloads::fetch_language(language).await,
-                }
-            };
+
+        self.waiting.messages.push(msg);
+        if let Some(texts) = missing
+            && self.waiting.request.is_none()
+        {
             let link = ctx.link().clone();
-            waiting.request =
-                Request::new(load, move |it| link.send_message(AppMsg::TextDownloadFinished(it)));
+            let on_finish =
+                move |has_arrived| link.send_message(AppMsg::TextDownloadFinished(has_arrived));
+            self.waiting.request = Request::new(move || texts.download(), on_finish);
         }
         None
     }
@@ -70,10 +93,15 @@ impl App {
     /// Sends the waiting messages again. Without its texts, the first one fails.
     pub(super) fn resume(&mut self, ctx: &Context<Self>, has_arrived: bool) {
         let mut messages = core::mem::take(&mut self.waiting).messages.into_iter();
-        let failed = (!has_arrived).then(|| messages.next()).flatten();
-        if let (Some(AppMsg::Host(FromHost::Query(asked))), Some(host)) = (failed, &self.host) {
-            host.answer(asked.id, Err(say!(self.store.language(), "download-failed")));
+        if !has_arrived {
+            let failed = messages.next();
+            if let Some(AppMsg::Host(FromHost::Query(query))) = failed
+                && let Some(host) = &self.host
+            {
+                host.answer(query.id, Err(say!(self.store.language(), "download-failed")));
+            }
         }
+
         ctx.link().send_message_batch(messages.collect());
     }
 }
