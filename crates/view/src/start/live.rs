@@ -11,7 +11,10 @@ use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::internal::typography::join;
 use scenario::{Line, key};
 use sim::internal::is_committed;
-use sim::{Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time};
+use sim::internal::quorum::{Count, runs, servers_where};
+use sim::{
+    Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time, World,
+};
 
 /// The sentence, by what it is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -193,7 +196,7 @@ impl Live {
     }
 
     fn do_all(&mut self, acts: impl IntoIterator<Item = (ServerAct, NodeId)>, language: Language) {
-        let led = leader(&self.play.shown());
+        let led = self.play.timeline().world().leader();
         for (act, id) in acts {
             let crashes = matches!(act, ServerAct::Crash(_));
             if self.play.act([Act::from(act)]).count == 0 {
@@ -242,7 +245,7 @@ impl Live {
     /// Asks the leader for the value, unless that one has it. True if there is a leader.
     fn ask(&mut self) -> bool {
         let world = self.play.timeline().world();
-        let Some(leader) = leader(&self.play.shown()).and_then(|id| world.server(id)) else {
+        let Some(leader) = world.leader().and_then(|id| world.server(id)) else {
             return false;
         };
         let term = leader.node().current_term();
@@ -260,19 +263,23 @@ impl Live {
     /// The sentence that the state of a run gives.
     fn situation(&self, play: &Playback) -> Caption {
         let shown = play.shown();
-        let (needed, all) = shown.majority;
-        let up = all - self.gone.len().min(all);
-        if !play.timeline().world().groups().is_empty() {
+        let world = play.timeline().world();
+        let running = running_voters(world);
+        if !world.groups().is_empty() {
             return Caption::Cut;
         }
-        let Some(leader) = leader(&shown) else {
-            return if up < needed { Caption::Stuck } else { self.election(&shown, needed) };
+        let Some(leader) = world.leader() else {
+            return if running.is_majority() {
+                self.election(&shown, running.needed())
+            } else {
+                Caption::Stuck
+            };
         };
         match (self.gone.as_slice(), self.returned) {
             ([], Some(id)) if !is_up_to_date(&shown, id, leader) => Caption::Returned(id),
             ([], _) if self.faults == 0 => Caption::Calm,
             ([], _) => Caption::Whole,
-            _ if up < needed => Caption::Stuck,
+            _ if !running.is_majority() => Caption::Stuck,
             _ if self.was_stuck => Caption::Back,
             (_, Some(id)) => Caption::Returned(id),
             ([gone], None) if self.led == Some(leader) => Caption::Fewer(*gone),
@@ -314,13 +321,11 @@ impl Live {
 
     /// The thing to do now; none while an election runs.
     pub(super) fn offer(&self) -> Option<Suggestion> {
-        let shown = self.play.shown();
-        let (needed, all) = shown.majority;
-        let up = all - self.gone.len().min(all);
-        if up < needed {
+        let world = self.play.timeline().world();
+        if !running_voters(world).is_majority() {
             return Some(Suggestion::Return(false));
         }
-        let leader = leader(&shown)?;
+        let leader = world.leader()?;
         if self.was_stuck && !self.gone.is_empty() {
             return Some(Suggestion::Return(true));
         }
@@ -330,10 +335,12 @@ impl Live {
     /// The sentence: what happened, and behind ` | ` why it matters.
     pub(super) fn sentence(&self, language: Language) -> String {
         let shown = self.play.shown();
-        let (needed, all) = shown.majority;
+        let world = self.play.timeline().world();
+        let running = running_voters(world);
+        let Count { have: up, of: all, .. } = running;
+        let needed = running.needed();
         let down = self.gone.len();
         let value = self.value;
-        let up = all - down.min(all);
         let kept = saved(&self.play, "x").unwrap_or_default();
         let text = |key: Line, values: &[(&str, &dyn core::fmt::Display)]| {
             let known: [(&str, &dyn core::fmt::Display); 6] = [
@@ -373,8 +380,10 @@ impl Live {
                 text(keys[usize::from(is_everywhere)], &[("server", &server)])
             }
             Caption::Third(server) => text(key!("scene.third"), &[("server", &server)]),
-            Caption::Stuck | Caption::Writing if up < needed && leader(&shown).is_some() => {
-                let server = leader(&shown).map(|it| it.to_string()).unwrap_or_default();
+            Caption::Stuck | Caption::Writing
+                if !running.is_majority() && world.leader().is_some() =>
+            {
+                let server = world.leader().map(|it| it.to_string()).unwrap_or_default();
                 let key = if self.is_saved {
                     key!("scene.stuck-leader")
                 } else {
@@ -409,10 +418,8 @@ fn step(play: &mut Playback, until: Time) -> bool {
     before != (play.now(), play.record())
 }
 
-/// The leader; of two the one of the newer term.
-fn leader(shown: &Observed<'_>) -> Option<NodeId> {
-    let leaders = shown.servers.iter().filter(|it| it.standing == RoleKind::Leader);
-    leaders.max_by_key(|it| it.term).map(|it| it.id)
+fn running_voters(world: &World) -> Count {
+    Count::of(world, &world.configuration().0, servers_where(world, runs))
 }
 
 fn is_up_to_date(shown: &Observed<'_>, id: NodeId, leader: NodeId) -> bool {
