@@ -28,7 +28,7 @@ struct Layers {
     cuts: Vec<Html>,
     indexes: Html,
     servers: Vec<Html>,
-    throne: Html,
+    leader_placeholder: Html,
     members: Vec<Html>,
     links: Vec<Html>,
     link_legend: Html,
@@ -68,7 +68,9 @@ pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Pres
                 .push(html! { <span class={classes!("front-border", "is-planned", at(cut))} /> }),
             StageMark::Indexes(rows) => all.indexes = indexes(&rows, notify),
             StageMark::Server(actor, parts) => all.servers.push(column(view, actor, parts, notify)),
-            StageMark::Throne(text, is_hint) => all.throne = throne(view, text, is_hint),
+            StageMark::LeaderPlaceholder(text, is_hint) => {
+                all.leader_placeholder = leader_placeholder(view, text, is_hint)
+            }
             StageMark::Members(list) => all.members.push(members(list, stage)),
             StageMark::Link(it) => all.links.push(link(it)),
             StageMark::LinkLegend([title, text], is_right) => {
@@ -110,7 +112,7 @@ pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Pres
                 if view.can_cut {
                     { for (1..stage.servers.len()).map(|place| between(view, place, notify)) }
                 }
-                { all.throne }
+                { all.leader_placeholder }
                 { all.link_legend }
                 if !all.clusters.is_empty() {
                     <p class="front-clusters">{ for all.clusters }</p>
@@ -218,7 +220,7 @@ fn light(stage: &Stage, leader: &Actor, [left, right]: [f32; 2]) -> Html {
 }
 
 /// The words in the Leader lane: that nobody leads, or that a server is to be clicked.
-fn throne(view: &Scene, text: &str, is_hint: bool) -> Html {
+fn leader_placeholder(view: &Scene, text: &str, is_hint: bool) -> Html {
     let side = match view.stage.leader() {
         Some(leader) if 2 * view.stage.column_of(leader.id) < view.stage.plan.columns => {
             Some("at-right")
@@ -226,10 +228,10 @@ fn throne(view: &Scene, text: &str, is_hint: bool) -> Html {
         Some(_) => Some("is-asked"),
         None => view.button.as_ref().map(|_| "is-asked"),
     };
-    let throne_class = classes!("throne", side, is_hint.then_some("is-hint"));
+    let placeholder_class = classes!("throne", side, is_hint.then_some("is-hint"));
 
     html! {
-        <p class={throne_class}>
+        <p class={placeholder_class}>
             if view.stage.leader().is_none() {
                 <svg viewBox="-11 -7 22 13" aria-hidden="true"><path d={CROWN} /></svg>
             }

@@ -22,8 +22,8 @@ pub(crate) fn count() -> u32 {
     ports::processors().clamp(1, MAX_WORKERS)
 }
 
-/// The news of a worker.
-pub(crate) enum News {
+/// An event of a worker.
+pub(crate) enum WorkerEvent {
     Message(JsValue),
     /// The watchdog has ended the worker.
     Silent,
@@ -47,7 +47,7 @@ pub(crate) struct Pool {
 
 struct Thread {
     worker: Worker,
-    on_news: Rc<dyn Fn(News)>,
+    on_event: Rc<dyn Fn(WorkerEvent)>,
     /// The time since the last message; none before the first.
     silent_ms: Cell<Option<u32>>,
     /// The handlers, which refer to this thread until it ends.
@@ -67,13 +67,13 @@ impl Pool {
         &mut self,
         task: JsValue,
         sandbox: Option<Sandbox>,
-        on_news: Rc<dyn Fn(News)>,
+        on_event: Rc<dyn Fn(WorkerEvent)>,
     ) {
         // In a page from a disk only a classic script may start from such an address.
-        let Ok(worker) = Worker::new(&self.bootstrap) else { return on_news(News::Failed) };
+        let Ok(worker) = Worker::new(&self.bootstrap) else { return on_event(WorkerEvent::Failed) };
         let thread = Rc::new(Thread {
             worker,
-            on_news,
+            on_event,
             silent_ms: Cell::new(None),
             handlers: RefCell::new(None),
         });
@@ -95,7 +95,7 @@ impl Pool {
             drop(Reflect::set(&message, &name.into(), &value));
         }
         if thread.worker.post_message(&message).is_err() {
-            thread.fail(News::Failed);
+            thread.fail(WorkerEvent::Failed);
         }
         self.threads.push(thread);
     }
@@ -119,14 +119,14 @@ impl Thread {
     fn receive(&self, event: &Event) {
         event.prevent_default();
         let Some(data) = event.dyn_ref().map(MessageEvent::data) else {
-            return self.fail(News::Failed);
+            return self.fail(WorkerEvent::Failed);
         };
         self.silent_ms.set(Some(0));
         match data.as_string().as_deref() {
-            Some("failed") => self.fail(News::Failed),
+            Some("failed") => self.fail(WorkerEvent::Failed),
             Some("done") => self.end(),
             Some("beat") => {}
-            Some(_) | None => (self.on_news)(News::Message(data)),
+            Some(_) | None => (self.on_event)(WorkerEvent::Message(data)),
         }
     }
 
@@ -138,14 +138,14 @@ impl Thread {
             self.silent_ms.set(Some(silent));
             spent = spent.saturating_add(WATCHDOG_MS);
             if SILENCE_MS <= silent || longest_ms < spent {
-                self.fail(News::Silent);
+                self.fail(WorkerEvent::Silent);
             }
         })
     }
 
-    fn fail(&self, news: News) {
+    fn fail(&self, event: WorkerEvent) {
         self.end();
-        (self.on_news)(news);
+        (self.on_event)(event);
     }
 
     fn end(&self) {
@@ -156,7 +156,7 @@ impl Thread {
     }
 }
 
-/// A function that carries out a task. It sends its news through the second argument, until that returns false.
+/// A function that carries out a task. It sends its messages through the second argument, until that returns false.
 pub(crate) type Work = fn(JsValue, &dyn Fn(JsValue) -> bool);
 
 /// The inside of a worker.
@@ -175,7 +175,7 @@ impl Scope {
 
     /// Carries out the task, and tells the page that it has ended. Without `work` it has failed.
     pub(crate) fn run(&self, work: Option<Work>) {
-        let send = |news: JsValue| self.0.post_message(&news).is_ok();
+        let send = |message: JsValue| self.0.post_message(&message).is_ok();
         if let Some(work) = work {
             work(self.get("task"), &send);
         }

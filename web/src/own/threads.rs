@@ -1,7 +1,7 @@
 //! The engine for user code, and the threads that try it (`web/own`).
 
 use super::editor::Contents;
-use crate::workers::{News, Pool, Sandbox};
+use crate::workers::{Pool, Sandbox, WorkerEvent};
 use std::rc::Rc;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
@@ -28,31 +28,31 @@ extern "C" {
 pub(crate) struct Engine {
     scripts: Scripts,
     pool: Pool,
-    on_news: Rc<dyn Fn(News)>,
+    on_event: Rc<dyn Fn(WorkerEvent)>,
     edits: Closure<dyn FnMut(JsValue)>,
 }
 
 impl Engine {
-    /// Loads it. `on_news` gets the messages of the threads and the editor.
-    pub(super) async fn load(on_news: impl Fn(Msg) + Clone + 'static) -> Option<Self> {
+    /// Loads it. `on_msg` gets the messages of the threads and the editor.
+    pub(super) async fn load(on_msg: impl Fn(Msg) + Clone + 'static) -> Option<Self> {
         let scripts = load_own().await.ok()?.unchecked_into();
-        let edited = on_news.clone();
+        let edited = on_msg.clone();
         let edits = Closure::new(move |input: JsValue| {
             edited(match input.as_string() {
                 Some(code) => Msg::Type(workshop::internal::WHOLE_FILE, code),
                 None => Msg::Fold(input.as_f64().unwrap_or_default() as usize),
             });
         });
-        let on_news = Rc::new(move |news| {
-            on_news(match news {
-                News::Message(news) => {
-                    serde_wasm_bindgen::from_value(news).map_or(Msg::NoThread, Msg::Hear)
+        let on_event = Rc::new(move |event| {
+            on_msg(match event {
+                WorkerEvent::Message(message) => {
+                    serde_wasm_bindgen::from_value(message).map_or(Msg::NoThread, Msg::Hear)
                 }
-                News::Silent => Msg::Silence,
-                News::Failed => Msg::NoThread,
+                WorkerEvent::Silent => Msg::Silence,
+                WorkerEvent::Failed => Msg::NoThread,
             });
         });
-        Some(Self { scripts, pool: Pool::new(), on_news, edits })
+        Some(Self { scripts, pool: Pool::new(), on_event, edits })
     }
 
     /// Ends all threads, and starts one for each job.
@@ -63,7 +63,7 @@ impl Engine {
                 if matches!(job.work, Work::Search(_)) { u32::MAX } else { LONGEST_RUN_MS };
             let sandbox = Sandbox { engine: self.scripts.engine(), longest_ms };
             let job = serde_wasm_bindgen::to_value(job).unwrap_or_default();
-            self.pool.start(job, Some(sandbox), Rc::clone(&self.on_news));
+            self.pool.start(job, Some(sandbox), Rc::clone(&self.on_event));
         }
     }
 
@@ -82,6 +82,6 @@ impl Engine {
 /// Carries out a job in a worker.
 pub(crate) fn work(job: JsValue, send: &dyn Fn(JsValue) -> bool) {
     if let Ok(job) = serde_wasm_bindgen::from_value::<Job>(job) {
-        job.run(&mut |news| serde_wasm_bindgen::to_value(&news).is_ok_and(send));
+        job.run(&mut |message| serde_wasm_bindgen::to_value(&message).is_ok_and(send));
     }
 }

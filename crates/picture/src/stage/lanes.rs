@@ -60,7 +60,13 @@ pub(super) fn light(pen: &mut Pen, leader: &Actor, borders: [f32; 2], room: Room
 }
 
 /// Writes that nobody leads, or that a server is to be chosen.
-pub(super) fn throne(pen: &mut Pen, stage: &Stage, text: &str, is_hint: bool, room: Room) {
+pub(super) fn leader_placeholder(
+    pen: &mut Pen,
+    stage: &Stage,
+    text: &str,
+    is_hint: bool,
+    room: Room,
+) {
     let palette = pen.palette();
     let percent = match stage.leader() {
         Some(leader) if 2 * stage.column_of(leader.id) < stage.plan.columns => 78.0,

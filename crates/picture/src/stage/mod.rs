@@ -131,7 +131,7 @@ const fn layer(mark: &StageMark<'_>) -> &'static str {
         StageMark::Server(..) => "servers",
         StageMark::Lane(None, _)
         | StageMark::Indexes(_)
-        | StageMark::Throne(..)
+        | StageMark::LeaderPlaceholder(..)
         | StageMark::LinkLegend(..)
         | StageMark::Members(_) => "labels",
     }
@@ -149,7 +149,9 @@ fn mark(pen: &mut Pen, scene: &Scene, mark: &StageMark<'_>, room: Room) {
         StageMark::PlannedCut(cut) => network::border(pen, *cut, room, ".35"),
         StageMark::Indexes(rows) => log::indexes(pen, rows, room),
         StageMark::Server(actor, parts) => server::column(pen, scene, actor, parts, room),
-        StageMark::Throne(text, is_hint) => lanes::throne(pen, &scene.stage, text, *is_hint, room),
+        StageMark::LeaderPlaceholder(text, is_hint) => {
+            lanes::leader_placeholder(pen, &scene.stage, text, *is_hint, room)
+        }
         StageMark::Members(list) => {
             let row = scene.members.iter().position(|it| it == *list).unwrap_or_default();
             lanes::members(pen, list, row, room);

@@ -63,7 +63,7 @@ impl Clock {
         Span(whole + is_more as u64)
     }
 
-    /// From now on it goes so fast.
+    /// Changes the rate from `now` on, without a jump.
     pub(crate) fn set_rate(&mut self, rate_ppm: u32, now: Time) {
         *self = Self { since: now, showed: self.shows(now), rate_ppm, ..*self };
     }

@@ -39,7 +39,7 @@ pub enum StageMark<'a> {
     /// A server and its log.
     Server(&'a Actor, Vec<ServerMark<'a>>),
     /// The text in the Leader lane, and true if it asks the reader to choose a server.
-    Throne(&'a str, bool),
+    LeaderPlaceholder(&'a str, bool),
     /// One configuration during joint consensus.
     Members(&'a Members),
     /// A link between two servers.
@@ -182,9 +182,9 @@ pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'
         all.push(StageMark::Server(it, server(scene, details, it)));
     }
     if !scene.hint.is_empty() {
-        all.push(StageMark::Throne(&scene.hint, true));
+        all.push(StageMark::LeaderPlaceholder(&scene.hint, true));
     } else if stage.leader().is_none() {
-        all.push(StageMark::Throne(say!(language, "scene.nobody"), false));
+        all.push(StageMark::LeaderPlaceholder(say!(language, "scene.nobody"), false));
     }
     for it in &scene.members {
         all.push(StageMark::Members(it));

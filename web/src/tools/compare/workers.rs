@@ -1,7 +1,7 @@
 //! The trials of a study, with a worker for each processor.
 
 use crate::dispatch::Dispatch;
-use crate::workers::{self, News, Pool};
+use crate::workers::{self, Pool, WorkerEvent};
 use std::rc::Rc;
 use view::internal::{TrialTask, TrialsMsg};
 use wasm_bindgen::JsValue;
@@ -9,10 +9,10 @@ use wasm_bindgen::JsValue;
 /// Starts the workers, which end when the pool is dropped.
 pub(super) fn start(task: &TrialTask, dispatch: &Dispatch) -> Pool {
     let dispatch = dispatch.clone();
-    let on_news: Rc<dyn Fn(News)> = Rc::new(move |news| {
-        let batch = match news {
-            News::Message(batch) => serde_wasm_bindgen::from_value(batch).ok(),
-            News::Silent | News::Failed => None,
+    let on_event: Rc<dyn Fn(WorkerEvent)> = Rc::new(move |event| {
+        let batch = match event {
+            WorkerEvent::Message(batch) => serde_wasm_bindgen::from_value(batch).ok(),
+            WorkerEvent::Silent | WorkerEvent::Failed => None,
         };
         dispatch.emit(batch.map_or(TrialsMsg::Failed, TrialsMsg::Played));
     });
@@ -21,7 +21,7 @@ pub(super) fn start(task: &TrialTask, dispatch: &Dispatch) -> Pool {
     let count = workers::count() as usize;
     for worker in 0..count {
         let share = serde_wasm_bindgen::to_value(&task.share(worker, count));
-        pool.start(share.unwrap_or_default(), None, Rc::clone(&on_news));
+        pool.start(share.unwrap_or_default(), None, Rc::clone(&on_event));
     }
     pool
 }

@@ -1,7 +1,7 @@
 //! The search that answers a question about a moment, in one worker.
 
 use crate::dispatch::Dispatch;
-use crate::workers::{News, Pool};
+use crate::workers::{Pool, WorkerEvent};
 use std::rc::Rc;
 use view::intent::Intent;
 use view::internal::{SearchMsg, SearchTask};
@@ -12,24 +12,24 @@ pub(super) fn start(task: &SearchTask, dispatch: &Dispatch) -> Pool {
     let mut pool = Pool::new();
     let start_ms = js_sys::Date::now();
     let dispatch = dispatch.clone();
-    let on_news = move |news| {
-        let progress = match news {
-            News::Message(it) => serde_wasm_bindgen::from_value(it).ok(),
-            News::Silent | News::Failed => None,
+    let on_event = move |event| {
+        let progress = match event {
+            WorkerEvent::Message(it) => serde_wasm_bindgen::from_value(it).ok(),
+            WorkerEvent::Silent | WorkerEvent::Failed => None,
         };
         let ms = js_sys::Date::now() - start_ms;
         dispatch.emit(Intent::Search(
             progress.map_or(SearchMsg::Stop, |it| SearchMsg::Progress(it, ms)),
         ));
     };
-    pool.start(serde_wasm_bindgen::to_value(task).unwrap_or_default(), None, Rc::new(on_news));
+    pool.start(serde_wasm_bindgen::to_value(task).unwrap_or_default(), None, Rc::new(on_event));
     pool
 }
 
 /// Searches until the page ends this worker. False if the task is of another kind.
 pub(crate) fn work(task: JsValue, send: &dyn Fn(JsValue) -> bool) -> bool {
     let Ok(task) = serde_wasm_bindgen::from_value::<SearchTask>(task) else { return false };
-    task.run(&mut |news| send(serde_wasm_bindgen::to_value(&news).unwrap_or_default()));
+    task.run(&mut |progress| send(serde_wasm_bindgen::to_value(&progress).unwrap_or_default()));
     // Without an answer, the page would wait for ever.
     send(JsValue::NULL);
     true

@@ -47,24 +47,24 @@ impl Search {
         self.started.set(seed);
         let task = serde_wasm_bindgen::to_value(&Task { seed, ..self.task.clone() });
         let search = Rc::downgrade(self);
-        let on_news = move |news| {
+        let on_event = move |event| {
             if let Some(search) = search.upgrade() {
-                search.receive(news);
+                search.receive(event);
             }
         };
-        self.pool.borrow_mut().start(task.unwrap_or_default(), None, Rc::new(on_news));
+        self.pool.borrow_mut().start(task.unwrap_or_default(), None, Rc::new(on_event));
     }
 
-    fn receive(self: Rc<Self>, news: workers::News) {
-        match news {
-            workers::News::Message(news) => {
-                if let Ok(news) = serde_wasm_bindgen::from_value(news) {
+    fn receive(self: Rc<Self>, event: workers::WorkerEvent) {
+        match event {
+            workers::WorkerEvent::Message(message) => {
+                if let Ok(progress) = serde_wasm_bindgen::from_value(message) {
                     let ms = js_sys::Date::now() - self.start_ms;
-                    self.dispatch.emit(Msg::Drawer(DrawerMsg::Hear(news, ms)));
+                    self.dispatch.emit(Msg::Drawer(DrawerMsg::Hear(progress, ms)));
                 }
             }
             // A worker can fail while the pool is starting it.
-            workers::News::Silent | workers::News::Failed => {
+            workers::WorkerEvent::Silent | workers::WorkerEvent::Failed => {
                 spawn_local(async move { self.add_worker() })
             }
         }
