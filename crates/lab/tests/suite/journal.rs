@@ -214,3 +214,15 @@ fn an_outage_that_starts_with_a_reboot_has_no_length() {
     let text = report(&format!("{ETCD}-- Reboot --\n{boot}{wins}"));
     assert_says(&text, &["from line 2 to line 4"], &["2.0 s"]);
 }
+
+#[test]
+fn hosts_in_different_time_zones_are_ordered_by_the_times_of_their_servers() {
+    let killed = later(&["systemd[1]: vault.service: Failed with result 'oom-kill'."]);
+    let successor = VAULT
+        .replace("Mar 03 10:00:00 kv-a", "Mar 03 15:34:10 kv-b")
+        .replace("T10:00:00.120Z", "T15:34:10.120+0530")
+        .replace("T10:00:00.140Z", "T15:34:10.140+0530")
+        .replace("10.0.0.1", "10.0.0.2")
+        .replace("term=8", "term=9");
+    assert_says(&report(&[VAULT, &killed, &successor].concat()), &["(10.1 s"], &["5 h"]);
+}

@@ -10,6 +10,7 @@ use crate::text::date::Date;
 use crate::text::field::{self, Field};
 use crate::text::scan::Value;
 use crate::text::stamp::{Cycle, Timestamp};
+use crate::text::syslog::Prefix;
 use crate::text::words::offset_in;
 use core::ops::Range;
 use raft::Term;
@@ -113,7 +114,7 @@ impl Reader {
             Some(time) => {
                 Timestamp::read(time.text()).map(|time| time.counted_in(values.time_unit))
             }
-            None => Date::of_line(line.text),
+            None => best_timestamp(line.text),
         };
         let group = values.group.map(|(_, group)| self.names.intern(group.text()));
 
@@ -220,4 +221,16 @@ fn log_range(line: Line<'_>, values: &Values<'_>) -> Option<Range<u32>> {
 
 fn number(values: &Values<'_>, field: Field) -> Number {
     Number::of(values.get(field).and_then(Value::number))
+}
+
+/// The time of a line. Syslog's has no year and no zone, so a full one at the start of its message is preferred.
+fn best_timestamp(text: &str) -> Option<Timestamp> {
+    let first = Date::of_line(text)?;
+    if let Timestamp::Cyclic(..) = first
+        && let Some(prefix) = Prefix::of(text)
+        && let Some(full @ Timestamp::Seconds(_)) = Timestamp::at_start(prefix.message)
+    {
+        return Some(full);
+    }
+    Some(first)
 }
