@@ -181,6 +181,20 @@ fn a_network_that_allows_no_first_election_is_an_outage_from_the_start() {
 }
 
 #[test]
+fn an_outage_before_the_first_leader_follows_its_fault() {
+    for (lines, step) in [
+        ("profile etcd-3.6; at 0s link all latency 3s; at 8s heal", "latency 3s” at 0us"),
+        ("profile vault-1.19; at 1ms crash S2 S3; at 8s restart S2 S3", "crash S3” at 1ms"),
+    ] {
+        let (_, out, _) = lab(
+            &["compare", "-", "--seeds", "1"],
+            &format!("raft-scenario 1\nservers 3\n{}\n", lines.replace("; ", "\n")),
+        );
+        assert_says(&out, &[step], &["no step"]);
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn every_command_stops_at_the_limit_of_events() {
     let day = "raft-scenario 1\nservers 5\nat 1s crash S1\nend 24h\n";

@@ -102,13 +102,14 @@ impl Client {
     pub(super) fn on_step(&mut self, at: Time) {
         self.next = Some((at, Trigger::Step));
 
-        // A cluster that is overdue with its first leader at a step has not worked since its start.
+        // A cluster that is overdue with its first leader at its first step has not worked since its start.
         if let Some(election) = &mut self.first_election
             && !election.is_measured
+            && self.writes.is_empty()
             && at >= election.end
         {
             election.is_measured = true;
-            self.writes.insert(0, Write::new(Time::ZERO, Trigger::Step));
+            self.writes.push(Write::new(Time::ZERO, Trigger::Step));
         }
     }
 

@@ -15,11 +15,6 @@ pub(super) fn longest_election(world: &World) -> Span {
     Span(ELECTION_ROUNDS * round.0 + 1)
 }
 
-/// True if a vote over some link can take longer than every election timeout.
-pub(super) fn has_late_votes(world: &World) -> bool {
-    rounds(world).iter().any(|round| *round >= world.settings().longest_timeout())
-}
-
 /// The longest time from a request to its reply, for each link between running servers.
 fn rounds(world: &World) -> Vec<Span> {
     let usual = broadcast_time(world);

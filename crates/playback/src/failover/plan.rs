@@ -174,10 +174,24 @@ impl Plan {
     /// True if an action is part of a step. Those that prepare a site's crash or another step are not.
     pub(super) fn is_step(&self, timed: &TimedAction) -> bool {
         let is_preparation = self.crash.is_some() && timed.at < self.last_step;
-        (timed.at > Time::ZERO || !is_set_up(timed))
+        (timed.at > Time::ZERO || !is_set_up(timed) || self.makes_votes_late(timed))
             && timed.act.asks().is_none()
             && !is_preparation
             && !self.prepares_step(timed)
+    }
+
+    /// True if an action sets a latency whose round trip can outlast every election timeout.
+    fn makes_votes_late(&self, timed: &TimedAction) -> bool {
+        let (ActKind::Link(LinkAct::Turn(_, (setting, amount)))
+        | ActKind::Setting(SettingAct::Set((setting, amount)))) = ActKind::of(&timed.act)
+        else {
+            return false;
+        };
+
+        let mut changed = Settings::default();
+        setting.set(&mut changed, *amount);
+        let is_latency = changed.link.latency != Settings::default().link.latency;
+        is_latency && changed.longest_round_trip() >= self.settings().longest_timeout()
     }
 
     /// True for a setting that is changed just before a fault, as the page does when it stands at that fault. A
@@ -228,7 +242,7 @@ fn last_action(script: &Script) -> Time {
 
 /// True for the actions that a script has even if it tests nothing: requests, settings, timeouts, and the initial
 /// settings of links. A loss of all messages from the start is a fault.
-pub(super) fn is_set_up(timed: &TimedAction) -> bool {
+fn is_set_up(timed: &TimedAction) -> bool {
     let is_initial = timed.at == Time::ZERO;
     let loses_all = |(setting, amount): &(&'static Setting, Amount)| {
         let mut settings = Settings::default();

@@ -1,7 +1,7 @@
 //! Plays one trial, and writes its script as it goes.
 
 use super::client::{Acknowledgement, Client};
-use super::first_election::{has_late_votes, longest_election};
+use super::first_election::longest_election;
 use super::needless::{NeedlessElections, is_awaited_step_down};
 use super::outages::{Wait, Waits, writes_around};
 use super::plan::{Plan, starts_with_leader};
@@ -128,15 +128,13 @@ impl<'a> Runner<'a> {
         }
     }
 
-    /// True if the cluster has a fault, at time 0: that of a step, a server that is down, the loss of all
-    /// messages, or a link that is too slow for a vote.
+    /// True if the cluster has a fault, at time 0: that of a step, a server that is down, or the loss of all messages.
     fn has_fault(&self) -> bool {
         let world = self.run.world();
         let mut initial = self.plan.script.acts[..self.progress.next].iter();
         initial.any(|timed| self.plan.is_step(timed))
             || world.servers().iter().any(|server| server.running().is_none())
             || world.settings().link.loss_ppm == ALL_LOST_PPM
-            || has_late_votes(world)
     }
 
     fn is_at_limit(&self) -> bool {

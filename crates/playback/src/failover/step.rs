@@ -1,6 +1,6 @@
 //! The steps of a plan in the words of a scenario. A step is all actions of one moment, except client requests.
 
-use super::plan::{Plan, is_set_up};
+use super::plan::Plan;
 use super::trial::Trial;
 use core::ops::Range;
 use raft::NodeSet;
@@ -82,7 +82,7 @@ impl Plan {
     pub fn step_text(&self, time: Time, max_lines: usize) -> String {
         let mut lines = self.lines_at(time);
         if time == Time::ZERO {
-            lines.retain(|(_, actions)| !is_set_up(&self.script.acts[actions.start]));
+            lines.retain(|(_, actions)| self.is_step(&self.script.acts[actions.start]));
         }
 
         let mut lines: Vec<String> = lines.into_iter().map(|(text, _)| text).collect();
