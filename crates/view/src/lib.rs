@@ -1,26 +1,27 @@
 //! The page's state and behaviour, without a browser.
 //!
-//! An `Intent` changes the [`store::Store`], and a `Page` says what there is to show. `drawing` lays
-//! its panels out as shapes, which the page translates to Yew, and `picture` to SVG.
+//! An `Intent` changes the [`store::Store`]. A `Page` says what there is to show, and a
+//! [`frame::Motion`] what moves between two records. `drawing` lays the panels out as shapes, which
+//! the page translates to Yew, and `picture` to SVG.
 //!
 //! # Layout
 //!
-//! From the top layer down: `page` and `run`, `tools`, `host`, `update`, `drawing`, `panel`, `frame`,
-//! `state`, `geometry`, `text`. `stage` is the simplified view of a lesson. `start` and `puzzle` are
-//! screens with their own state and messages.
+//! From the top layer down: `compat`, `page`, `run`, `host`, `update`, `drawing`, `panel`, `frame`,
+//! `state`, `geometry`, `text`. Each of them may use the types in `tools`. `stage` is the simplified
+//! view of a lesson; `start` and `puzzle` are screens with their own state and messages.
 //!
 //! Other crates change a store only through its methods, nearly always `Store::dispatch`.
 //! `state/kind.rs` declares what each message requires and changes.
 //!
 //! # Where a shown value belongs
 //!
-//! A value belongs to the panel that draws it. Each panel has one type in `panel`, such as
-//! `LogsPanel`; the stage has `StagePanel`. A `Page` holds them, those of a run in its `RunView`.
-//! A value outside all panels belongs to `Chrome`, and one of a tool to that tool's `view.rs`.
+//! A value belongs to the panel that draws it. `Page` has a type for each panel, those of a run in
+//! its `RunView`. Most are in `panel`, such as `LogsPanel`, and `Chrome` for the header and an
+//! embed's frame. A value of a drawer's tool goes in that tool's field of `DrawerPanel`.
 //!
-//! The structs that `frame` exports are released, and cannot grow. `compat` assembles
-//! [`frame::Frame`] and [`frame::Annex`] from a `Page` for earlier programs; our own code reads
-//! neither (`cargo xtask cycles`).
+//! Every struct that `frame` exports is released and cannot grow, such as `Cluster` or `FindView`.
+//! A panel's type holds it as its `view`, with the new values beside it. `compat` assembles
+//! [`frame::Frame`] and [`frame::Annex`] for earlier programs; our own code reads neither.
 //!
 //! # Invariants
 //!

@@ -38,6 +38,8 @@ pub struct Page {
     pub dialog: Option<Rc<DialogPanel>>,
     /// The log editor, while it is open.
     pub editor: Option<Rc<EditorView>>,
+    /// The text for screen readers: the last record, in one sentence.
+    pub announcement: String,
 }
 
 impl Page {
@@ -84,6 +86,12 @@ impl Page {
             pending = Some(Rc::new(Pending::of(store, has_preview)));
         }
 
+        // A playing run has more events than a screen reader can say.
+        let announcement = match run.why.records.first() {
+            Some(newest) if !store.is_moving() => newest.headline.clone(),
+            Some(_) | None => String::new(),
+        };
+
         let lesson_view = lesson.as_ref().map(|lesson| &lesson.view);
         let sources = Sources { is_embedded, lesson: lesson_view, client: &run.client.view };
         Self {
@@ -97,6 +105,7 @@ impl Page {
             headline,
             pending,
             lesson,
+            announcement,
         }
     }
 }

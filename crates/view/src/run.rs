@@ -34,7 +34,7 @@ pub struct RunView {
     pub roles: Rc<RolesPanel>,
     /// The log table.
     pub logs: Rc<LogsPanel>,
-    /// The lanes below its rows. They are shapes already, because their code is a later download.
+    /// The lanes below its rows. They are shapes, which `LogsPanel` cannot hold: `drawing` depends on it.
     pub lanes: Rc<LanesDrawing>,
     /// The pinned values.
     pub pinned: Option<Rc<Pinned>>,

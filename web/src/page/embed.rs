@@ -108,8 +108,8 @@ impl App {
                 { self.dialog() }
                 <footer class="embed-foot">{ self.playground_link(embed) }{ raft(1) }</footer>
                 <p class="unseen" role="status" aria-live="polite">
-                    <span key={run.why.announcement.clone()}>
-                        if stage.is_none() { { &run.why.announcement } }
+                    <span key={self.page.announcement.clone()}>
+                        if stage.is_none() { { &self.page.announcement } }
                     </span>
                 </p>
             </article>

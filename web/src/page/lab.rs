@@ -93,7 +93,7 @@ impl App {
                 if let Some(text) = &self.page.chrome.note { { note_form(text, language, &self.dispatch) } }
                 { self.dialog() }
                 <p key={key(5)} class="unseen" role="status" aria-live="polite">
-                    <span key={run.why.announcement.clone()}>{ &run.why.announcement }</span>
+                    <span key={self.page.announcement.clone()}>{ &self.page.announcement }</span>
                 </p>
             </>
         }

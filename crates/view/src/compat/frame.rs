@@ -73,7 +73,7 @@ impl Frame {
     /// Everything that the page shows now. A log has the panels of a run, without what needs an engine.
     #[must_use]
     pub fn of(store: &Store) -> Self {
-        let Page { chrome, run, lesson, drawer, dialog, .. } =
+        let Page { chrome, run, lesson, drawer, dialog, announcement, .. } =
             Page::of_one_run(store, &ToolSet::all().viewers);
         let shown = store.play.shown();
 
@@ -109,7 +109,7 @@ impl Frame {
             drawer,
             dialog: dialog.map(|dialog| Rc::unwrap_or_clone(dialog).view),
             notice: chrome.notice,
-            announcement: run.why.announcement,
+            announcement,
         }
     }
 }

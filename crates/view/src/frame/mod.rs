@@ -1,4 +1,4 @@
-//! The contents of the whole page at one moment, as plain values: a [`Frame`] and its [`Annex`]. [`Motion`] is the
+//! The released view models, as plain values. [`Frame`] and [`Annex`] hold them for one moment, and [`Motion`] is the
 //! part that moves between two records.
 
 mod badges;

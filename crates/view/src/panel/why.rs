@@ -29,8 +29,6 @@ pub struct WhyPanel {
     pub violation: Option<Rc<BrokenView>>,
     /// The number of edits before that violation.
     pub edit_count: usize,
-    /// The text for screen readers: the last record, in one sentence.
-    pub announcement: String,
 }
 
 impl WhyPanel {
@@ -42,16 +40,9 @@ impl WhyPanel {
             violation = BrokenView::of(&store.play, store.language).map(Rc::new);
         }
 
-        // A playing run has more events than a screen reader can say.
-        let records = Why::all(store);
-        let announcement = match records.first() {
-            Some(newest) if !store.is_moving() => newest.headline.clone(),
-            Some(_) | None => String::new(),
-        };
-
         Self {
             story: tools.story.take(),
-            records: Rc::new(records),
+            records: Rc::new(Why::all(store)),
             shows_records: store.shows_records(),
             shows_losses: has_losses.then_some(store.layout.shows_losses),
             algorithm: tools.algorithm.take(),
@@ -59,7 +50,6 @@ impl WhyPanel {
             has_handlers: store.has_handlers(),
             violation,
             edit_count: store.play.edit_count(),
-            announcement,
         }
     }
 }
