@@ -158,6 +158,11 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
     if matches!(fired, Fired::SendsHeartbeat { .. }) && record.followed.sent.is_empty() {
         return Some(crate::say!(language, "heartbeat-unsent"));
     }
+    if let Fired::VotedForAnother { voted_for, .. } = fired
+        && record.followed.server == Some(*voted_for)
+    {
+        return Some(crate::say!(language, "voted-for-itself"));
+    }
     if let Fired::Commits { copies: 1, .. } = fired {
         return Some(crate::say!(language, "commits-alone"));
     }

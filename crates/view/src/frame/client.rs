@@ -1,7 +1,7 @@
 //! The client's console.
 
 use super::clock::span;
-use crate::state::console::{ConsoleError, is_get, usages};
+use crate::state::console::{ConsoleError, is_get, suggestion, usages};
 use crate::state::store::Store;
 use crate::text::words::{self, Language};
 use playback::internal::{Narrator, Wait};
@@ -88,7 +88,11 @@ impl Client {
         lives.truncate(SHOWN);
         Self {
             input: store.console.input.clone(),
-            error: store.console.error.as_ref().map(|error| wrong(error, store.language)),
+            error: store
+                .console
+                .error
+                .as_ref()
+                .map(|error| wrong(error, &store.console.input, store.language)),
             target: store.console.target,
             reads: (is_get(&store.console.input) && store.code().is_none())
                 .then_some(store.console.reads),
@@ -98,9 +102,12 @@ impl Client {
 }
 
 /// The mistake in the typed text, as a sentence.
-fn wrong(error: &ConsoleError, language: Language) -> String {
+fn wrong(error: &ConsoleError, input: &str, language: Language) -> String {
     match error {
         ConsoleError::NoSuchCommand => {
+            if let Some(command) = suggestion(input) {
+                return say!(language, "console.did-you-mean", command = command);
+            }
             let commands = usages().collect::<Vec<_>>().join(", ");
             say!(language, "console.no-such-command", commands = commands)
         }

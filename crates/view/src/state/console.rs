@@ -76,6 +76,22 @@ pub fn parse(text: &str, target: Target, by: Option<ReadBy>) -> Result<Act, Cons
     objection.map_or(Ok(act), |refusal| Err(ConsoleError::Refused(refusal)))
 }
 
+/// The command that a text means if its verb is in another case, or from another store: `put x 9` for `set x=9`.
+pub(crate) fn suggestion(text: &str) -> Option<String> {
+    let text = text.replacen('=', " ", 1);
+    let mut words = text.split_whitespace();
+    let typed = words.next()?.to_ascii_lowercase();
+    let verb = match typed.as_str() {
+        "set" | "write" => "put",
+        "read" => "get",
+        "del" | "rm" | "remove" => "delete",
+        other => other,
+    };
+
+    let command = words.fold(verb.to_owned(), |command, word| command + " " + word);
+    if parse(&command, Target::Leader, None).is_ok() { Some(command) } else { None }
+}
+
 /// A verb and all that it takes.
 fn read<'a>(
     words: &mut impl Iterator<Item = &'a str>,

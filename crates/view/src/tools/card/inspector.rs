@@ -122,7 +122,7 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         ("votedFor", list(node.voted_for())),
         ("lastApplied", volatile(node.last_applied().to_string())),
         ("lastLogIndex", node.log().last_index().to_string()),
-        (say!(language, "field-on-disk"), on_disk(node.durable_index(), disk.waiting())),
+        (say!(language, "field-on-disk"), on_disk(node.durable_index(), disk.waiting(), language)),
     ];
 
     let mut peers = Vec::new();
@@ -221,9 +221,13 @@ const NONE: &str = "–";
 
 /// The indexes on disk, and the number of waiting writes: `1–6`, `1–6 +2`. Kept short, so that the
 /// table below does not move.
-fn on_disk(index: Index, waiting: usize) -> String {
-    let there = if index == Index(0) { NONE.to_owned() } else { format!("1–{index}") };
-    if waiting == 0 { there } else { format!("{there} +{waiting}") }
+fn on_disk(index: Index, waiting: usize, language: Language) -> String {
+    match (index.0, waiting) {
+        (0, 0) => NONE.to_owned(),
+        (0, _) => say!(language, "field-waiting", count = waiting),
+        (_, 0) => format!("1–{index}"),
+        (_, _) => format!("1–{index} +{waiting}"),
+    }
 }
 
 /// `S1 S2`.
@@ -239,7 +243,9 @@ mod tests {
     /// A longer value takes two columns, and pushes what a leader knows out of sight.
     #[test]
     fn what_is_on_the_disk_is_said_in_one_column() {
+        let on_disk = |index, waiting| on_disk(index, waiting, Language::default());
         assert_eq!(on_disk(Index(0), 0), "–");
+        assert_eq!(on_disk(Index(0), 1), "1 waiting");
         assert_eq!(on_disk(Index(6), 0), "1–6");
         assert_eq!(on_disk(Index(6), 2), "1–6 +2");
         assert!(on_disk(Index(99_999), 99).chars().count() <= 13);
