@@ -3,6 +3,7 @@
 use super::narrator::Narrator;
 use super::write::late_commit;
 use crate::clock;
+use crate::messages::health::with_and;
 use crate::messages::lines::says;
 use raft::{NodeId, Term};
 use scenario::internal::did_in;
@@ -11,6 +12,9 @@ use scenario::{key, say};
 use sim::internal::ActKind;
 use sim::internal::story::{Entry, EventKind, Loss, MAX_EVENTS, Performed, Request, Row, Step};
 use sim::{LinkAct, MessageAct, Outcome, Property, Response, ServerAct, Violation};
+
+/// The most entries that a row of appends names.
+const MAX_NAMED_APPENDS: usize = 4;
 
 impl Narrator<'_> {
     /// The sentence of a row.
@@ -53,6 +57,11 @@ impl Narrator<'_> {
                     count = count,
                     entry = entry
                 )
+            }
+            Some(Step::Appended(..)) if row.servers.len() == 1 && count <= MAX_NAMED_APPENDS => {
+                let entries = self.entries_in(row).into_iter().map(|entry| self.entry(entry));
+                let entries = with_and(entries.collect(), language);
+                say!(language, "story-appended", server = servers, entry = entries)
             }
             Some(Step::Overwrote(_, overwrite)) => {
                 return self.truncation(row, overwrite.was_committed);

@@ -218,7 +218,12 @@ impl<'a> Story<'a> {
     fn rows_of(self, lane: Lane, chapter: &Range<usize>) -> Vec<Row<'a>> {
         let members = within(&self.events.lanes[lane as usize], chapter);
         let count = members.len() - within(&self.events.replacements[lane as usize], chapter).len();
-        let folds = count > lane.max_rows();
+
+        // A leader that cannot commit has a row for each append, which would all say the same.
+        let is_one_server =
+            members.last().is_some_and(|last| self.events.all[*last].servers.len() == 1);
+        let max_rows = if lane == Lane::Append && is_one_server { 1 } else { lane.max_rows() };
+        let folds = count > max_rows;
 
         let mut rows = Vec::new();
         for position in self.current(lane, chapter, if folds { 1 } else { count }) {
