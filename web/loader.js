@@ -99,6 +99,16 @@ function addStyles(text) {
   document.adoptedStyleSheets.push(sheet);
 }
 
+/** True once the program has drawn its first frame. */
+let hasStarted = false;
+
+/** Applies the typeface, unless it arrives after the program: its controls must not move. The next visit then has it. */
+async function loadFont() {
+  const source = url(find('meta[data-font]').getAttribute('content') ?? '');
+  const face = await new FontFace('Inter', `url("${source}")`, { weight: '400 700' }).load();
+  if (!hasStarted) document.fonts.add(face);
+}
+
 /** Asks the service worker to keep a language, which it does not do for readers of the others. @param {string} code */
 function keepOffline(code) {
   const keep = [...filesOf(code), ...filesOf(`${code}-loader`)];
@@ -193,6 +203,9 @@ const texts = download(`${language}-loader`)
   .then(([json]) => /** @type {Texts} */ (LANGUAGES[language] ?? JSON.parse(String(json))))
   .catch(() => /** @type {Texts} */ (LANGUAGES.en));
 
+// Without its typeface, the page has the system's.
+loadFont().catch(() => {});
+
 try {
   const [painted] = find('.is-painted').getAnimations({ subtree: true });
   // The program continues from the moment that is shown.
@@ -205,6 +218,7 @@ try {
     download(language).catch(() => {}), texts.then(translate),
   ]);
   await start({ module_or_path: program });
+  hasStarted = true;
   const { pressed } = root.dataset;
   if (pressed) /** @type {HTMLElement | undefined} */ (document.querySelectorAll('.front button')[Number(pressed)])?.click();
   // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so a test opts in

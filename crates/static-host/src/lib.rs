@@ -169,6 +169,7 @@ fn kind(place: &Path) -> &'static str {
         "svg" => "image/svg+xml",
         "png" => "image/png",
         "ico" => "image/x-icon",
+        "woff2" => "font/woff2",
         "txt" | "md" | "raft" => "text/plain; charset=utf-8",
         _ => "application/octet-stream",
     }

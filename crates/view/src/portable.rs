@@ -35,6 +35,7 @@ pub fn kind(file: &str) -> &'static str {
         Some("js") => "text/javascript",
         Some("css") => "text/css",
         Some("wasm") => "application/wasm",
+        Some("woff2") => "font/woff2",
         Some(_) | None => "application/octet-stream",
     }
 }

@@ -113,7 +113,7 @@ fn rules(styles: &str, markup: &Markup<'_>) -> Vec<(String, String)> {
         let (body, later) = after.split_at(end.unwrap_or(after.len()));
         rest = later.get(1..).unwrap_or_default();
         let head = head.trim();
-        if name_of(head).is_some() {
+        if name_of(head).is_some() || head == "@font-face" {
             kept.push((head.to_owned(), body.to_owned()));
         } else if head.starts_with('@') {
             let body: String = needed(body, markup);

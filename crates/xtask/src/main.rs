@@ -82,6 +82,7 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
             minify::write()?;
             setup::quickjs::copy_to(&offline::stage()?)?;
             setup::editor::bundle_into(&offline::stage()?)?;
+            setup::editor::subset_font_into(&offline::stage()?)?;
             versions::write()?;
             offline::write(minify::script)?;
             notices::write("web", setup::wasm_target()?, &offline::stage()?)?;

@@ -37,7 +37,8 @@ pub(crate) struct Head<'a> {
 }
 
 pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
-    let mut style = compact(TOKENS)
+    let mut style = font_face(head.home)
+        + &compact(TOKENS)
         + &compact(STYLE)
         + &compact(HEADER)
         + &compact(WEBSITE)
@@ -70,13 +71,20 @@ pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
     page.into_string() + "\n"
 }
 
+/// The typeface in the playground's folder. Text is drawn in the fallback until it has arrived.
+fn font_face(home: &str) -> String {
+    format!(
+        "@font-face{{font-family:Inter;font-weight:400 700;font-display:swap;src:url(\"{home}inter.woff2\")}}\n"
+    )
+}
+
 /// The policy that allows the page's own style and script, the styles of its pictures, and the player.
 fn policy(style: &str, script: &str, body: &str) -> String {
     let pictures = body.split("<style>").skip(1).filter_map(|rest| rest.split("</style>").next());
     let styles: Vec<String> = [style].into_iter().chain(pictures).map(checksum).collect();
     format!(
         "default-src 'none'; style-src 'self' {}; script-src 'self' {}; frame-src 'self'; img-src 'self' data:; \
-         connect-src 'self'; base-uri 'none'; form-action 'none'",
+         connect-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'",
         styles.join(" "),
         checksum(script)
     )

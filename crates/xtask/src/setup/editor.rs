@@ -1,4 +1,4 @@
-//! The scripts that use packages from npm, bundled by esbuild: the editors (CodeMirror) and the search (MiniSearch).
+//! The files that come from npm packages: the editors (CodeMirror), the search (MiniSearch) and the typeface (Inter).
 
 use super::node;
 use crate::{Outcome, project, run};
@@ -17,6 +17,12 @@ pub(crate) fn bundle_into(build: &Path) -> Outcome {
 /// Writes the search beside the static pages of a build.
 pub(crate) fn bundle_search_into(build: &Path) -> Outcome {
     bundle("web/course/search.js", &build.join("course/search.js"))
+}
+
+/// Writes the typeface and its licence into a build.
+pub(crate) fn subset_font_into(build: &Path) -> Outcome {
+    packages()?;
+    run::succeed(run::program("node").arg("web/editor/font.mjs").arg(build))
 }
 
 fn bundle(entry: &str, output: &Path) -> Outcome {
