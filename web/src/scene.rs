@@ -357,7 +357,7 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
     let mut class = classes!(term_class(it.term));
     let text = view.entry(it);
     let mut title = None;
-    let mut term = None;
+    let mut has_term = false;
     for detail in details {
         match detail {
             EntryMark::Uncommitted => class.push("is-open"),
@@ -370,10 +370,13 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
                 class.push(classes!("is-long", at((2 * ems).div_ceil(3).min(12))));
                 title = Some(text.clone());
             }
-            EntryMark::Term(text) => term = Some(text),
+            EntryMark::Term => has_term = true,
         }
     }
 
+    if has_term {
+        class.push("has-term");
+    }
     if it.covers > 0 {
         class.push(format!("covers {}", at(it.covers)));
     }
@@ -382,10 +385,8 @@ fn entry(view: &Scene, it: &EntryView, details: Vec<EntryMark>) -> Html {
     let tabindex = title.as_ref().map(|_| "-1");
     html! {
         <li {class} {title} {tabindex}>
+            if has_term { <small title={view.term(it.term)}>{ it.term.0 }</small> }
             <span class="command">{ text }</span>
-            if let Some(term) = term {
-                <small data-term={it.term.0.to_string()}><span>{ term }</span></small>
-            }
         </li>
     }
 }

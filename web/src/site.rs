@@ -10,19 +10,27 @@ use yew::prelude::*;
 pub(crate) fn navigation(current: Option<Section>, preferences: Html, language: Language) -> Html {
     html! {
         <>
-            <a class="site-brand" href="#start">{ "Raft" }<span>{ " Playground" }</span></a>
+            { brand() }
             <details class="site-menu">
                 <summary aria-label={say!(language, "scene.site-menu")} />
             </details>
             <div class="site-fold">
-                <nav class="site-links" aria-label={say!(language, "scene.site")}>
-                    { for Section::MAIN.map(|section| link(section, current, "", language)) }
-                </nav>
+                { links(Section::MAIN.map(|section| link(section, current, "", language)), language) }
                 <div class="site-preferences">{ preferences }</div>
             </div>
             { link(Section::Search, current, "site-search", language) }
         </>
     }
+}
+
+/// The product's name, which leads to the first screen.
+pub(crate) fn brand() -> Html {
+    html! { <a class="site-brand" href="#start">{ "Raft" }<span>{ " Playground" }</span></a> }
+}
+
+/// The row with a link for each of the main sections.
+pub(crate) fn links(links: [Html; Section::MAIN.len()], language: Language) -> Html {
+    html! { <nav class="site-links" aria-label={say!(language, "scene.site")}>{ for links }</nav> }
 }
 
 /// The two parts of Practice.

@@ -20,7 +20,7 @@ const seen = (page) =>
   page.evaluate(() => ({
     digest: document.querySelector('.bar .badge').dataset.engine,
     clock: document.querySelector('.clock').textContent,
-    branches: document.querySelector('.reach .branches')?.textContent,
+    branches: document.querySelector('.branches')?.textContent,
     servers: [...document.querySelectorAll('.server')].map((one) => one.getAttribute('aria-label')),
     note: document.querySelector('.lesson .note')?.textContent ?? '',
   }));

@@ -38,6 +38,8 @@ test('a broken property stops play and says what broke, where, and by which step
   // One number a step, the same everywhere.
   assert.deepEqual(await page.locator('.stage .number').allTextContents(), ['6', '11']);
   assert.deepEqual(await page.locator('.entry.is-concerned .place').allTextContents(), ['6', '11']);
+  await page.locator('.branches').click();
+  await page.locator('.steps .number').first().waitFor();
   const marks = await page.locator('.steps .number').allTextContents();
   assert.deepEqual(marks.slice(-4), ['8', '9', '10', '11']);
   assert.equal(await page.locator('.lamp.is-broken').count(), 2);

@@ -24,13 +24,16 @@ test('a run is compared with itself and pre-vote, shared, and opened again', asy
   t.after(() => watched.close());
   const { page } = watched;
   await comparePreVote(page);
+  await page.locator('.leaders > g > g').nth(1).waitFor();
+  await page.locator('.branches').click();
   await page.locator('.timeline .beside .piece').first().waitFor({ state: 'attached' });
+  await page.locator('.branches').click();
   assert.equal(await shown(page), 'off');
 
   // S1 crashes in both runs.
   await page.locator('h2').first().click();
   for (const key of ['1', 'c']) await page.keyboard.press(key);
-  await page.getByRole('slider', { name: 'speed' }).fill('30');
+  await page.locator('.speed').selectOption('30');
   await page.keyboard.press(' ');
   await page.locator('.first-difference').waitFor();
   await page.keyboard.press(' ');

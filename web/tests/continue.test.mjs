@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, together } from './support/browser.mjs';
-import { click, openLab } from './support/lab.mjs';
+import { chooseInPanel, click, openLab } from './support/lab.mjs';
 
 const here = together();
 
@@ -28,7 +28,7 @@ test('a later visit continues the last run with its branches and notes, also aft
   await click(page, 'Send');
   await page.keyboard.press('ArrowLeft');
   await click(page, 'Crash the leader');
-  await click(page, 'Add note');
+  await chooseInPanel(page, 'Add note');
   await page.locator('.note-form textarea').fill('재고 15 was never sent.');
   await page.locator('.note-form .primary').click();
   await page.locator('.lesson .note').waitFor();
@@ -72,7 +72,7 @@ test('Ctrl+Z undoes and Ctrl+Shift+Z redoes, except in a text field', async (t) 
 for (const [name, opener, field] of [['note', 'Add note', '.note-form textarea'], ['command', null, '.client input']]) {
   test(`a ${name} that is typed just before a reload survives it`, async (t) => {
     const page = await openLab(t, here, START, READY);
-    if (opener) await click(page, opener);
+    if (opener) await chooseInPanel(page, opener);
     await page.locator(field).fill('put 재고 15');
     await page.reload();
     await becomes(() => page.locator(field).inputValue(), (text) => text === 'put 재고 15');

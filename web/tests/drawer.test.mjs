@@ -83,10 +83,10 @@ test('a tool opens the drawer, takes the focus, and gives it back', async (t) =>
   await drawer.waitFor();
   await page.waitForFunction(() => document.activeElement?.dataset.name === 'drawer-heading');
   assert.equal(await tool(page, 'Settings').getAttribute('aria-pressed'), 'true');
-  assert.ok(await page.locator('.why-line').isVisible());
-  // The client gives its room to the tool, unless the window is high enough for both.
+  // Why and the client give their room to the tool, unless the window is high enough for all.
   assert.ok(await page.locator('.panel.client input').isHidden());
-  await page.setViewportSize({ width: 1366, height: 800 });
+  await page.setViewportSize({ width: 1366, height: 900 });
+  assert.ok(await page.locator('.why-line').isVisible());
   assert.ok(await page.locator('.panel.client input').isVisible());
   await page.keyboard.press('Escape');
   await drawer.waitFor({ state: 'detached' });
@@ -192,7 +192,7 @@ test('the run that breaks without a rule is opened, stops where it breaks and te
   await openTool(page, 'Rules');
   await page.locator('.seek input').fill('up-to-date-log');
   await page.getByRole('button', { name: 'See the counterexample' }).click();
-  await page.locator('.speed input').fill('30');
+  await page.locator('.speed').selectOption('30');
   await page.locator('.broken .breaks').waitFor();
   assert.match(await page.locator('.broken .breaks').textContent(), /Violated at 0.615 s: Leader Completeness/);
   assert.match(await badge(page), /modified Raft: up-to-date-log off/);
@@ -211,7 +211,7 @@ test('the rest pending until a new run, which can be undone', async (t) => {
   assert.match(await page.locator('.fact').first().textContent(), /Failures tolerated by 4 servers: 1, the same as by 3\./);
   assert.equal(await servers(page), 5, 'nothing happened yet');
   await page.getByRole('button', { name: 'Discard' }).click();
-  assert.equal(await page.locator('.drawer footer').count(), 0);
+  assert.equal(await page.locator('.drawer footer button:enabled').count(), 0);
   await type(page, 'Loss', '1%');
   await type(page, 'Servers', '7');
   await type(page, 'Seed', '18446744073709551615');
@@ -256,7 +256,7 @@ test('what cannot be is said, and the last value stays in force', async (t) => {
     assert.equal(await field.getAttribute('aria-invalid'), 'true');
     assert.equal(await field.inputValue(), typed, 'nothing that was typed is lost');
     assert.equal(await badge(page), 'standard Raft');
-    assert.equal(await page.locator('.drawer footer').count(), 0);
+    assert.equal(await page.locator('.drawer footer button:enabled').count(), 0);
   }
   await watched.assertClean();
 });

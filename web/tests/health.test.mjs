@@ -80,6 +80,7 @@ test('a button under the pointer is disabled, not replaced', async (t) => {
 test('a pending write explains itself, and Share copies that moment as a code block', async (t) => {
   const page = await open(t, ['at 300ms partition S1 S2', 'at 310ms put x 5', 'end 400ms'], { permissions: ['clipboard-read', 'clipboard-write'] });
   await page.locator('.requests').getByText('on 2 of 5 servers, needs 3').waitFor();
+  await page.locator('.cluster-menu').click();
   await page.locator('.legend-menu summary').press('Enter');
   await page.getByText('vote granted').waitFor();
   await page.keyboard.press('Escape');

@@ -41,19 +41,19 @@ test('after a pointer paused the run, keys compose a partition and cut it', asyn
   await watched.assertClean();
 });
 
-test('after a pointer moved the speed, arrows step and do not change it', async (t) => {
+test('after a pointer chose the speed, arrows step and do not change it', async (t) => {
   const { watched, page, button } = await open(t, ELECTED);
   await page.keyboard.press(' ');
   await button('Pause').click();
-  const slider = page.getByRole('slider', { name: 'speed' });
-  const box = await slider.boundingBox();
-  await page.mouse.click(box.x + box.width * 0.7, box.y + box.height / 2);
-  const speed = await slider.inputValue();
+  const menu = page.getByRole('combobox', { name: 'speed' });
+  await menu.click();
+  await menu.selectOption('27');
+  const speed = await menu.inputValue();
   await page.keyboard.press('ArrowRight');
   const before = await clock(page);
   for (let step = 0; step < 9; step += 1) await page.keyboard.press('ArrowRight');
   await drawn(page);
-  assert.equal(await slider.inputValue(), speed);
+  assert.equal(await menu.inputValue(), speed);
   assert.notEqual(await clock(page), before);
   for (let step = 0; step < 9; step += 1) await page.keyboard.press('ArrowLeft');
   assert.equal(await clock(page), before);
@@ -205,7 +205,7 @@ test('the order of Tab is the order of what is seen', async (t) => {
     if (panel && panels.at(-1) !== panel) panels.push(panel);
     if (panel === 'timeline') break;
   }
-  assert.deepEqual(panels, ['bar', 'cluster', 'roles', 'logs', 'why', 'client', 'timeline']);
+  assert.deepEqual(panels, ['site', 'cluster', 'logs', 'roles', 'why', 'client', 'timeline']);
   await watched.assertClean();
 });
 

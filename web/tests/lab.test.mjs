@@ -5,28 +5,24 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { becomes, drawn, resize, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
-import { click, openLab } from './support/lab.mjs';
+import { chooseInPanel, click, openLab } from './support/lab.mjs';
 
 const here = together();
 const RUN = 'servers=5&seed=7&at=1s';
 const clock = (page) => page.locator('.clock').textContent();
 const down = (page) => page.locator('.stage .server.is-down').count();
 
-test('the lab has the leader’s card, the site’s links and at most 25 other fixed controls, and more with a branch', async (t) => {
+test('the lab has the leader’s card, the site’s links and at most 25 other fixed controls', async (t) => {
   const page = await openLab(t, here, RUN, { width: 1440, height: 900, ready: '.lab-card' });
   const controls = page.locator(':is(a, button, input, select, summary):not(.word, .earlier, .section, .lamp, table *, .why *, .site-links *)').filter({ visible: true });
   const names = await controls.evaluateAll((all) => all.map((it) => it.ariaLabel ?? it.textContent));
-  const named = ['Crash', 'Heartbeat', 'Isolate', 'Freeze', 'Disk: fine', 'Clock: 100%', 'Members', 'More', 'Add a server'];
+  const named = ['Crash', 'Heartbeat', 'Isolate', 'Freeze', 'Disk: fine', 'Clock: 100%', 'Members', 'More'];
   const others = names.filter((name) => !named.includes(name));
   assert.equal(names.length - others.length, named.length);
   assert.ok(others.length > 20 && others.length <= 25, others.join(', '));
   assert.doesNotMatch((await page.locator('.roles text').allTextContents()).join(), /×0/);
   await click(page, 'Crash the leader');
   assert.equal(await down(page), 1);
-  await page.keyboard.press('Home');
-  await page.keyboard.press('2');
-  await page.keyboard.press('c');
-  await page.locator('.overview svg').waitFor();
 });
 
 test('the lab keeps playing when it is opened from the first screen', async (t) => {
@@ -50,7 +46,7 @@ test('Back closes the view that was opened last, and keeps the crash before it',
   const page = await openLab(t, here, RUN);
   await click(page, 'Crash the leader');
   for (const [name, selector] of [['Edit logs', '.log-editor'], ['Settings', '.drawer'], ['Share', 'dialog[open]']]) {
-    await click(page, name);
+    await (name === 'Edit logs' ? chooseInPanel : click)(page, name);
     await page.locator(selector).waitFor();
     await page.goBack();
     await page.locator(selector).waitFor({ state: 'detached' });
@@ -60,15 +56,15 @@ test('Back closes the view that was opened last, and keeps the crash before it',
   await becomes(() => down(page), (count) => count === 0);
 });
 
-test('Escape and a click outside close the Pin menu', async (t) => {
+test('Escape and a click outside close the menu of Logs', async (t) => {
   const page = await openLab(t, here, RUN);
   for (const close of [() => page.keyboard.press('Escape'), () => page.locator('.roles h2').click()]) {
-    await page.locator('.pin-menu summary').click();
-    await page.locator('.pin-menu button').first().click();
+    await page.locator('.logs .overflow-menu summary').click();
+    await page.locator('.pin-choices button').first().click();
     await drawn(page);
-    assert.equal(await page.locator('.pin-menu[open]').count(), 1);
+    assert.equal(await page.locator('.overflow-menu[open]').count(), 1);
     await close();
-    await page.locator('.pin-menu[open]').waitFor({ state: 'detached' });
+    await page.locator('.overflow-menu[open]').waitFor({ state: 'detached' });
   }
 });
 

@@ -16,7 +16,7 @@ at 300ms put new 1
 end 400ms
 `)}`;
 
-for (const [width, height, lanes] of [[1440, 900, 5], [390, 664, 5], [1280, 585, 1]]) {
+for (const [width, height, lanes] of [[1440, 900, 5], [390, 664, 5], [1280, 585, 5], [1024, 585, 1]]) {
   test(`the steps of a repair appear in order at ${width}×${height}`, async (t) => {
     const page = await openLab(t, here, DIVERGED, { width, height, reducedMotion: 'reduce' });
     await page.keyboard.press('End');
@@ -25,7 +25,6 @@ for (const [width, height, lanes] of [[1440, 900, 5], [390, 664, 5], [1280, 585,
     assert.equal(await page.locator('.log-scroll').evaluate((it) => it.scrollHeight - it.clientHeight), 0);
 
     await page.locator('.heal').click();
-    // The first step opens the algorithm, which widens Why.
     await page.keyboard.press('ArrowRight');
     await page.locator('.panels.with-algorithm').waitFor();
     const lastRow = page.locator('.logs tr[data-server]').last();
@@ -50,19 +49,19 @@ for (const [width, height, lanes] of [[1440, 900, 5], [390, 664, 5], [1280, 585,
   });
 }
 
-test('a phone writes to a stale leader from its card, and has the other tools of Logs in the menu', async (t) => {
+test('a phone writes to a stale leader from its card, and has Pin and the legend in the menus', async (t) => {
   const page = await openLab(t, here, DIVERGED, { width: 390, height: 664, hasTouch: true, reducedMotion: 'reduce' });
   await page.keyboard.press('End');
   await page.locator('.logs tbody th').first().tap();
-  await click(page, 'Write x=1');
+  await click(page, 'Write to S1');
   await page.locator('.logs [data-server="1"] .command', { hasText: 'x=1' }).waitFor();
   await page.locator('.copy-count:visible').waitFor();
 
   await click(page, 'Close');
-  await page.locator('.cluster-menu').tap();
-  await page.locator('.pin-menu summary').tap();
-  await page.locator('.pin-menu').getByRole('button', { name: 'matchIndex' }).tap();
+  await page.locator('.logs .overflow-menu summary').tap();
+  await page.locator('.pin-choices').getByRole('button', { name: 'matchIndex' }).tap();
   await page.locator('.match-index').first().waitFor();
+  await page.locator('.cluster-menu').tap();
   await page.locator('.legend-menu summary').tap();
   await page.getByText('not known committed').waitFor();
 });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
+import { chooseInPanel } from './support/lab.mjs';
 import { CODES } from './support/languages.mjs';
 import { sample } from './support/sample.mjs';
 
@@ -42,7 +43,7 @@ const IME_KEYS = [{ isComposing: true, keyCode: 229 }, { isComposing: false, key
 test('a key that confirms or cancels a composition neither saves nor closes a note', async (t) => {
   const watched = await open(t, '#servers=3');
   const { page } = watched;
-  await page.getByRole('button', { name: 'Add note' }).click();
+  await chooseInPanel(page, 'Add note');
   const field = page.locator('.note-form textarea');
   await field.fill('ling dao');
   for (const key of ['Enter', 'Escape']) {

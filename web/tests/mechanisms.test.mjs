@@ -38,7 +38,9 @@ test('a follower too far behind is seen being caught up by a snapshot, chunk by 
   await editorOf(page).fill(BEHIND);
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
+  await page.locator('.cluster-menu').click();
   await page.locator('.shapes', { hasText: 'snapshot' }).waitFor({ state: 'attached' });
+  await page.keyboard.press('Escape');
   // Sending it takes a tenth of a second, so the run is stepped back from its end.
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.keyboard.press('End');
@@ -48,7 +50,7 @@ test('a follower too far behind is seen being caught up by a snapshot, chunk by 
     await drawn(page);
   }
   assert.match(await page.locator('[data-name=server-S2]').getAttribute('aria-label'), /snapshot \d of \d/);
-  await page.locator('.speed input').fill('28');
+  await page.locator('.speed').selectOption('27');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   // The logs show what the snapshot took the place of, and the follower gets there.
   const cell = page.locator('.logs tr[data-server]').nth(1).locator('.is-snapshot');
@@ -116,7 +118,7 @@ at 2401ms read x read-index to S1
 `);
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
-  await page.locator('.speed input').fill('34');
+  await page.locator('.speed').selectOption('33');
   const told = () => page.locator('.requests').textContent();
   const all = await becomes(told, (text) => /get x = 2 \(ReadIndex\)/.test(text), 20_000);
   assert.match(all, /get x = 1 \(local\)\s*S1\s*stale/);
@@ -152,7 +154,7 @@ test('how a read is answered is chosen in the console', async (t) => {
   await page.locator('.requests', { hasText: 'get x = 1' }).filter({ hasText: 'may be stale' }).waitFor();
   await page.locator('.reads button', { hasText: 'ReadIndex' }).click();
   await input.press('Enter');
-  await page.locator('.speed input').fill('28');
+  await page.locator('.speed').selectOption('27');
   await page.locator('.requests', { hasText: 'ReadIndex' }).filter({ hasText: 'acknowledged' }).waitFor();
   await input.fill('put x 2');
   assert.equal(await page.locator('.reads').count(), 0);
@@ -166,7 +168,7 @@ test('a server joins by a button, listens while it catches up, and then votes', 
   await page.locator('[data-name=cluster-menu]').click();
   await page.locator('.card-rows button', { hasText: 'S6' }).first().click();
   await page.locator('[data-name=server-S6]').waitFor();
-  await page.locator('.speed input').fill('30');
+  await page.locator('.speed').selectOption('30');
   // With no rounds of catching up it votes as soon as it hears of itself.
   await becomes(() => page.locator('[data-name=server-S6]').getAttribute('class'), (it) => /is-follower/.test(it));
   await page.locator('.requests', { hasText: '+S6' }).filter({ hasText: 'acknowledged' }).waitFor();
@@ -197,7 +199,7 @@ test('members are changed by keyboard alone; both quorums are shown until the ne
   assert.equal(await page.locator('.joint tbody tr').first().locator('.chips span').count(), 5);
   assert.equal(await page.locator('.joint tbody tr').last().locator('.chips span').count(), 3);
   assert.equal(await page.locator('.membership').count(), 5);
-  await page.locator('.speed input').fill('30');
+  await page.locator('.speed').selectOption('30');
   await page.locator('.joint').waitFor({ state: 'detached' });
   await becomes(() => page.locator(`[data-name=server-${one}]`).getAttribute('class'), (it) => /is-learner/.test(it));
   await becomes(() => label(one), (it) => /Learner/.test(it));
@@ -216,7 +218,7 @@ test('the leader is removed by its menu, steps down and is no member', async (t)
   await leader.click({ button: 'right' });
   await page.keyboard.press('R');
   await page.keyboard.press('Escape');
-  await page.locator('.speed input').fill('30');
+  await page.locator('.speed').selectOption('30');
   const was = page.locator(`[data-name=${name}]`);
   await becomes(() => was.locator('.label').first().textContent(), (it) => /Removed/.test(it));
   await becomes(() => page.locator('.stage .is-leader').first().getAttribute('data-name'), (it) => it !== name);
@@ -254,7 +256,7 @@ test('what is asked again after a lost answer is done twice without sessions, an
     await editorOf(page).fill(text);
     await page.locator('.drawer .primary').click();
     await page.keyboard.press('Escape');
-    await page.locator('.speed input').fill('30');
+    await page.locator('.speed').selectOption('30');
     await page.locator('.requests li', { hasText: 'committed, no reply' }).waitFor();
     await page.locator('.stage .is-leader').first().waitFor();
   };
@@ -291,7 +293,7 @@ async function asks(page, text) {
 test('many keys, a journal and a watch: asked for in the client\'s line, told in its list, held in the logs\' store', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await page.locator('.speed input').fill('30');
+  await page.locator('.speed').selectOption('30');
   await play(page);
   const ask = (text) => asks(page, text);
   const told = (text) => page.locator('.requests li', { hasText: text });
@@ -324,7 +326,7 @@ test('many keys, a journal and a watch: asked for in the client\'s line, told in
 test('a request that is clicked says where its entry is and what it cost', async (t) => {
   const watched = await open(t);
   const { page } = watched;
-  await page.locator('.speed input').fill('30');
+  await page.locator('.speed').selectOption('30');
   await play(page);
   await asks(page, 'put x 1');
   await page.locator('.requests li', { hasText: 'put x 1' }).filter({ hasText: 'acknowledged' }).waitFor();

@@ -183,7 +183,7 @@ test('a reload in the lab keeps every branch of own code, and a button leads bac
   await page.locator('.stage .server').first().waitFor();
   for (const key of ['ArrowLeft', 'ArrowLeft', '3', 'c']) await page.keyboard.press(key);
   await settles(page);
-  const seen = async () => [await page.locator('.reach .branches').first().textContent(), await page.locator('.bar .badge').getAttribute('data-engine')];
+  const seen = async () => [await page.locator('.branches').first().textContent(), await page.locator('.bar .badge').getAttribute('data-engine')];
   const before = await seen();
   assert.match(before[0], /2/);
   await page.reload();

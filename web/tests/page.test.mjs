@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { ELECTED, drawn, inFlight, launch, openPage, resize, serveDist, openTool } from './support/browser.mjs';
+import { chooseInPanel } from './support/lab.mjs';
 import { CODES, LOCALES } from './support/languages.mjs';
 import { sample } from './support/sample.mjs';
 
@@ -57,7 +58,7 @@ function actions(page) {
     button,
     leader,
     server: (id) => page.locator(`[data-name=server-${id}]`),
-    speed: (place) => page.getByRole('slider', { name: 'speed' }).fill(place),
+    speed: (place) => page.getByRole('combobox', { name: 'speed' }).selectOption(place),
     pause: async () => {
       if (await button('Pause').isVisible()) await button('Pause').click();
     },
@@ -236,7 +237,7 @@ test('seeking back shows the old state, and acting there makes a branch', async 
   await page.waitForFunction(() => 1 < Number(document.querySelector('.clock').textContent.split(':').pop()));
   await pause();
   const late = await clock();
-  assert.doesNotMatch(await page.locator('.reach').textContent(), /branch/);
+  assert.equal(await page.locator('.branches').textContent(), '1 branch');
   await button('To the beginning').click();
   assert.equal(await clock(), 0);
   assert.equal(await page.locator(LEADER).count(), 0);
@@ -244,9 +245,9 @@ test('seeking back shows the old state, and acting there makes a branch', async 
   assert.equal(await leader(), first);
   await server(first).click();
   await button('Crash').click();
-  assert.match(await page.locator('.reach').textContent(), /2 branches/);
+  assert.equal(await page.locator('.branches').textContent(), '2 branches');
   assert.equal(await page.locator(LEADER).count(), 0);
-  await button('2 branches').click();
+  await chooseInPanel(page, 'Branches');
   await page.getByRole('dialog').getByRole('button', { name: /Original run|Main|first/i }).click();
   await page.keyboard.press('Escape');
   await drawn(page);

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, openPage, resize, together } from './support/browser.mjs';
+import { chooseInPanel } from './support/lab.mjs';
 import { editorOf } from './support/editor.mjs';
 import { sample } from './support/sample.mjs';
 
@@ -37,8 +38,9 @@ function author(page) {
       await click(item);
     },
     async pin(...names) {
-      await click(page.locator('.pin-menu summary'));
-      for (const name of names) await button(name, page.locator('.pin-menu'));
+      await click(page.locator('.logs .overflow-menu summary'));
+      for (const name of names) await button(name, page.locator('.pin-choices'));
+      await click(page.locator('.logs .overflow-menu summary'));
     },
     async pinMessage(text) {
       await click(messages(text).last().locator('.which'));
@@ -150,7 +152,7 @@ for (const [question, [build, values, card]] of Object.entries(QUESTIONS)) {
     const me = author(page);
     await me.button('Manual');
     await build(me);
-    await me.button('Add note');
+    await chooseInPanel(page, 'Add note');
     await page.getByRole('textbox', { name: 'Note at this moment' }).fill(question);
     await me.button('Save');
     await me.button('Share');
@@ -188,7 +190,7 @@ test('a scenario text that was not run and an unsaved note survive a reload', as
   const watched = await openPage(here.browser, `${here.dist.url}#servers=3;text`, { ready: '.drawer .cm-content' });
   t.after(() => watched.close());
   const { page } = watched;
-  await page.getByRole('button', { name: 'Add note' }).click();
+  await chooseInPanel(page, 'Add note');
   await page.locator('.note-form textarea').fill('Half a');
   await editorOf(page).fill('raft-scenario 1\nat 1s cra');
   await page.waitForFunction(() => JSON.stringify(globalThis.history.state).includes('1s cra'));

@@ -54,11 +54,12 @@ const SHOTS = [
     },
   },
   {
-    file: 'guide/branches.png', address: RUN, part: '.timeline',
+    file: 'guide/branches.png', address: RUN, part: '.time-sheet',
     async act(page) {
       await replaceLeader(page);
       await page.locator('.marker.is-election').first().press('Enter');
       await replaceLeader(page);
+      await click(page, '2 branches');
     },
   },
   {

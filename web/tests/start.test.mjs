@@ -57,7 +57,7 @@ for (const [hash, width, height, colorScheme] of [
     const page = await fresh(t, { viewport: { width, height }, colorScheme, reducedMotion: 'reduce' });
     let release;
     const held = new Promise((done) => { release = done; });
-    await page.route('**/*.wasm', () => {});
+    await page.route('**/*.{wasm,woff2}', () => {});
     await page.route('**/page-*.css', async (route) => { await held; await route.continue(); });
     await page.goto(here.dist.url + hash, { waitUntil: 'commit' });
     await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length === 1);
@@ -171,7 +171,7 @@ test('the places of the panels have names in the language of the program', async
   const page = await fresh(t, { locale: 'ko-KR' });
   await page.route('**/*_bg.wasm', async (route) => {
     // The program is asked for before the loader runs.
-    await becomes(() => page.locator('.panel-head h2').allTextContents(), (names) => names.join() === '클러스터,역할,로그,이유,클라이언트', 20_000);
+    await becomes(() => page.locator('.panel-head h2').allTextContents(), (names) => names.join() === '클러스터,로그,역할,이유,클라이언트', 20_000);
     await route.continue();
   });
   await page.goto(here.dist.lab);
@@ -251,7 +251,7 @@ test('with forced colours what is pressed can be seen', async (t) => {
   const page = await fresh(t, { forcedColors: 'active' });
   await page.goto(here.dist.lab);
   await page.locator('[data-name=server-S1]').waitFor();
-  for (const selector of ['.play', '.bar .primary']) {
+  for (const selector of ['.play', '.bar .share-run']) {
     const [ink, paper] = await page.locator(selector).evaluate((one) => {
       const style = getComputedStyle(one);
       return [style.color, style.backgroundColor];

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { ELECTED, settles, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
-import { choose, click, listLessons } from './support/lab.mjs';
+import { choose, chooseInPanel, click, listLessons } from './support/lab.mjs';
 import { bePatient } from './support/patient.mjs';
 
 const here = together();
@@ -25,7 +25,7 @@ async function browser(t) {
 }
 
 async function addNote(tab, text) {
-  await click(tab, 'Add note');
+  await chooseInPanel(tab, 'Add note');
   await tab.locator('.note-form textarea').fill(text);
   await tab.locator('.note-form .primary').click();
   await settles(tab);

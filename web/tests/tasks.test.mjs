@@ -132,5 +132,5 @@ test('an author tries a task in the editor and in Share, and its text stays', as
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await solve(page.getByRole('dialog'));
   assert.doesNotMatch(await page.getByRole('textbox', { name: 'Embed' }).inputValue(), /^at .* (put x 2|restart)/m);
-  assert.deepEqual([await page.locator('.undo').count(), watched.pageErrors], [0, []]);
+  assert.deepEqual([await page.locator('.undo:enabled').count(), watched.pageErrors], [0, []]);
 });

@@ -108,6 +108,7 @@ test('the overview shows the whole run, and moves the window', async (t) => {
     await drawn(page);
     return page.locator('.overview .frame').evaluate((one) => [Number(one.getAttribute('x')), Number(one.getAttribute('width'))]);
   };
+  await page.locator('.branches').click();
   for (let turn = 0; turn < 4; turn += 1) await page.keyboard.press('+');
   const [x, width] = await frame();
   const strip = await page.locator('.overview svg').boundingBox();
@@ -131,6 +132,7 @@ for (const [width, height] of sample([[1366, 650], [1920, 940]])) {
     await page.keyboard.press('2');
     await page.keyboard.press('c');
     await page.waitForFunction(() => document.querySelectorAll('.lane').length === 2 && document.querySelector('[data-name=server-S2]').classList.contains('is-down'));
+    await page.locator('.branches').click();
     const other = page.locator('.lane:not(.is-current)');
     await other.focus();
     await page.keyboard.press('Enter');
@@ -141,3 +143,19 @@ for (const [width, height] of sample([[1366, 650], [1920, 940]])) {
     await watched.assertClean();
   });
 }
+
+test('a phone can read who led, and opens the servers’ rows over the panels', async (t) => {
+  const { page } = await open(t, TO_COME, { width: 390, height: 664, hasTouch: true });
+  await page.locator('.marker.is-to-come .hit').last().click();
+  await drawn(page);
+  assert.match((await page.locator('.leaders text').allTextContents()).join(), /^S1\b.*,S[2-5]\b/);
+  assert.match((await page.locator('.leaders title').allTextContents()).join(), /^S1 leads term 1,no leader with a majority for \d+ ms,S. leads/);
+  assert.equal(await page.locator('.tracks .bands').count(), 0);
+
+  const before = await page.locator('.panels').boundingBox();
+  await page.locator('.stretch').tap();
+  await page.locator('.tracks .bands').waitFor();
+  assert.deepEqual(await page.locator('.panels').boundingBox(), before);
+  await page.keyboard.press('Escape');
+  await page.locator('.tracks .bands').waitFor({ state: 'detached' });
+});

@@ -34,10 +34,11 @@ test('on the stage, a tap or the focus of its server unfolds a command', async (
 test('in the log table, the focus unfolds a command, and a tap names it beside its question', async (t) => {
   const page = await openLab(t, here, `${RUN};lab`, PHONE);
   await page.locator('.tab.of-logs').tap();
-  const command = page.locator('.logs .command', { hasText: 'db=' }).first();
-  assert.ok(!await isWhole(command));
+  const command = page.locator('.logs .whole-command').first();
+  assert.ok(await command.isHidden());
+  assert.match(await page.locator('.logs .is-shortened').first().textContent(), /^…=postg.*…$/);
   await focusByKeyboard(page.locator('.log-scroll'));
-  assert.ok(await isWhole(command));
+  assert.ok(await command.isVisible() && await isWhole(command));
 
   await command.tap();
   await drawn(page);
@@ -48,8 +49,9 @@ test('in an embed, a tap on the log table unfolds its commands', async (t) => {
   const address = `${here.dist.url}?embed&panels=logs&start=1s#${RUN}`;
   const watched = await openPage(here.browser, address, { ...PHONE, ready: '.logs .command' });
   t.after(() => watched.close());
-  const command = watched.page.locator('.logs .command', { hasText: 'db=' }).first();
-  assert.ok(!await isWhole(command));
-  await command.tap();
-  assert.ok(await isWhole(command));
+  const command = watched.page.locator('.logs .whole-command').first();
+  assert.ok(await command.isHidden());
+  await watched.page.locator('.logs .is-shortened').first().tap();
+  assert.ok(await command.isVisible() && await isWhole(command));
+  assert.equal(await command.textContent(), `db=${VALUE}`);
 });

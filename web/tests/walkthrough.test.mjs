@@ -50,7 +50,7 @@ test('it survives a reload, and Back and Escape close it', async (t) => {
   await click(page, 'Watch what happened');
   await page.keyboard.press('Escape');
   await page.locator('.watch').waitFor();
-  assert.equal(await page.locator('.undo').count(), 0);
+  assert.equal(await page.locator('.undo:enabled').count(), 0);
 });
 
 test('Share previews the steps, and turns them into notes', async (t) => {

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { DIST, becomes, openPage, together } from './support/browser.mjs';
+import { becomes, DIST, openPage, resize, together } from './support/browser.mjs';
+import { describeHeader } from './support/header.mjs';
 import { faults } from './support/faults.mjs';
 import { sample } from './support/sample.mjs';
 
@@ -45,6 +46,21 @@ for (const width of sample([1440, 390])) {
     assert.deepEqual(pageErrors, []);
   });
 }
+
+test('an article and the manual have the header of the lab', async (t) => {
+  const { page } = await open(t, '#start', { ready: FRONT });
+  for (const size of [[1366, 650], [1920, 1080]]) {
+    await resize(page, ...size);
+    const headers = [];
+    for (const [name, screen] of TOUR.slice(0, 4)) {
+      await follow(page, name);
+      await page.locator(screen).first().waitFor();
+      await page.evaluate(() => document.fonts.ready);
+      headers.push(await page.locator('header.site').evaluate(describeHeader));
+    }
+    for (const header of headers) assert.deepEqual(header, headers[0]);
+  }
+});
 
 test('Back returns from the lab to the lesson view', async (t) => {
   const { page } = await open(t, '#lesson/snapshots;step.2', { ready: '.is-lesson' });

@@ -7,7 +7,7 @@ use sim::MessageKind;
 use view::frame::Motion;
 use view::geometry::{Ring, Size};
 use view::internal::RunView;
-use view::internal::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons, receivers};
+use view::internal::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons};
 
 /// The height of the ring, as in an embedded playground.
 const HEIGHT: f64 = 268.0;
@@ -32,9 +32,6 @@ pub(crate) fn draw(pen: &mut Pen, run: &RunView, motion: &Motion, width: f64) {
 
     pen.part(TIMERS);
     pen.part(FLIGHTS);
-    if !motion.messages.is_empty() {
-        pen.shape(&receivers(&motion.messages, &run.cluster, &ring, run.language));
-    }
     for drawing in motion.messages.iter().filter_map(|it| MessageDrawing::of(it, &ring)) {
         pen.shape(&message(drawing));
     }

@@ -63,7 +63,11 @@ impl Pen {
 
     /// Writes a text within this width. If it is shortened, its tooltip has all of it.
     pub(crate) fn text_within(&mut self, attributes: &str, text: &str, width: f64, font: Font) {
-        let shown = shortened(text, width, font);
+        let shown = if font.is_code {
+            font.shortened_command(text, width)
+        } else {
+            shortened(text, width, font)
+        };
         self.raw(&format!("<text {attributes}>{}", escaped(&shown)));
         if shown != text {
             self.element("title", "", text);

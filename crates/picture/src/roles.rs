@@ -13,7 +13,7 @@ const HEAD_HEIGHT: f64 = 20.0;
 pub(crate) fn draw(pen: &mut Pen, run: &RunView, width: f64) {
     pen.part("majority");
     let corner = Point::new(width - Picture::MARGIN, pen.height() + 13.0);
-    let font = Font::new(12.0).anchored(Anchor::End);
+    let font = Font::SMALL.anchored(Anchor::End);
     pen.shape(&Shape::text(&run.roles.majority, corner, font, Colour::Muted));
     pen.down(HEAD_HEIGHT);
 

@@ -53,6 +53,7 @@ pub mod internal {
         Condition, Health, Repair, ServerState, Wait, clusters, deciding_configuration,
         failed_sites, founder, is_cut_off, removed_servers,
     };
+    pub use crate::messages::activity::activity;
     pub use crate::messages::change::{change_names, profile_name};
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};
     pub use crate::messages::fault::{fault_label, network_labels, setting_label};

@@ -105,6 +105,7 @@ pub mod internal {
     pub use crate::frame::entries::CarriedEntry;
     pub use crate::frame::headline::Headline;
     pub use crate::frame::key_modes::Keystroke;
+    pub use crate::frame::leadership::Leadership;
     pub use crate::frame::listing::{Fact, FactPart, LineView, ListingView};
     pub use crate::frame::pending::{Pending, PendingMessage};
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
@@ -123,7 +124,7 @@ pub mod internal {
     pub use crate::panel::logs::{LogControls, LogsPanel};
     pub use crate::panel::names::ServerNames;
     pub use crate::panel::roles::RolesPanel;
-    pub use crate::panel::timeline::TimelinePanel;
+    pub use crate::panel::timeline::{LeaderBand, TimelinePanel};
     pub use crate::panel::why::WhyPanel;
     pub use crate::route::{Location, Route, puzzle_fragment};
     pub use crate::run::RunView;
@@ -146,6 +147,7 @@ pub mod internal {
     pub use crate::state::selection::CardSection;
     pub use crate::state::store::{Effect, Toolbox};
     pub use crate::state::tool_id::ToolGroup;
+    pub use crate::state::writes::NextWrite;
     pub use crate::text::{file_name, sources};
     pub use crate::tools::algorithm::names::parse_line;
     pub use crate::tools::algorithm::state::{ALGORITHM, AlgorithmMsg, Purpose};

@@ -55,12 +55,21 @@ struct Placement<'a> {
     pointed: Pointed,
     controls: LogControls,
     headline: Option<&'a Headline>,
+    /// True in the lab, and false in an embed, a puzzle or a picture.
+    is_in_lab: bool,
 }
 
 impl Placement<'_> {
     /// A run that is only looked at.
     fn new(table: Table, lanes: LanesDrawing, pointed: Pointed) -> Self {
-        Self { table, lanes, pointed, controls: LogControls::default(), headline: None }
+        Self {
+            table,
+            lanes,
+            pointed,
+            controls: LogControls::default(),
+            headline: None,
+            is_in_lab: false,
+        }
     }
 }
 
@@ -71,7 +80,8 @@ impl RunView {
         let lanes = tools.lanes(store, &table);
         let pointed = tools.algorithm.as_ref().map(|it| it.pointed.clone()).unwrap_or_default();
         let controls = LogControls::of(store);
-        Self::new(store, tools, Placement { table, lanes, pointed, controls, headline })
+        let is_in_lab = store.embedded.is_none();
+        Self::new(store, tools, Placement { table, lanes, pointed, controls, headline, is_in_lab })
     }
 
     /// The second run of a comparison.
@@ -91,11 +101,10 @@ impl RunView {
     }
 
     fn new(store: &Store, tools: &mut Views, placement: Placement<'_>) -> Self {
-        let Placement { table, lanes, pointed, controls, headline } = placement;
+        let Placement { table, lanes, pointed, controls, headline, is_in_lab } = placement;
         let shown = store.play.shown();
         let why = WhyPanel::of(store, tools);
-        let timeline =
-            TimelinePanel::of(store, &shown, why.violation.clone(), tools.leaderless.take());
+        let timeline = TimelinePanel::of(store, &shown, why.violation.clone(), is_in_lab);
 
         Self {
             language: store.language,

@@ -4,7 +4,7 @@
 
 /// Each name with its query, in one pair of brackets so that `not` can precede it.
 const LAYOUTS: &[(&str, &str)] = &[
-    // The lab. A wide desktop has a fourth column.
+    // The lab. A wide desktop has room for two runs.
     ("--phone", "(max-width: 47.55em)"),
     ("--tablet", "(47.55em < width < 80em)"),
     ("--desktop", "(min-width: 80em)"),

@@ -11,6 +11,7 @@ const FILES: [&str; 32] = [
     "controls",
     "cluster",
     "panels",
+    "logs",
     "timeline",
     "start",
     "skeleton",
@@ -35,7 +36,6 @@ const FILES: [&str; 32] = [
     "manual",
     "health",
     "story",
-    "lanes",
     "editor",
     "download",
 ];

@@ -18,7 +18,7 @@ use view::msg::{DrawerMsg, Msg};
 use view::words::Language;
 use yew::prelude::*;
 
-/// The name, the lessons and the title; then the tools, Share and the menu.
+/// The name, the links of the website and the title; then the tools, Share and the menu.
 #[derive(PartialEq)]
 pub(crate) struct Header {
     pub(crate) header: Rc<frame::Header>,
@@ -62,23 +62,22 @@ impl Drawing for Header {
         let needs_engine = is_log.then_some(say!(language, "log-needs-engine"));
         let button_class = classes!("plain", "tool", "open-log", opens_log.then_some("is-open"));
         let bar_class = classes!(
+            "site",
             "bar",
+            "has-tools",
             (!header.is_standard && !is_log && !is_foreign).then_some("has-warning"),
             (can_redo || self.offers_last_run || self.offers_walkthrough).then_some("is-crowded")
         );
         html! {
             <header class={bar_class}>
-                <h1 class="brand" title={say!(language, "tagline")}>
-                    <a href="#start">{ "Raft Playground" }</a>
-                </h1>
+                <h1 class="brand" title={say!(language, "tagline")}>{ site::brand() }</h1>
+                <div class="site-fold">{ self.site_links() }</div>
+                { site::link(Section::Search, None, "site-search", *language) }
                 if *is_foreign {
                     <button class="plain" onclick={back_to_code.clone()}>
                         { say!(language, "own-back") }
                     </button>
-                } else {
-                    { learn_link("learn", *language, dispatch) }
                 }
-                if header.title.is_empty() && !is_log && !is_foreign { { self.site_links() } }
                 if *is_log {
                     <button
                         aria-pressed={opens_log.to_string()}
@@ -97,7 +96,6 @@ impl Drawing for Header {
                         { say!(language, "scene.continue-run") }
                     </a>
                 }
-                <span class="separator" />
                 if !header.title.is_empty() {
                     <span
                         key={header.title.clone()}
@@ -111,7 +109,7 @@ impl Drawing for Header {
                 <span class="spring" />
                 { tools(if *is_editing { &[] } else { offered }, *tool, needs_engine, *language, dispatch) }
                 <button
-                    class={classes!("share-run", (!self.offers_walkthrough).then_some("primary"))}
+                    class="share-run"
                     disabled={*is_log}
                     title={is_log.then_some(say!(language, "log-no-link"))}
                     onclick={send(Msg::Open(Opening::Share))}
@@ -138,24 +136,21 @@ impl Header {
     /// The links of the website. Those into the lab keep its run.
     fn site_links(&self) -> Html {
         let language = self.language;
-        let links =
-            Section::MAIN.into_iter().chain([Section::Search]).map(|section| match section {
-                Section::Lab => {
-                    html! { <span aria-current="true">{ section.label(language) }</span> }
-                }
-                Section::Import => {
-                    let onclick = self.dispatch.reform(|event: MouseEvent| {
-                        event.prevent_default();
-                        Msg::Drawer(DrawerMsg::Open(Tool::Log))
-                    });
-                    html! { <a href={section.fragment()} {onclick}>{ section.label(language) }</a> }
-                }
-                Section::Search => site::link(section, None, "site-search", language),
-                // The header has this link also where the others lack room.
-                Section::Learn => Html::default(),
-                Section::Practice | Section::Manual => site::link(section, None, "", language),
-            });
-        html! { <nav class="site-links" aria-label={say!(language, "scene.site")}>{ for links }</nav> }
+        let links = Section::MAIN.map(|section| match section {
+            Section::Learn => learn_link("learn", language, &self.dispatch),
+            Section::Lab => html! { <span aria-current="true">{ section.label(language) }</span> },
+            Section::Import => {
+                let onclick = self.dispatch.reform(|event: MouseEvent| {
+                    event.prevent_default();
+                    Msg::Drawer(DrawerMsg::Open(Tool::Log))
+                });
+                html! { <a href={section.fragment()} {onclick}>{ section.label(language) }</a> }
+            }
+            Section::Practice | Section::Manual | Section::Search => {
+                site::link(section, None, "", language)
+            }
+        });
+        site::links(links, language)
     }
 
     /// The kind of Raft that runs.

@@ -14,7 +14,7 @@ use crate::tools::tool::Slot;
 use scenario::say;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
-use view::internal::{CardView, Page, Subject};
+use view::internal::Page;
 use yew::prelude::*;
 
 impl App {
@@ -32,6 +32,7 @@ impl App {
         let is_watch_below_headline = self.page.chrome.offers_walkthrough
             && self.page.headline.is_some()
             && ports::has_room();
+        let undo = Undo::of(chrome);
         let header = Header {
             header: Rc::clone(&chrome.header),
             language,
@@ -40,7 +41,7 @@ impl App {
             is_editing: self.page.editor.is_some(),
             is_violated: self.page.chrome.is_violated,
             is_foreign: self.page.chrome.has_user_code,
-            undo: if self.is_undo_beside_play() { None } else { Undo::of(chrome) },
+            undo: if undo.is_possible() && !self.is_undo_beside_play() { Some(undo) } else { None },
             offers_last_run: self.stored.offers_last_run,
             offers_walkthrough: self.page.chrome.offers_walkthrough && !is_watch_below_headline,
             back_to_code: self.back_to_code.clone(),
@@ -62,28 +63,23 @@ impl App {
                 { drawn(key(0), header) }
                 <main key={key(1)} class={self.panels_class()}>
                     { self.panel(Panel::Cluster) }
-                    if self.is_pending_below_ring() { { self.pending() } }
                     { self.recoveries() }
                     { tabs::tabs(&self.page, self.instead_of_why(), &self.dispatch) }
                     <div class="column story">
-                        if is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
-                        { self.panel(Panel::Tab(Tab::Roles)) }
                         { self.panel(Panel::Tab(Tab::Logs)) }
-                        if has_pair {
-                            { self.panel(Panel::Tab(Tab::Why)) }
-                        } else {
-                            { why_line(&self.page) }
-                        }
+                        { self.panel(Panel::Tab(Tab::Roles)) }
+                        if is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
+                        if has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                     </div>
                     { self.other_panels() }
                     <div class="column talk">
                         { headline::panel(self.page.headline.clone(), is_watch_below_headline, language, dispatch()) }
                         if !is_writing { { self.panel(Panel::Tab(Tab::Lesson)) } }
-                        if !self.is_pending_below_ring() { { self.pending() } }
-                        if let Some(card) = self.card_beside() {
-                            { self.tools.view(Slot::Card(card), language, &self.dispatch) }
+                        { self.pending() }
+                        if !has_pair {
+                            { self.panel(Panel::Tab(Tab::Why)) }
+                            { why_line(&self.page) }
                         }
-                        if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
                         { self.drawer() }
                         { self.panel(Panel::Tab(Tab::Client)) }
                     </div>
@@ -109,40 +105,13 @@ impl App {
         self.page.drawer.as_ref().is_some_and(|drawer| drawer.draft.is_some())
     }
 
-    /// True if the last column has more than the sentence, Why and the client.
-    fn is_column_busy(&self) -> bool {
-        let page = &self.page;
-        page.lesson.is_some()
-            || page.drawer.is_some()
-            || page.run.pair.is_some()
-            || self.page.pending.is_some()
-    }
-
-    /// True if the pending messages take the card's place, so that Why keeps its column.
-    fn is_pending_below_ring(&self) -> bool {
-        let page = &self.page;
-        let has_own_column =
-            page.lesson.is_none() && page.drawer.is_none() && page.run.pair.is_none();
-        self.page.pending.is_some() && has_own_column && ports::is_desktop()
-    }
-
-    /// True if the card is in Why's column during a selection, because there is no room below the ring.
-    pub(super) fn is_card_beside(&self) -> bool {
-        let lacks_height = !self.is_column_busy() && ports::is_short_window();
-        self.page.chrome.embed.is_none() && (lacks_height || self.is_pending_below_ring())
-    }
-
-    fn card_beside(&self) -> Option<&Rc<CardView>> {
-        let card = self.page.run.card.view.as_ref()?;
-        if card.subject != Subject::Leader && self.is_card_beside() { Some(card) } else { None }
-    }
-
     /// The classes that select the grid of the panels.
     fn panels_class(&self) -> Classes {
         let page = &self.page;
         let Page { chrome, run, .. } = page;
         let is_writing = self.is_writing();
-        let has_wide_drawer = page.drawer.as_ref().is_some_and(|it| it.view.is_wide || is_writing);
+        let servers = run.cluster.view.servers.len();
+        let has_wide_drawer = page.drawer.as_ref().is_some_and(|it| it.view.is_wide);
         // The run without the difference stands at the left.
         let is_turned =
             page.compared.is_some() && run.pair.as_ref().is_some_and(|it| it.is_changed);
@@ -153,11 +122,14 @@ impl App {
             tabs::class(chrome.tab),
             (run.card.is_looking || run.card.menu.is_some()).then_some("has-sheet"),
             run.card.has_cluster_menu().then_some("has-cluster-menu"),
-            (run.cluster.view.servers.len() > 9).then_some("has-many-servers"),
+            (servers > 5).then_some("has-long-table"),
+            (servers > 9).then_some("has-many-servers"),
+            run.why.violation.is_some().then_some("has-violation"),
+            run.cluster.view.composing.is_some().then_some("is-choosing"),
+            page.headline.is_some().then_some("has-headline"),
             run.pair.is_some().then_some("is-comparing"),
             page.lesson.is_some().then_some("has-lesson"),
             page.compared.is_some().then_some("has-both"),
-            self.is_column_busy().then_some("is-column-busy"),
             is_turned.then_some("is-turned"),
             is_writing.then_some("is-writing"),
             page.pending.is_some().then_some("is-manual"),

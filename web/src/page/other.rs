@@ -18,7 +18,7 @@ impl App {
         html! {
             <div class="column other" data-name={OTHER}>
                 if let Some(other) = &self.page.compared {
-                    { self.cluster(other, other.card.view.clone()) }
+                    { self.cluster(other) }
                     { self.logs(other) }
                     { self.violation_or_why(other) }
                 }

@@ -18,7 +18,7 @@ use crate::ports;
 use crate::tools::tool::Slot;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
-use view::internal::{CardView, RunView};
+use view::internal::{NextWrite, RunView};
 use yew::prelude::*;
 
 impl App {
@@ -26,8 +26,7 @@ impl App {
     pub(super) fn panel(&self, panel: Panel) -> Html {
         let run = &self.page.run;
         match panel {
-            Panel::Cluster if self.is_card_beside() => self.cluster(run, None),
-            Panel::Cluster => self.cluster(run, run.card.view.clone()),
+            Panel::Cluster => self.cluster(run),
             Panel::Timeline => self.timeline(),
             Panel::Tab(Tab::Roles) => self.roles(),
             Panel::Tab(Tab::Logs) => self.logs(run),
@@ -39,22 +38,22 @@ impl App {
         }
     }
 
-    /// The ring, with this card below it.
-    pub(super) fn cluster(&self, run: &RunView, card: Option<Rc<CardView>>) -> Html {
+    pub(super) fn cluster(&self, run: &RunView) -> Html {
         // A narrow window has Write beside the faults, and not above the logs.
         let next_write =
             if ports::has_room() { None } else { run.logs.controls.next_write.clone() };
         let cluster = Cluster {
             panel: Rc::clone(&run.cluster),
             pair: run.pair.clone(),
-            card,
+            card: run.card.view.clone(),
             next_write,
             tools: self.tools.clone(),
             ring: Rc::new(run.cluster.ring(self.sizes.stage)),
             size: self.sizes.stage,
             is_log: run.is_log,
             has_both: self.page.compared.is_some(),
-            has_legend: self.page.chrome.embed.is_none(),
+            has_legend: self.page.chrome.embed.is_none()
+                && (run.is_log || run.card.has_cluster_menu()),
             language: run.language,
             dispatch: self.dispatch.clone(),
         };
@@ -78,6 +77,11 @@ impl App {
             lanes: Rc::clone(&run.lanes),
             pinned: run.pinned.clone(),
             pair: run.pair.clone(),
+            height: if self.page.chrome.embed.is_none() {
+                Some(self.sizes.logs.height)
+            } else {
+                None
+            },
             has_write: ports::has_room(),
             is_log: run.is_log,
             language: run.language,
@@ -146,6 +150,7 @@ impl App {
         let client = Client {
             panel: Rc::clone(&run.client),
             servers: self.page.chrome.header.servers,
+            named_leader: run.logs.controls.next_write.as_ref().and_then(NextWrite::named_leader),
             is_log: run.is_log,
             language: run.language,
             dispatch: self.dispatch.clone(),
@@ -223,7 +228,7 @@ impl App {
                 strip={self.sizes.overview}
                 is_embedded={page.chrome.embed.is_some()}
                 is_log={page.run.is_log}
-                undo={if self.is_undo_beside_play() { Undo::of(&page.chrome) } else { None }}
+                undo={if self.is_undo_beside_play() { Some(Undo::of(&page.chrome)) } else { None }}
                 pending={page.pending.clone()}
                 {language}
                 dispatch={self.dispatch.clone()}

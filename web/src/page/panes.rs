@@ -72,11 +72,11 @@ impl Default for Sizes {
     /// As they are at 1366×650, until they are measured.
     fn default() -> Self {
         Self {
-            stage: Size { width: 374.0, height: 293.0 },
-            roles: Size { width: 568.0, height: 189.0 },
-            logs: Size { width: 568.0, height: 158.0 },
-            overview: Size { width: 808.0, height: 20.0 },
-            tracks: Size { width: 1046.0, height: 106.0 },
+            stage: Size { width: 340.0, height: 296.0 },
+            roles: Size { width: 558.0, height: 156.0 },
+            logs: Size { width: 558.0, height: 280.0 },
+            overview: Size { width: 940.0, height: 72.0 },
+            tracks: Size { width: 970.0, height: 76.0 },
             scrubber: Size { width: 400.0, height: 32.0 },
             embed: Size::default(),
         }

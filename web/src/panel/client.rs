@@ -25,6 +25,8 @@ pub(crate) struct Client {
     pub(crate) panel: Rc<ClientPanel>,
     pub(crate) language: Language,
     pub(crate) servers: u8,
+    /// The leader to which a request goes by default, while several servers lead.
+    pub(crate) named_leader: Option<NodeId>,
     /// True if there is no cluster that could be asked, but the log of one.
     pub(crate) is_log: bool,
     pub(crate) dispatch: Dispatch,
@@ -32,7 +34,7 @@ pub(crate) struct Client {
 
 impl Drawing for Client {
     fn draw(&self) -> Html {
-        let Self { panel, language, servers, is_log, dispatch } = self;
+        let Self { panel, language, servers, is_log, dispatch, .. } = self;
         let client = &panel.view;
         if *is_log {
             return Html::default();
@@ -49,6 +51,12 @@ impl Drawing for Client {
             let value = event.target_unchecked_into::<HtmlSelectElement>().value();
             Msg::Target(value.parse().ok().and_then(NodeId::new))
         });
+
+        let has_notes = client.reads.is_some() || client.error.is_some();
+        let to_leader = match self.named_leader {
+            Some(server) => say!(language, "to-named-leader", server = server),
+            None => say!(language, "to-leader").to_owned(),
+        };
 
         html! {
             <section class="panel client" aria-label={say!(language, "panel.client")}>
@@ -69,17 +77,19 @@ impl Drawing for Client {
                         aria-invalid={client.error.is_some().to_string()}
                     />
                     <select aria-label={say!(language, "client-target")} {onchange}>
-                        <option value="" selected={client.target.is_none()}>
-                            { say!(language, "to-leader") }
+                        <option key={to_leader.clone()} value="" selected={client.target.is_none()}>
+                            { to_leader }
                         </option>
                         { for NodeSet::first(*servers).iter().map(|id| target_option(id, client.target, *language)) }
                     </select>
                     <button type="submit">{ say!(language, "send") }</button>
                 </form>
-                if let Some(by) = client.reads { { reads(by, *language, dispatch) } }
-                <p class="error" role="status">
-                    if let Some(error) = &client.error { <span key={error.clone()}>{ error }</span> }
-                </p>
+                <div class={classes!("about-command", has_notes.then_some("is-shown"))}>
+                    if let Some(by) = client.reads { { reads(by, *language, dispatch) } }
+                    <p class="error" role="status">
+                        if let Some(error) = &client.error { <span key={error.clone()}>{ error }</span> }
+                    </p>
+                </div>
                 <ul class="requests" tabindex="0" aria-label={say!(language, "requests")}>
                     { for client.requests.iter().map(|it| request(it, panel, *language, dispatch)) }
                 </ul>

@@ -12,21 +12,22 @@ pub(crate) use message::Drawn;
 pub(crate) use server::name_of;
 
 use super::drawing::{Drawing, drawn};
-use super::logs::write_button;
+use super::legend;
+use super::logs::write;
 use super::pair::{label, run_label, switch};
 use dock::dock;
 use message::{message_of, nearest, parse_id};
 use raft::NodeId;
 use scenario::say;
 use server::Server;
-use sim::{LinkAct, MemberAct, RoleKind, ServerAct};
+use sim::{LinkAct, RoleKind, ServerAct};
 use std::rc::Rc;
 use view::choice::{Composed, MenuOf};
 use view::frame;
 use view::geometry::{Rect, Ring, Round, Size, path};
 use view::intent::Intent;
-use view::internal::drawing::{RingDrawing, receivers};
-use view::internal::{CardView, ClusterPanel, SiteBox};
+use view::internal::drawing::RingDrawing;
+use view::internal::{CardView, ClusterPanel, NextWrite, SiteBox};
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
@@ -46,7 +47,7 @@ pub(crate) const MESSAGES: &str = "messages";
 pub(crate) struct Cluster {
     pub(crate) panel: Rc<ClusterPanel>,
     pub(crate) pair: Option<Rc<frame::Names>>,
-    /// The card, if it stands below the ring.
+    /// The card below the ring.
     pub(crate) card: Option<Rc<CardView>>,
     pub(crate) tools: Tools,
     pub(crate) ring: Rc<Ring>,
@@ -55,9 +56,10 @@ pub(crate) struct Cluster {
     pub(crate) is_log: bool,
     /// True if the other run has a panel of its own, so that none must be chosen.
     pub(crate) has_both: bool,
+    /// True if the legend is offered: in the open card of the cluster, or in the head for an imported log.
     pub(crate) has_legend: bool,
-    /// The command that Write sends, if that button is among the faults.
-    pub(crate) next_write: Option<String>,
+    /// The offer of Write, if that button is among the faults.
+    pub(crate) next_write: Option<NextWrite>,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
 }
@@ -79,7 +81,6 @@ impl Drawing for Cluster {
                 Server { server: server.clone(), drawing, radius: ring.radius, dispatch },
             )
         });
-        let receivers = receivers(&panel.paused_messages, panel, ring, *language);
         let targets = LinkTargets {
             ring: Rc::clone(ring),
             selected: cluster.selected,
@@ -87,6 +88,7 @@ impl Drawing for Cluster {
             dispatch: dispatch.clone(),
         };
 
+        let card_legend = html! { if self.has_legend && !*is_log { { legend::menu(cluster, false, *language) } } };
         let is_even = cluster.servers.len().is_multiple_of(2);
         let panel_head_class =
             classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"));
@@ -103,16 +105,16 @@ impl Drawing for Cluster {
             >
                 <div class={panel_head_class}>
                     <h2>{ say!(language, "panel.cluster") }</h2>
-                    if self.has_legend { { super::legend::menu(cluster, *is_log, *language) } }
                     if *has_both {
                         { run_label(pair.as_deref()) }
                     } else if let Some(names) = pair {
                         { switch(names, dispatch) }
                     }
                     if *is_log {
-                        <p key="log" class="hint">{ say!(language, "log-readonly") }</p>
+                        <p class="hint">{ say!(language, "log-readonly") }</p>
+                        if self.has_legend { { legend::menu(cluster, true, *language) } }
                     } else {
-                        { head(cluster, panel.can_add, self.next_write.as_deref(), *language, dispatch) }
+                        { head(cluster, self.next_write.as_ref(), *language, dispatch) }
                     }
                 </div>
                 <div data-name={STAGE} translate="no" class={stage_class}>
@@ -126,7 +128,6 @@ impl Drawing for Cluster {
                         aria-label={say!(language, "panel.cluster")}
                     >
                         { drawn("network", network) }
-                        { drawn("receivers", receivers) }
                         { drawn("links", targets) }
                         <g class="servers">{ for servers }</g>
                         <g
@@ -139,7 +140,7 @@ impl Drawing for Cluster {
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
                     </svg>
                 </div>
-                { dock(card.as_ref(), cluster, *is_log, &self.tools, *language, dispatch) }
+                { dock(card.as_ref(), &card_legend, cluster, *is_log, &self.tools, *language, dispatch) }
             </section>
         }
     }
@@ -148,8 +149,7 @@ impl Drawing for Cluster {
 /// The head of the panel: the most common faults, and the menu with all others.
 fn head(
     cluster: &frame::Cluster,
-    can_add: bool,
-    next_write: Option<&str>,
+    next_write: Option<&NextWrite>,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
@@ -172,9 +172,9 @@ fn head(
             if !groups.is_empty() {
                 <span key={groups.clone()} class="groups unseen" translate="no">{ &groups }</span>
             }
-            if let Some(command) = next_write { { write_button(command, crash.is_some(), language, dispatch) } }
+            if let Some(next) = next_write { { write::newest_leader(next, language, dispatch) } }
             <button
-                class="small danger is-extra"
+                class="danger is-extra"
                 disabled={crash.is_none()}
                 onclick={crash}
             >
@@ -182,21 +182,18 @@ fn head(
             </button>
             if cluster.can_heal {
                 <button
-                    class="small primary heal"
+                    class="primary heal"
                     aria-label={say!(language, "heal")}
                     onclick={on_click(dispatch, Msg::Act(LinkAct::Heal().into()))}
                 >
                     { language.part("act", "heal", 0) }
                 </button>
             } else if cluster.servers.len() > 1 {
-                { button("small", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
-            }
-            if let (Some(id), true) = (cluster.next, can_add) {
-                { button("small add-server", say!(language, "cluster-add-server"), Msg::Act(MemberAct::Add(id).into()), dispatch) }
+                { button("partition", language.part("act", "partition", 0), Msg::Compose(Composed::Partition), dispatch) }
             }
             <button
                 data-name={MENU_BUTTON}
-                class="small icon cluster-menu"
+                class="icon cluster-menu"
                 aria-label={say!(language, "cluster-menu")}
                 title={say!(language, "cluster-menu")}
                 onclick={on_click(dispatch, Intent::ToggleClusterMenu)}

@@ -112,10 +112,12 @@ fn Contents(props: &Props) -> Html {
 
     html! {
         <>
-            <p key={headline.sentence.clone()} class="health-main">{ &headline.sentence }</p>
-            <p key={format!("other {}", headline.other)} class="health-other">
-                { &headline.other }
-            </p>
+            <div key="text" class="health-text" tabindex="0">
+                <p key={headline.sentence.clone()} class="health-main">{ &headline.sentence }</p>
+                <p key={format!("other {}", headline.second_line())} class="health-other">
+                    { headline.second_line() }
+                </p>
+            </div>
             <div
                 key="repairs"
                 class="repairs"

@@ -21,6 +21,7 @@ pub(super) fn menu(cluster: &Cluster, is_log: bool, language: Language) -> Html 
                     <p>{ say!(language, "arc-hint") }</p>
                 }
                 <p class="legend term-0">{ entries(language, is_log) }</p>
+                <p>{ say!(language, "legend-term") }</p>
             </div>
         </details>
     }

@@ -1,19 +1,21 @@
 //! The logs: a table of servers and indexes.
 
 pub(crate) mod table;
+pub(crate) mod write;
 
-use super::button::{button, on_click};
+use super::button::button;
 use super::drawing::Drawing;
+use super::overflow::{command, overflow_menu};
 use super::pair::{label, run_label};
 use super::pins;
 use crate::dispatch::Dispatch;
 use raft::NodeId;
 use scenario::say;
-use sim::RoleKind;
 use std::rc::Rc;
+use table::Selection;
 use view::frame;
 use view::intent::Intent;
-use view::internal::drawing::{LanesDrawing, LogsDrawing};
+use view::internal::drawing::{LanesDrawing, LogsDrawing, RowSize};
 use view::internal::{Edit, LogsPanel, Pinned, StoryMsg, Table};
 use view::msg::Msg;
 use view::words::Language;
@@ -22,8 +24,10 @@ use yew::prelude::*;
 
 /// The area of the table.
 pub(crate) const TABLE: &str = "logs";
-/// The name of the button that opens the log editor.
+/// The name of the menu that opens the log editor.
 pub(crate) const EDIT_LOGS: &str = "edit-logs";
+/// The height that a pinned message or request takes from the table.
+const PIN_CARD_HEIGHT: f64 = 32.0;
 
 /// The panel with the table.
 #[derive(PartialEq)]
@@ -32,6 +36,8 @@ pub(crate) struct Logs {
     pub(crate) lanes: Rc<LanesDrawing>,
     pub(crate) pinned: Option<Rc<Pinned>>,
     pub(crate) pair: Option<Rc<frame::Names>>,
+    /// The height that the table has; none if it takes its height from its rows.
+    pub(crate) height: Option<f64>,
     /// True if Write is in this panel.
     pub(crate) has_write: bool,
     /// True if the run is an imported log, which says nothing about disks and peers.
@@ -48,12 +54,21 @@ impl Drawing for Logs {
         let LogsPanel { table, badges, exception, controls, .. } = &**panel;
         let variables = pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
         let drawing = LogsDrawing { panel, pinned: variables, lanes, language: *language };
-        let has_leader = table.logs.rows.iter().any(|row| row.standing == RoleKind::Leader);
         let is_crowded = table.widths.is_narrow || table.is_opened;
+        let is_violated = badges.named.iter().any(|badge| badge.broken.is_some());
+
+        let cards = pinned.as_ref().map_or(0, |pinned| pinned.cards.len());
+        let size = match self.height {
+            Some(height) => {
+                RowSize::fitting(table.logs.rows.len(), height - PIN_CARD_HEIGHT * cards as f64)
+            }
+            None => drawing.natural_size(),
+        };
+        let selection = Selection { server: panel.selected, entry: controls.asked };
 
         html! {
             <section
-                class="panel logs"
+                class={classes!("panel", "logs", (is_violated || table.is_opened).then_some("needs-head"))}
                 aria-label={label(say!(language, "panel.logs"), pair.as_deref())}
             >
                 <div class="panel-head">
@@ -64,23 +79,13 @@ impl Drawing for Logs {
                     }
                     <span class="spring" />
                     if table.is_opened {
-                        { button("small newest", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) }
+                        { button("newest", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) }
                     }
-                    if let (Some(command), true) = (&controls.next_write, self.has_write) {
-                        { write_button(command, has_leader, *language, dispatch) }
+                    if let (Some(next), true) = (&controls.next_write, self.has_write) {
+                        { write::stale_leader(next, *language, dispatch) }
+                        { write::newest_leader(next, *language, dispatch) }
                     }
-                    if controls.can_ask {
-                        <button
-                            data-name={EDIT_LOGS}
-                            class="small edit"
-                            onclick={on_click(dispatch, Intent::EditTable(Edit::Open))}
-                        >
-                            { say!(language, "table-edit") }
-                        </button>
-                    }
-                    if !*is_log {
-                        { pins::menu(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }
-                    }
+                    if !*is_log { { self.menu() } }
                 </div>
                 <div
                     data-name={TABLE}
@@ -90,7 +95,7 @@ impl Drawing for Logs {
                     role="group"
                     aria-label={say!(language, "panel.logs")}
                 >
-                    { table::draw(&drawing, panel.selected, controls.asked, on_table_click(table, controls.can_ask, dispatch), dispatch) }
+                    { table::draw(&drawing, size, selection, on_table_click(table, controls.can_ask, dispatch), dispatch) }
                     { for pinned.as_ref().map(|it| pins::cards(it, *language, Some(dispatch))) }
                 </div>
                 if let Some(says) = exception {
@@ -103,6 +108,22 @@ impl Drawing for Logs {
                 }
             </section>
         }
+    }
+}
+
+impl Logs {
+    /// The menu with Edit logs and the values that can be pinned.
+    fn menu(&self) -> Html {
+        let Self { panel, pinned, language, dispatch, .. } = self;
+        let items = html! {
+            <>
+                if panel.controls.can_ask {
+                    { command(say!(language, "table-edit"), Intent::EditTable(Edit::Open), dispatch) }
+                }
+                { pins::choices(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }
+            </>
+        };
+        overflow_menu(EDIT_LOGS, say!(language, "logs-menu"), items)
     }
 }
 
@@ -146,24 +167,4 @@ fn data_number(event: &MouseEvent, attribute: &str) -> Option<usize> {
     let target = event.target_dyn_into::<Element>()?;
     let holder = target.closest(&format!("[{attribute}]")).ok()??;
     holder.get_attribute(attribute)?.parse().ok()
-}
-
-/// The button that sends a fresh value. Without a leader, it says why it is disabled.
-pub(crate) fn write_button(
-    command: &str,
-    has_leader: bool,
-    language: Language,
-    dispatch: &Dispatch,
-) -> Html {
-    let reason = if has_leader { None } else { Some(say!(language, "stage-no-leader")) };
-    html! {
-        <button
-            class="small write"
-            disabled={!has_leader}
-            title={reason}
-            onclick={on_click(dispatch, Intent::Write)}
-        >
-            <span key={command}>{ say!(language, "logs-write", command = command) }</span>
-        </button>
-    }
 }

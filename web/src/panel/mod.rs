@@ -17,6 +17,7 @@ pub(crate) mod lesson;
 pub(crate) mod listing;
 pub(crate) mod logs;
 pub(crate) mod note;
+mod overflow;
 mod pair;
 pub(crate) mod pending;
 pub(crate) mod pins;

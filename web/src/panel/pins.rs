@@ -85,8 +85,8 @@ fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch
     }
 }
 
-/// The menu of the values that can be pinned.
-pub(crate) fn menu(pins: &[Pin], language: Language, dispatch: &Dispatch) -> Html {
+/// The values that can be pinned.
+pub(crate) fn choices(pins: &[Pin], language: Language, dispatch: &Dispatch) -> Html {
     let variables = Variable::ALL.iter().map(|it| (Pin::Variable(*it), it.name()));
     let all = variables.chain([(Pin::Reply(None), say!(language, "pin-reply"))]);
     let items = all.map(|(pin, name)| {
@@ -94,9 +94,9 @@ pub(crate) fn menu(pins: &[Pin], language: Language, dispatch: &Dispatch) -> Htm
     });
 
     html! {
-        <details class="dropdown pin-menu">
-            <summary>{ say!(language, "pin") }</summary>
-            <div role="group" aria-label={say!(language, "pins")}>{ for items }</div>
-        </details>
+        <div class="pin-choices" role="group" aria-label={say!(language, "pins")}>
+            <p class="hint">{ say!(language, "pin") }</p>
+            { for items }
+        </div>
     }
 }

@@ -18,12 +18,13 @@ use view::internal::drawing::TimelineDrawing;
 use view::internal::{Pending, TimelinePanel};
 
 use super::note;
+use super::overflow::{command, overflow_menu};
 pub(crate) use gestures::pointer_x;
 use gestures::{Phase, Pointers, pointer_handler, use_wheel};
 use overview::Overview;
 use scenario::say;
 use sim::Time;
-use transport::transport;
+use transport::{jumps, transport};
 use view::choice::Opening;
 use view::frame::Names;
 use view::geometry::{Round, Size};
@@ -55,11 +56,10 @@ pub(crate) struct Props {
 /// The panel.
 #[component]
 pub(crate) fn Timeline(props: &Props) -> Html {
-    let Props { panel, now, size, strip, is_embedded, is_log, undo, pending, language, dispatch } =
-        props;
+    let Props { panel, now, size, strip, is_embedded, pending, language, dispatch, .. } = props;
 
     let timeline = &panel.view;
-    let drawing = TimelineDrawing::of(panel, *now, *size);
+    let drawing = TimelineDrawing::of(panel, *now, *size, *language);
     let scale = drawing.scale;
     let width = size.width.max(1.0);
     let height = size.height.max(1.0);
@@ -71,12 +71,9 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let onpointerup = pointer_handler(Phase::Up, &surface, &pointers, scale, width, dispatch);
     use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
 
-    let is_short = !panel.has_overview && !timeline.is_stretched;
     let panel_class = classes!(
         "panel",
         "timeline",
-        (timeline.branches.len() > 1).then_some("has-branches"),
-        is_short.then_some("is-short"),
         timeline.is_stretched.then_some("is-stretched"),
         timeline.beside.as_ref().map(|_| "has-pair")
     );
@@ -86,57 +83,78 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         <section class={panel_class} aria-label={say!(language, "panel.timeline")}>
             <h2 class="unseen">{ say!(language, "panel.timeline") }</h2>
             { handle(timeline.is_stretched, say!(language, "whole-timeline"), dispatch) }
-            { transport(timeline, steps, undo.as_ref(), *language, dispatch) }
-            <div class="reach">
-                if !*is_embedded && !*is_log {
-                    { mode(pending.is_some(), *language, dispatch) }
-                    <button
-                        data-name={note::BUTTON}
-                        class="small add-note"
-                        onclick={on_click(dispatch, Intent::BeginNote)}
-                    >
-                        { say!(language, "note-add") }
-                    </button>
-                }
-                <Overview
-                    timeline={Rc::clone(panel)}
-                    size={*strip}
-                    language={*language}
-                    dispatch={dispatch.clone()}
-                />
-                if timeline.branches.len() > 1 {
-                    <button class="small branches" onclick={on_click(dispatch, Msg::Open(Opening::Branches))}>
-                        <span key={timeline.branches.len()}>
-                            { say!(language, "branches-of", count = timeline.branches.len()) }
-                        </span>
-                    </button>
-                }
-                { sign_button("small icon", say!(language, "zoom-out"), "−", Msg::Zoom(ZOOM), dispatch) }
-                { sign_button("small icon", say!(language, "zoom-in"), "+", Msg::Zoom(1.0 / ZOOM), dispatch) }
-                { sign_button("small icon", say!(language, "zoom-fit"), "↔", Msg::Fit, dispatch) }
+            <div class="deck">
+                { transport(panel, steps, *language, dispatch) }
+                if !*is_embedded { { run_controls(props) } }
             </div>
-            if let Some(beside) = &timeline.beside { { names(&beside.names, dispatch) } }
-            <div data-name={TRACKS} class="tracks" translate="no">
-                <svg
-                    ref={&surface}
-                    viewBox={format!("0 0 {} {}", width.px(), height.px())}
-                    preserveAspectRatio="none"
-                    role="group"
-                    aria-label={say!(language, "panel.timeline")}
-                    {onpointerdown}
-                    {onpointermove}
-                    onpointercancel={onpointerup.clone()}
-                    {onpointerup}
-                >
-                    <rect
-                        class="surface"
-                        width={width.px().to_string()}
-                        height={height.px().to_string()}
+            <div class="time-sheet">
+                <div class="reach">
+                    { jumps(*language, dispatch) }
+                    { sign_button("icon", say!(language, "zoom-out"), "−", Msg::Zoom(ZOOM), dispatch) }
+                    { sign_button("icon", say!(language, "zoom-in"), "+", Msg::Zoom(1.0 / ZOOM), dispatch) }
+                    { sign_button("icon", say!(language, "zoom-fit"), "↔", Msg::Fit, dispatch) }
+                    <Overview
+                        timeline={Rc::clone(panel)}
+                        size={*strip}
+                        language={*language}
+                        dispatch={dispatch.clone()}
                     />
-                    { tracks::draw(drawing, timeline, *language, dispatch) }
-                </svg>
+                </div>
+                if let Some(beside) = &timeline.beside { { names(&beside.names, dispatch) } }
+                <div data-name={TRACKS} class="tracks" translate="no">
+                    <svg
+                        ref={&surface}
+                        viewBox={format!("0 0 {} {}", width.px(), height.px())}
+                        preserveAspectRatio="none"
+                        role="group"
+                        aria-label={say!(language, "panel.timeline")}
+                        {onpointerdown}
+                        {onpointermove}
+                        onpointercancel={onpointerup.clone()}
+                        {onpointerup}
+                    >
+                        <rect
+                            class="surface"
+                            width={width.px().to_string()}
+                            height={height.px().to_string()}
+                        />
+                        { tracks::draw(drawing, timeline, *language, dispatch) }
+                    </svg>
+                </div>
             </div>
         </section>
+    }
+}
+
+/// The second row of the deck: the mode, Undo, and the button that opens the whole timeline.
+fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: &Props) -> Html {
+    let is_stretched = panel.view.is_stretched;
+    let label = match panel.view.branches.len() {
+        0 => say!(language, "whole-timeline").to_owned(),
+        1 => say!(language, "branches-one").to_owned(),
+        count => say!(language, "branches-of", count = count),
+    };
+    let items = html! {
+        <>
+            { command(say!(language, "note-add"), Intent::BeginNote, dispatch) }
+            { command(say!(language, "branches"), Msg::Open(Opening::Branches), dispatch) }
+        </>
+    };
+
+    html! {
+        <div class="run-controls">
+            if !*is_log { { mode(pending.is_some(), *language, dispatch) } }
+            if let Some(undo) = undo { { undo.buttons(true, *language, dispatch) } }
+            <button
+                class="branches"
+                title={say!(language, "whole-timeline")}
+                aria-expanded={is_stretched.to_string()}
+                onclick={on_click(dispatch, Msg::Stretch(!is_stretched))}
+            >
+                <span key={label.clone()}>{ label }</span>
+            </button>
+            if !*is_log { { overflow_menu(note::BUTTON, say!(language, "timeline-menu"), items) } }
+        </div>
     }
 }
 

@@ -1,6 +1,6 @@
 //! The Undo and Redo buttons.
 
-use super::button::{button, on_click, sign_button};
+use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::say;
 use view::intent::Intent;
@@ -18,16 +18,16 @@ pub(crate) struct Undo {
 }
 
 impl Undo {
-    /// None if there is neither. Undo stays while there is Redo, or one click too many on it would redo.
-    pub(crate) fn of(chrome: &Chrome) -> Option<Self> {
-        let last_change = chrome.header.undo.clone();
-        if last_change.is_none() && !chrome.can_redo {
-            return None;
-        }
-        Some(Self { last_change, can_redo: chrome.can_redo })
+    pub(crate) fn of(chrome: &Chrome) -> Self {
+        Self { last_change: chrome.header.undo.clone(), can_redo: chrome.can_redo }
     }
 
-    /// The buttons. Beside Play they have borders, and Redo has room only for a sign.
+    /// True if there is something to undo or to redo.
+    pub(crate) const fn is_possible(&self) -> bool {
+        self.last_change.is_some() || self.can_redo
+    }
+
+    /// The buttons. Beside Play they have borders and keep their places, and Redo has room only for a sign.
     pub(crate) fn buttons(
         &self,
         is_beside_play: bool,
@@ -44,8 +44,16 @@ impl Undo {
                 >
                     { say!(language, "undo") }
                 </button>
-                if self.can_redo && is_beside_play {
-                    { sign_button("icon redo", say!(language, "redo"), "↷", Intent::Redo, dispatch) }
+                if is_beside_play {
+                    <button
+                        class="icon redo"
+                        aria-label={say!(language, "redo")}
+                        title={say!(language, "redo")}
+                        disabled={!self.can_redo}
+                        onclick={on_click(dispatch, Intent::Redo)}
+                    >
+                        { "↷" }
+                    </button>
                 } else if self.can_redo {
                     { button("plain redo", say!(language, "redo"), Intent::Redo, dispatch) }
                 }

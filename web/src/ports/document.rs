@@ -136,11 +136,6 @@ pub(crate) fn is_desktop() -> bool {
     media_matches(DESKTOP)
 }
 
-/// True if the lab has three columns, but no room for the card below the ring. `card.css` has the same query.
-pub(crate) fn is_short_window() -> bool {
-    media_matches(DESKTOP) && media_matches(LOW)
-}
-
 pub(super) fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }

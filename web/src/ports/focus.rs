@@ -114,12 +114,21 @@ fn reveal(playground: &Element, list: &str, row: &str) {
 
 /// Closes the open dropdown, unless it contains `target`. True if it did.
 pub(crate) fn close_dropdown(target: Option<&Element>) -> bool {
-    let open =
-        document().query_selector(":is(.pin-menu, .legend-menu, .file-menu)[open]").ok().flatten();
-    let outside = open.filter(|it| {
-        !target.is_some_and(|target| it.contains(Some(target)) || !target.is_connected())
-    });
-    outside.is_some_and(|it| it.remove_attribute("open").is_ok())
+    let Some(open) = document().query_selector(".dropdown[open]").ok().flatten() else {
+        return false;
+    };
+    if target.is_some_and(|target| open.contains(Some(target)) || !target.is_connected()) {
+        return false;
+    }
+
+    // The focus would be lost with the hidden items.
+    let button = open.first_element_child().and_then(|it| it.dyn_into::<HtmlElement>().ok());
+    if open.matches(":focus-within").unwrap_or(false)
+        && let Some(button) = button
+    {
+        drop(button.focus());
+    }
+    open.remove_attribute("open").is_ok()
 }
 
 /// Removes the focus from a clicked control, unless text is typed there or a dialog holds it.

@@ -3,6 +3,7 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use crate::panel::drawing::drawn;
+use crate::panel::logs::table::Selection;
 use crate::panel::{cluster, logs, shape};
 use raft::NodeId;
 use scenario::say;
@@ -67,7 +68,7 @@ fn log_table(view: &PuzzleView, dispatch: &Dispatch) -> Html {
     html! {
         <section class="panel logs" aria-label={say!(language, "panel.logs")}>
             <div data-name={logs::TABLE} class="log-scroll">
-                { logs::table::draw(&drawing, None, None, logs::on_table_click(table, false, dispatch), dispatch) }
+                { logs::table::draw(&drawing, drawing.natural_size(), Selection::default(), logs::on_table_click(table, false, dispatch), dispatch) }
             </div>
             if table.is_opened { { button("small", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) } }
         </section>

@@ -20,7 +20,7 @@ pub(crate) enum Slot<'a> {
         engine: &'a str,
         has_user_code: bool,
     },
-    Card(&'a Rc<CardView>),
+    Card(&'a Rc<CardView>, &'a Html),
     /// The rows of Why, and the text above them.
     Story(&'a StoryView, &'a Html),
     /// The handlers in Why, and the sentences that follow them or stand in for them.

@@ -46,7 +46,7 @@ test('every question of every lesson can be answered rightly and wrongly', async
       await page.waitForSelector('.lesson .steps');
       // From one note to the next it plays, and this is the fastest.
       // Manual mode has no speed.
-      if (!await page.locator('.is-manual').count()) await page.locator('.speed input').fill('40');
+      if (!await page.locator('.is-manual').count()) await page.locator('.speed').selectOption('40');
     };
     await lesson();
     const first = await readThrough(page, () => 0);

@@ -22,6 +22,6 @@ export async function breaks(page) {
   await editorOf(page).fill(LOST);
   await page.locator('.drawer .primary').click();
   await page.keyboard.press('Escape');
-  await page.locator('.speed input').fill('40');
+  await page.locator('.speed').selectOption('40');
   await page.locator('.broken').waitFor();
 }

@@ -52,3 +52,15 @@ export async function listLessons(page) {
   await pretendOffline(page);
   await page.locator('.bar').getByRole('link', { name: 'Learn' }).click();
 }
+
+/**
+ * Chooses an item in the "⋯" menu of Logs or of the timeline.
+ * @param {import('playwright-core').Page} page
+ * @param {string} name
+ */
+export async function chooseInPanel(page, name) {
+  const menu = page.locator('.overflow-menu').filter({ has: page.getByText(name, { exact: true }) }).first();
+  if (await menu.getAttribute('open') === null) await menu.locator('summary').click();
+  await menu.getByRole('button', { name, exact: true }).click();
+  await drawn(page);
+}

@@ -57,7 +57,7 @@ export function paintedCells(root) {
   const isPicture = root instanceof window.SVGGraphicsElement;
   const left = isPicture ? root.getScreenCTM()?.e ?? 0 : root.getBoundingClientRect().x;
 
-  /** The visible texts. A shortened one is its tooltip with an ellipsis. @param {Element} element */
+  /** The visible texts. A shortened store is its tooltip with an ellipsis, because each renderer shortens it itself. @param {Element} element */
   function textsIn(element) {
     const texts = [];
     const walker = document.createTreeWalker(element, window.NodeFilter.SHOW_TEXT);
@@ -70,7 +70,7 @@ export function paintedCells(root) {
       const box = parent.closest('.command, td');
       const isShortened = isPicture ? text.endsWith('…') : box && box.scrollWidth > box.clientWidth;
       const tooltip = isPicture ? (cell ?? parent).querySelector(':scope > title')?.textContent : parent.closest('td')?.title;
-      texts.push(isShortened && parent.closest('.command, .stored, text') ? `${tooltip}…` : text);
+      texts.push(isShortened && !(isPicture && cell) && parent.closest('.command, .stored, text') ? `${tooltip}…` : text);
     }
     return texts;
   }

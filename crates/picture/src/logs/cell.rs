@@ -1,15 +1,12 @@
 //! One cell of the log table.
 
-use crate::pen::shortened;
 use view::geometry::{Anchor, Point, Rect, path};
 use view::internal::drawing::{
-    COMMAND_PADDING, COMMAND_SIZE, CellDrawing, CellMark, Colour, Font, GAP, Mark, NOTE_SIZE,
-    Pointer, Shape, TERM_SIZE, icons,
+    COMMAND_PADDING, COMMAND_SIZE, CellDrawing, CellMark, Colour, Font, GAP, Mark, Pointer, Shape,
+    icons,
 };
 
 const FONT: Font = Font::new(COMMAND_SIZE).code();
-/// The pixels that a command has on the page beyond the estimate, which rounds borders and letters up.
-const SPARE: f64 = 2.0;
 
 /// Draws a cell: its box, then a shape for each mark. `is_pale` is true for a server that is down.
 pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
@@ -17,7 +14,9 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
     let line = Colour::Term(cell.term);
     let ink = if is_pale { Colour::Muted } else { Colour::Ink };
     let middle = Point::new(x + width / 2.0, y + 17.0);
-    let start = Point::new(x + 5.5, y + 21.0);
+    let upper_line = Point::new(middle.x, y + 11.5);
+    let has_term = cell.marks.contains(&CellMark::Term);
+    let text_line = if has_term { Point::new(middle.x, y + 22.5) } else { middle };
     let term = cell.term.0.to_string();
     let plain = Shape::rect(rect, 4.0);
     let solid = plain.clone().fill(Colour::Tint(cell.term)).stroke(line, 1.2);
@@ -31,7 +30,7 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
             CellMark::Snapshot(range) => {
                 body = solid.clone().marked(Mark::Snapshot);
                 shapes.push(stripes(rect, 0.0).stroke(line, 1.0).opacity(0.3));
-                shapes.push(Shape::text(range, middle, FONT, ink));
+                shapes.push(Shape::text(range, text_line, FONT, ink));
                 is_whole = false;
             }
             CellMark::Committed => body = solid.clone().marked(Mark::Committed),
@@ -50,7 +49,7 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
             CellMark::Conflicting => shapes.push(wave(rect).marked(Mark::Conflicting)),
             CellMark::Stack(text) => {
                 shapes.push(sheets(rect).stroke(line, 1.0).marked(Mark::Stack));
-                shapes.push(Shape::text(text, start, FONT.anchored(Anchor::Start), ink));
+                shapes.push(Shape::text(text, text_line, FONT, ink));
                 is_whole = false;
             }
             CellMark::Corrupt => {
@@ -60,7 +59,7 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
                 shapes.push(Shape::path(crack).stroke(Colour::Danger, 1.0).marked(Mark::Corrupt));
             }
             CellMark::ConflictNote(note) => {
-                let font = Font::new(NOTE_SIZE).anchored(Anchor::Start);
+                let font = Font::SMALL.anchored(Anchor::Start);
                 shapes.push(Shape::text(note, Point::new(x + 3.0, middle.y), font, Colour::Danger));
             }
             CellMark::Compared => {
@@ -71,19 +70,11 @@ pub(super) fn draw(cell: &CellDrawing, rect: Rect, is_pale: bool) -> Shape {
                 shapes.push(inset(rect, 0.4).stroke(Colour::Danger, 2.0).marked(Mark::Rejected))
             }
             CellMark::Command(command) => {
-                let shown = shortened(command, width + GAP - COMMAND_PADDING + SPARE, FONT);
+                let shown = FONT.shortened_command(command, width + GAP - COMMAND_PADDING);
                 is_whole = shown == *command;
-                shapes.push(Shape::text(shown, start, FONT.anchored(Anchor::Start), ink));
+                shapes.push(Shape::text(shown, text_line, FONT, ink));
             }
-            CellMark::Term(text) => {
-                let font = Font::new(TERM_SIZE).code().anchored(Anchor::End);
-                shapes.push(Shape::text(
-                    text,
-                    Point::new(x + width - 3.0, y + 10.0),
-                    font,
-                    Colour::Muted,
-                ));
-            }
+            CellMark::Term => shapes.push(Shape::text(&term, upper_line, FONT.bold(), ink)),
             CellMark::OnlyTerm => {
                 shapes.push(Shape::text(&term, middle, FONT.bold(), ink).marked(Mark::OnlyTerm));
                 is_whole = false;

@@ -13,8 +13,8 @@ use view::internal::drawing::{
 
 const CELL_HEIGHT: f64 = 26.0;
 const HEAD: f64 = 24.0;
-const SMALL: Font = Font::new(11.0).code();
-const LARGE: Font = Font::new(12.5).code();
+const SMALL: Font = Font::SMALL.code();
+const LARGE: Font = Font::TEXT.code();
 
 pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
     let table = &drawing.panel.table;
@@ -41,7 +41,8 @@ pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
         pen.shape(&side_text(drawing.heading(column), column, edges, 15.0, SMALL, Colour::Muted));
     }
 
-    let row_height = CELL_HEIGHT + GAP + if drawing.has_own_lanes() { LANE_HEIGHT } else { 0.0 };
+    let has_own_lanes = drawing.natural_size().has_own_lanes();
+    let row_height = CELL_HEIGHT + GAP + if has_own_lanes { LANE_HEIGHT } else { 0.0 };
     for (position, row) in rows.iter().enumerate() {
         let RowDrawing { id, role, sign, cells, values } = row;
         let y = HEAD + row_height * position as f64;
@@ -66,16 +67,14 @@ pub(crate) fn draw(pen: &mut Pen, drawing: &LogsDrawing, width: f64) {
             pen.shape(&shape);
         }
 
-        if drawing.has_own_lanes()
-            && let Some(lane) = drawing.lanes.lane(*id)
-        {
+        if has_own_lanes && let Some(lane) = drawing.lanes.lane(*id) {
             pen.part(format!("lane of {id}"));
             pen.shape(&lane_shape(lane).at(Point::new(table.widths.name, y + CELL_HEIGHT)));
         }
     }
 
     let mut height = HEAD + row_height * rows.len() as f64;
-    if !drawing.has_own_lanes() {
+    if !has_own_lanes {
         draw_shared_lane(pen, drawing, height);
         height += LANE_HEIGHT;
     }
@@ -106,7 +105,7 @@ fn lane_shape(lane: &LaneDrawing) -> Shape {
 
 /// Writes short notes as one paragraph of this width.
 pub(crate) fn small_print(pen: &mut Pen, notes: &[String], width: f64) {
-    let font = Font::new(11.0).anchored(Anchor::Start);
+    let font = Font::SMALL.anchored(Anchor::Start);
     for line in lines(&notes.join(" · "), width, font.size) {
         let at = Point::new(Picture::MARGIN, pen.height() + 7.0);
         pen.shape(&Shape::text(line, at, font, Colour::Muted));

@@ -3,7 +3,7 @@
 use super::label::{Label, SMALLEST};
 use super::room::{MARGIN, Room, em};
 use crate::pen::{Pen, lines};
-use raft::Index;
+use raft::{Index, Term};
 use view::geometry::{Anchor, Point, Round, translate};
 use view::internal::measures::LEGEND_HEIGHT;
 use view::internal::{Cluster, EntryMark};
@@ -84,17 +84,14 @@ impl Log {
                 }
                 // `text` fits every command into its cell.
                 EntryMark::Long(_) => {}
-                EntryMark::Term(text) => term = Some(text.clone()),
+                EntryMark::Term => term = Some(entry.term),
             }
         }
         self.cell(rows, -0.5, &format!("fill=\"{fill}\" stroke=\"{line}\"{dashes}"));
         if is_striped {
             self.stripes(colours.tint);
         }
-        if self.room.entry_width() <= em(6.4) && term.is_some() {
-            term = Some(entry.term.0.to_string());
-        }
-        self.text(&scene.entry(entry), term.as_deref(), rows, is_struck);
+        self.text(&scene.entry(entry), term, rows, is_struck);
         self.next_row += rows;
     }
 
@@ -109,8 +106,8 @@ impl Log {
         ));
     }
 
-    /// Writes an entry's command: alone in the middle, or on the left with its term on the right.
-    fn text(&mut self, command: &str, term: Option<&str>, rows: usize, is_struck: bool) {
+    /// Writes an entry's command in the middle. Its term stands above it, or in a low row as a badge before it.
+    fn text(&mut self, command: &str, term: Option<Term>, rows: usize, is_struck: bool) {
         let palette = self.pen.palette();
         let width = self.room.entry_width();
         let (top, height) = self.room.rows(self.next_row, rows);
@@ -124,12 +121,32 @@ impl Log {
             let at = Point::new(self.left + width / 2.0, y);
             return label.centred().write_within(&mut self.pen, at, command, width - 2.0);
         };
-        let padding = 0.05 * width;
-        let colour = if self.is_dimmed { palette.ink } else { palette.muted };
-        let small = Label::new(colour, SMALLEST.max(0.85 * size)).anchored(Anchor::End);
-        let rest = width - 2.0 * padding - small.width(term) - 2.0;
-        label.write_within(&mut self.pen, Point::new(self.left + padding, y), command, rest);
-        small.write(&mut self.pen, Point::new(self.left + width - padding, y), term);
+
+        let number = term.0.to_string();
+        let solid = palette.term(term).solid;
+        let middle = self.left + width / 2.0;
+        if height >= 2.33 * size {
+            Label::new(solid, size).bold().centred().write(
+                &mut self.pen,
+                Point::new(middle, y - 0.5 * size),
+                &number,
+            );
+            let at = Point::new(middle, y + 0.45 * size);
+            return label.centred().write_within(&mut self.pen, at, command, width - 2.0);
+        }
+
+        let on_badge = Label::new(palette.on_solid, size).bold().centred();
+        let badge = (1.2 * size).max(on_badge.width(&number));
+        self.pen.raw(&format!(
+            "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"3\" fill=\"{solid}\"/>",
+            self.left.px(),
+            top.px(),
+            badge.px(),
+            height.px()
+        ));
+        on_badge.write(&mut self.pen, Point::new(self.left + badge / 2.0, y), &number);
+        let at = Point::new(middle + badge / 2.0, y);
+        label.centred().write_within(&mut self.pen, at, command, width - badge - 2.0);
     }
 
     /// Points at the row from which the leader sends.

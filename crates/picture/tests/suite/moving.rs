@@ -44,8 +44,6 @@ fn is_gone(node: Node<'_, '_>) -> bool {
 fn texts(svg: &str, at: f64) -> Vec<String> {
     let document = Document::parse(svg).unwrap_or_else(|why| panic!("{why}\n{svg}"));
     let nodes = document.descendants().filter(|node| node.tag_name().name() == "text");
-    // Only paused messages name their receivers.
-    let nodes = nodes.filter(|node| node.attribute("data-mark") != Some("receiver"));
     // Only a paused table says why a copy does not count yet.
     let nodes =
         nodes.filter(|node| !matches!(node.text(), Some("reply on its way" | "writing to disk")));

@@ -63,7 +63,7 @@ fn a_command_is_whole_or_has_an_ellipsis_and_stands_whole_in_the_legend() {
     }
 
     let narrow = logs(400.0);
-    assert!(narrow.iter().any(|it| it.starts_with("bal") && it.ends_with('…')), "{narrow:?}");
+    assert!(narrow.iter().any(|it| it.starts_with("bal") && it.ends_with("…=2500")), "{narrow:?}");
     assert!(narrow.concat().contains("4:\u{a0}balance=2500"), "{narrow:?}");
 }
 

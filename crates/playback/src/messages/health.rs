@@ -175,7 +175,7 @@ fn no_quorum(up: Count, language: Language) -> String {
     }
 }
 
-fn absent(down: NodeSet, frozen: NodeSet, sites: &[Site], language: Language) -> String {
+pub(super) fn absent(down: NodeSet, frozen: NodeSet, sites: &[Site], language: Language) -> String {
     let down = sites.iter().fold(down, |rest, site| rest.without(site.servers()));
     let names = with_and(sites.iter().map(ToString::to_string).collect(), language);
     let sites = match sites.len() {

@@ -1,5 +1,6 @@
 //! Sentences and short names for a run or a log.
 
+pub(crate) mod activity;
 mod causal_chain;
 pub(crate) mod change;
 pub mod command;

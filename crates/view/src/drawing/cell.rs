@@ -46,10 +46,10 @@ pub enum CellMark {
     Rejected,
     /// A thick frame: a line of the algorithm reads or writes this index.
     Pointed,
-    /// The command. A renderer ends it with an ellipsis if it does not fit.
+    /// The command. A renderer shortens it with `Font::shortened_command` if it does not fit.
     Command(String),
-    /// The term, in the corner. Its first cell spells it out.
-    Term(String),
+    /// The term above the cell's text, as in Figure 6 of the paper.
+    Term,
     /// The term alone, in the middle.
     OnlyTerm,
     /// The tick on a counted copy, or the leader's `matchIndex`.

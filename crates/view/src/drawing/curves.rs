@@ -7,7 +7,7 @@ use playback::internal::failover::{Distribution, Measure, Plot, percentile_rank,
 use raft::Term;
 use sim::{Span, Time};
 
-const FONT: Font = Font::new(12.0);
+const FONT: Font = Font::SMALL;
 /// The room around the plotted area, for its labels.
 const LEFT: f64 = 42.0;
 const RIGHT: f64 = 10.0;

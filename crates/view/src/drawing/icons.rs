@@ -145,6 +145,6 @@ pub fn step(Concern { number, kind, term }: Concern) -> Shape {
             (Shape::centred_rect(16.0, 16.0, 3.0), Colour::Danger, Colour::Panel, Colour::Panel)
         }
     };
-    let number = Shape::text(number.to_string(), Point::new(0.0, 4.0), Font::new(11.0).bold(), ink);
+    let number = Shape::text(number.to_string(), Point::new(0.0, 4.0), Font::SMALL.bold(), ink);
     Shape::group(vec![body.fill(fill).stroke(outline, 1.5), number]).marked(Mark::Step)
 }

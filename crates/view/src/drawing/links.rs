@@ -84,7 +84,7 @@ fn network_faults(faults: &[String], ring: &Ring) -> Shape {
     };
     let lines = faults.iter().enumerate().map(|(row, fault)| {
         let at = Point::new(x, top + LINE * row as f64);
-        Shape::text(fault, at, Font::new(12.0).bold().anchored(anchor), Colour::Warning)
+        Shape::text(fault, at, Font::SMALL.bold().anchored(anchor), Colour::Warning)
             .stroke(Colour::Panel, 5.0)
             .round()
     });
@@ -129,7 +129,7 @@ pub(crate) fn faulty_line(fault: Fault, from: Point, to: Point) -> Option<Shape>
 /// The settings of a link if they have room, and the sign of a cut.
 fn signs(link: &LinkView, from: Point, to: Point, ring: &Ring) -> Shape {
     let mut shapes = Vec::new();
-    let font = Font::new(11.5);
+    let font = Font::SMALL;
     let width = font.width(&link.label) + 10.0;
     let has_room = ring.has_labels() && width < from.distance(to) - 2.0 * ring.radius;
     if has_room && link.cut == (false, false) && !link.label.is_empty() {

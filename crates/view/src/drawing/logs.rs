@@ -9,19 +9,14 @@ use crate::frame::pins::PinnedVariable;
 use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, Stack};
 use crate::frame::{Cell, LogRow};
 use crate::geometry::folds::LogColumn;
-use crate::geometry::{Point, code_width, text_width};
+use crate::geometry::rows::RowSize;
+use crate::geometry::{Point, code_width};
 use crate::panel::logs::LogsPanel;
 use core::ops::Range;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::{Language, say};
 use sim::RoleKind;
 
-/// The font size of the term in a cell's corner.
-pub const TERM_SIZE: f64 = 10.5;
-/// The font size of the words in an empty place.
-pub const NOTE_SIZE: f64 = 11.0;
-/// The most rows that have a lane each.
-const MAX_LANES: usize = 9;
 /// The text in place of a missing value.
 const NONE: &str = "–";
 /// The text in place of folded entries.
@@ -77,7 +72,7 @@ impl LogsDrawing<'_> {
         }
         let mut headings = [format!("{first}–{last}"), format!("{first}–")].into_iter();
         headings
-            .find(|text| code_width(text, 11.0) + GAP <= self.panel.table.widths.slot)
+            .find(|text| code_width(text, COMMAND_SIZE) + GAP <= self.panel.table.widths.slot)
             .unwrap_or(MORE.into())
     }
 
@@ -91,10 +86,10 @@ impl LogsDrawing<'_> {
         }
     }
 
-    /// True if each row has its own lane. With more rows, they share one.
+    /// The size of the rows in a table that takes its height from them.
     #[must_use]
-    pub const fn has_own_lanes(&self) -> bool {
-        self.panel.table.logs.rows.len() <= MAX_LANES
+    pub const fn natural_size(&self) -> RowSize {
+        RowSize::natural(self.panel.table.logs.rows.len())
     }
 
     /// The rows.
@@ -111,40 +106,12 @@ impl LogsDrawing<'_> {
                 values: side.map(|(column, _)| self.value(position, *column)).collect(),
             });
         }
-        self.spell_terms(&mut rows);
         rows
-    }
-
-    /// Writes `term 2` in the first cell of each term, which explains the digits and the colours of the others.
-    fn spell_terms(&self, rows: &mut [RowDrawing]) {
-        let mut spelled = Vec::new();
-        for cell in rows.iter_mut().flat_map(|row| &mut row.cells) {
-            if spelled.contains(&cell.term)
-                || self.panel.table.columns[cell.columns.start].is_stack()
-            {
-                continue;
-            }
-
-            // Korean and Chinese letters are so high that they clear only the low ones of a no-op.
-            let is_noop =
-                cell.marks.iter().any(|it| matches!(it, CellMark::Command(text) if text == "noop"));
-            for mark in &mut cell.marks {
-                let CellMark::Term(text) = mark else { continue };
-                let words = say!(self.language, "term", term = cell.term.0);
-                let fits =
-                    code_width(&words, TERM_SIZE) + COMMAND_PADDING <= self.panel.table.widths.slot;
-                if fits && (words.is_ascii() || is_noop) {
-                    *text = words;
-                }
-                spelled.push(cell.term);
-            }
-        }
     }
 
     fn sign(&self, row: &LogRow) -> Shape {
         if self.panel.gaps.role.contains(row.id) {
-            let sign =
-                Shape::text("?", Point::new(0.0, 5.0), Font::new(15.0).bold(), Colour::Muted);
+            let sign = Shape::text("?", Point::new(0.0, 5.0), Font::TEXT.bold(), Colour::Muted);
             return sign.titled(self.language.part("standing", "unknown", 0));
         }
         icons::role(row.standing, row.term).titled(self.language.part(
@@ -238,7 +205,7 @@ impl LogsDrawing<'_> {
             say!(self.language, "logs-conflict").to_owned(),
         ];
         // These words have many narrow letters.
-        let note = forms.into_iter().find(|form| 0.93 * text_width(form, NOTE_SIZE) <= room);
+        let note = forms.into_iter().find(|form| 0.93 * Font::SMALL.width(form) <= room);
         place.marks.extend(note.map(CellMark::ConflictNote));
     }
 
@@ -252,6 +219,15 @@ impl LogsDrawing<'_> {
         code_width(text, COMMAND_SIZE) + COMMAND_PADDING <= self.width(columns)
     }
 
+    /// True if two logs have different entries in this column. A row too low for two lines shows only such commands.
+    #[must_use]
+    pub fn differs_at(&self, column: usize) -> bool {
+        let rows = self.panel.table.logs.rows.iter();
+        let mut entries = rows.filter_map(|row| row.cells.get(column)?.as_ref());
+        let Some(first) = entries.next() else { return false };
+        entries.any(|entry| entry.term != first.term || entry.label != first.label)
+    }
+
     fn snapshot(&self, last: LogPosition, columns: Range<usize>) -> CellDrawing {
         // A part of an index would read as another, so a narrow cell has only its stripes.
         let mut range = format!("1–{}", last.index);
@@ -259,10 +235,11 @@ impl LogsDrawing<'_> {
             range.clear();
         }
 
-        let mut marks = vec![CellMark::Snapshot(range)];
+        let mut marks = Vec::new();
         if !self.panel.table.widths.is_compact {
-            marks.push(CellMark::Term(last.term.to_string()));
+            marks.push(CellMark::Term);
         }
+        marks.push(CellMark::Snapshot(range));
         let title = say!(self.language, "compacted", index = last.index, term = last.term);
         CellDrawing { columns, term: last.term, title, marks }
     }
@@ -291,13 +268,13 @@ impl LogsDrawing<'_> {
             let ends = [say!(self.language, "logs-to", index = last), format!("–{last}")];
             text = ends.into_iter().find(|end| self.fits(end, 0..1)).unwrap_or(text);
         }
-        cell.marks.push(CellMark::Stack(text));
 
         if stack.first_term == Some(cell.term) {
-            cell.marks.push(CellMark::Term(cell.term.to_string()));
+            cell.marks.push(CellMark::Term);
         } else {
             cell.term = Term(0);
         }
+        cell.marks.push(CellMark::Stack(text));
         cell
     }
 
@@ -327,10 +304,7 @@ impl LogsDrawing<'_> {
         if self.panel.table.widths.is_compact || entry.label.is_empty() {
             marks.push(CellMark::OnlyTerm);
         } else {
-            marks.extend([
-                CellMark::Command(entry.label.clone()),
-                CellMark::Term(entry.term.to_string()),
-            ]);
+            marks.extend([CellMark::Term, CellMark::Command(entry.label.clone())]);
         }
         CellDrawing { columns, term: entry.term, title: words.join(", "), marks }
     }

@@ -75,8 +75,6 @@ marks! {
     RoundTrip = "round-trip",
     /// A message in flight.
     Message = "message",
-    /// The receiver of a paused message.
-    Receiver = "receiver",
     /// The cross over a lost message.
     Lost = "lost",
 

@@ -67,6 +67,13 @@ pub struct Font {
 }
 
 impl Font {
+    /// The font of labels. Nothing is smaller.
+    pub const SMALL: Self = Self::new(12.0);
+    /// The font of names and sentences.
+    pub const TEXT: Self = Self::new(14.0);
+    /// The font of headings.
+    pub const HEADING: Self = Self::new(16.0);
+
     /// A regular, centred font.
     #[must_use]
     pub const fn new(size: f64) -> Self {
@@ -91,23 +98,28 @@ impl Font {
         Self { is_code: true, ..self }
     }
 
-    /// A text that fits into this width, and its font: smaller if that helps, and else shortened too.
-    pub(crate) fn fitted(self, text: &str, width: f64) -> (String, Self) {
-        let font = self.shrunk(text, width);
-        (font.shortened(text, width), font)
-    }
-
-    /// The same for a name, which loses its middle: the zones of one region differ only at their ends.
-    pub(crate) fn fitted_name(self, name: &str, width: f64) -> (String, Self) {
-        let font = self.shrunk(name, width);
+    /// A name that loses its middle if it does not fit: the zones of one region differ only at their ends.
+    pub(crate) fn shortened_name(self, name: &str, width: f64) -> String {
         let mut shown = name.to_owned();
         let mut kept: Vec<char> = name.chars().collect();
-        while font.width(&shown) > width + 0.01 && !kept.is_empty() {
+        while self.width(&shown) > width + 0.01 && !kept.is_empty() {
             let middle = (kept.len() - 1) / 2;
             kept.remove(middle);
             shown = kept[..middle].iter().chain(&['…']).chain(&kept[middle..]).collect();
         }
-        (shown, font)
+        shown
+    }
+
+    /// A command that loses the end of its key if it does not fit, and only then that of its value: `us…=alice`.
+    /// Commands at one index often have the same key, so the value tells them apart.
+    #[must_use]
+    pub fn shortened_command(self, command: &str, width: f64) -> String {
+        let Some((key, _)) = command.split_once('=') else { return self.shortened(command, width) };
+        let assignment = &command[key.len()..];
+
+        let room = width - self.width(assignment);
+        let key = if key.chars().count() > 1 { self.shortened(key, room) } else { key.to_owned() };
+        self.shortened(&[&key, assignment].concat(), width)
     }
 
     /// A text that ends with an ellipsis if it does not fit into this width.
@@ -118,12 +130,6 @@ impl Font {
             shown = [kept.as_str(), "…"].concat();
         }
         shown
-    }
-
-    fn shrunk(self, text: &str, width: f64) -> Self {
-        const MIN_SIZE: f64 = 9.0;
-        let size = (self.size * width / self.width(text).max(1.0)).clamp(MIN_SIZE, self.size);
-        Self { size, ..self }
     }
 
     /// The estimated width of a text.
@@ -144,11 +150,26 @@ mod tests {
     #[test]
     fn a_long_name_keeps_both_of_its_ends() {
         for name in ["asia-northeast3-a", "판교데이터센터가나다"] {
-            let (shown, font) = Font::new(12.5).fitted_name(name, 50.0);
+            let font = Font::SMALL;
+            let shown = font.shortened_name(name, 60.0);
             let (start, end) = shown.split_once('…').unwrap();
             assert!(name.starts_with(start) && name.ends_with(end), "{shown}");
-            assert!(start.len() > 1 && end.len() > 1 && font.width(&shown) < 50.1, "{shown}");
-            assert_eq!(Font::new(12.5).fitted_name(name, 200.0).0, name);
+            assert!(start.len() > 1 && end.len() > 1 && font.width(&shown) < 60.1, "{shown}");
+            assert_eq!(font.shortened_name(name, 200.0), name);
         }
+    }
+
+    #[test]
+    fn a_long_command_keeps_its_value() {
+        let font = Font::SMALL.code();
+        let in_letters =
+            |command, count: f64| font.shortened_command(command, count * font.width("x"));
+
+        assert_eq!(in_letters("user:42=alice", 13.0), "user:42=alice");
+        assert_eq!(in_letters("user:42=alice", 9.0), "us…=alice");
+        assert_eq!(in_letters("user:42=alice", 7.0), "…=alice");
+        assert_eq!(in_letters("lock=alice", 5.0), "…=al…");
+        assert_eq!(in_letters("x=1234567", 5.0), "x=12…");
+        assert_eq!(in_letters("del user:42", 5.0), "del …");
     }
 }

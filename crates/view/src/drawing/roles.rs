@@ -66,8 +66,9 @@ impl RolesDrawing {
             }
         }
 
-        let boxes =
-            layout.boxes.iter().map(|stand| role_box(*stand, layout.name_size, panel, language));
+        // Four boxes in a row have no room for larger names.
+        let font = if has_pre_vote { Font::SMALL } else { Font::TEXT };
+        let boxes = layout.boxes.iter().map(|stand| role_box(*stand, font.bold(), panel, language));
         let Rect { x, y, width, height } = view_box(layout.size, room);
         Self {
             view_box: format!("{} {} {} {}", x.px(), y.px(), width.px(), height.px()),
@@ -95,7 +96,7 @@ fn arrow(
 
     let colour = Colour::Term(lit.map(|transition| transition.term).unwrap_or_default());
     let mut line = Shape::path(&place.curve.data).stroke(colour, 1.2);
-    let mut font = Font::new(layout.label_size).anchored(place.label.anchor);
+    let mut font = Font::SMALL.anchored(place.label.anchor);
     let mut ink = Colour::Muted;
     if let Some(transition) = lit {
         line = line.stroke(colour, 2.2).marked(Mark::LastTransition);
@@ -170,7 +171,7 @@ fn caption(
 ) -> Shape {
     let name = transition.server.to_string();
     let colour = Colour::Solid(transition.term);
-    let font = Font::new(11.0).bold();
+    let font = Font::SMALL.bold();
     let badge = Shape::group(vec![
         Shape::centred_rect(font.width(&name) + 8.0, 14.0, 7.0)
             .fill(Colour::Panel)
@@ -182,7 +183,7 @@ fn caption(
     if !layout.is_narrow {
         whole = format!("{} · {whole}", clock(transition.time));
     }
-    let font = Font::new(layout.label_size).anchored(Anchor::Start);
+    let font = Font::SMALL.anchored(Anchor::Start);
     let shown = font.shortened(&whole, layout.size.width - 2.0);
     let title = if shown == whole { "" } else { &whole };
     let text = Shape::text(shown, Point::new(1.0, layout.size.height - 3.0), font, Colour::Ink);

@@ -1,5 +1,6 @@
 //! One server on the ring: its colour is its term, and its shape its role.
 
+mod face;
 mod labels;
 
 use super::icons;
@@ -7,16 +8,15 @@ use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::{Form, Shape};
 use crate::frame::{Mark as Fault, ServerView};
-use crate::geometry::shapes::CROWN;
 use crate::geometry::{Point, Rect, Ring};
 use crate::panel::cluster::ClusterPanel;
 use crate::state::choice::Composed;
 use playback::internal::ServerState;
 use raft::{NodeId, NodeSet};
-use scenario::{Language, say};
+use scenario::Language;
 use sim::RoleKind;
 
-/// The radius for which a server's face and badges are drawn; they are scaled from it.
+/// The radius for which a server's signs and badges are drawn; they are scaled from it. Text is never scaled.
 const DRAWN_FOR: f64 = 31.0;
 /// The distance of a badge from the centre, along either axis, as a share of the radius.
 const DIAGONAL: f64 = 0.71;
@@ -63,7 +63,7 @@ impl ServerLayout<'_> {
         }
         self.add_track(&mut shapes);
         self.add_body(&mut shapes);
-        shapes.push(if self.ring.has_labels() { self.face() } else { self.small_face() });
+        shapes.push(self.face());
         self.add_labels(&mut shapes, place);
         self.add_badges(&mut shapes);
 
@@ -132,114 +132,6 @@ impl ServerLayout<'_> {
         }
     }
 
-    /// The colour of the text on the body.
-    fn ink(&self) -> Colour {
-        let server = self.server;
-        if server.standing == RoleKind::Down {
-            Colour::Muted
-        } else if server.standing == RoleKind::Leader && server.frozen.is_none() {
-            Colour::OnSolid
-        } else {
-            Colour::Ink
-        }
-    }
-
-    fn name(&self, baseline: f64, size: f64) -> Shape {
-        let at = Point::new(0.0, baseline);
-        Shape::text(self.server.id.to_string(), at, Font::new(size).bold(), self.ink())
-            .marked(Mark::Name)
-    }
-
-    fn crown(&self, y: f64, scale: f64) -> Shape {
-        Shape::path(CROWN).fill(self.ink()).at(Point::new(0.0, y)).scaled(scale).marked(Mark::Crown)
-    }
-
-    /// The sign of the role, the name, the term, and a candidate's votes.
-    fn face(&self) -> Shape {
-        let server = self.server;
-        let is_leader = server.standing == RoleKind::Leader;
-        let is_candidate = matches!(server.standing, RoleKind::Candidate | RoleKind::PreCandidate);
-
-        let mut shapes = Vec::new();
-        if server.refuses {
-            shapes.push(Shape::path("M-4-21h8v8h-8Z").fill(Colour::Danger).marked(Mark::Stopped));
-        } else if server.frozen.is_some() {
-            shapes.push(
-                Shape::path("M-5-21v9M5-21v9").stroke(Colour::Muted, 4.0).marked(Mark::Frozen),
-            );
-        } else if is_leader {
-            shapes.push(self.crown(-16.5, 0.8));
-        }
-
-        let baseline = if is_leader {
-            4.0
-        } else if is_candidate {
-            -3.0
-        } else {
-            1.0
-        };
-        shapes.push(self.name(baseline, 15.0));
-        if !self.panel.gaps.term.contains(server.id) {
-            // The number has room even in clusters that ran for years.
-            let term = server.term.0;
-            let text = if term < 100 {
-                say!(self.language, "term", term = term)
-            } else {
-                term.to_string()
-            };
-            let at = Point::new(0.0, baseline + 13.0);
-            shapes.push(Shape::text(text, at, Font::new(11.5), self.ink()).marked(Mark::Term));
-        }
-
-        if is_candidate {
-            self.add_votes(&mut shapes);
-        }
-        Shape::group(shapes).scaled(self.ring.radius / DRAWN_FOR)
-    }
-
-    /// Adds a box for each vote that a candidate needs. That of a pre-vote stands on its corner.
-    fn add_votes(&self, shapes: &mut Vec<Shape>) {
-        let server = self.server;
-        let colour = Colour::Term(server.term);
-        let rotation = if server.standing == RoleKind::PreCandidate { 45.0 } else { 0.0 };
-        for position in 0..server.votes_needed {
-            let x = 8.0 * f64::from(position) - 4.0 * f64::from(server.votes_needed - 1);
-            let vote = Shape::centred_rect(6.0, 6.0, 1.5).stroke(colour, 1.0);
-            let vote = vote.at(Point::new(x, 17.0)).rotated(rotation);
-            if (position as usize) < server.votes.len() {
-                shapes.push(vote.fill(colour).marked(Mark::Vote));
-            } else {
-                shapes.push(vote.marked(Mark::MissingVote));
-            }
-        }
-    }
-
-    /// The face of a server that has room only for its name.
-    fn small_face(&self) -> Shape {
-        let server = self.server;
-        let radius = self.ring.radius;
-        if server.standing == RoleKind::Leader {
-            return Shape::group(vec![
-                self.crown(-radius / 2.0, (radius / 25.0).min(0.7)),
-                self.name(6.0, 10.5),
-            ]);
-        }
-
-        let name = self.name(4.0, 10.5);
-        if server.standing != RoleKind::Down
-            || server.refuses
-            || self.is_unknown()
-            || self.is_retired()
-        {
-            return name;
-        }
-        let cross = Shape::path("m-8-8 16 16m0-16-16 16").stroke(Colour::Strong, 3.0).round();
-        Shape::group(vec![
-            cross.scaled(radius / 16.0).marked(Mark::Cross),
-            name.stroke(Colour::Panel, 4.0),
-        ])
-    }
-
     /// Adds the marks on the edge. The lower ones stand farther out, to leave the term free.
     fn add_badges(&self, shapes: &mut Vec<Shape>) {
         let server = self.server;
@@ -260,7 +152,7 @@ impl ServerLayout<'_> {
         if let Some((is_old, is_new)) = server.in_joint {
             let halves =
                 Shape::group(vec![membership("o", is_old, -7.0), membership("n", is_new, 7.0)]);
-            shapes.push(halves.at(Point::new(-far, -far)).scaled(scale).marked(Mark::Membership));
+            shapes.push(halves.at(Point::new(-far, -far)).marked(Mark::Membership));
         }
         if let Some(clock) = server.clock {
             shapes.push(
@@ -273,10 +165,10 @@ impl ServerLayout<'_> {
             );
         }
         if let Some(count) = server.frozen {
-            let font = Font::new(11.5).bold().code();
+            let font = Font::SMALL.bold();
             let count = Shape::text(count.to_string(), Point::new(0.0, 2.6), font, Colour::Ink);
             let inbox = Shape::group(vec![icons::fault(Fault::Inbox), count]);
-            shapes.push(inbox.at(Point::new(-radius, far)).scaled(scale).marked(Mark::Inbox));
+            shapes.push(inbox.at(Point::new(-radius, far)).marked(Mark::Inbox));
         }
     }
 
@@ -300,7 +192,7 @@ fn membership(letter: &str, is_voter: bool, x: f64) -> Shape {
         if is_voter { (Colour::Ink, Colour::Panel) } else { (Colour::Panel, Colour::Ink) };
     let half = Shape::group(vec![
         Shape::centred_rect(14.0, 14.0, 4.0).fill(fill).stroke(Colour::Ink, 1.2),
-        Shape::text(letter, Point::new(0.0, 4.0), Font::new(11.0).bold().code(), ink),
+        Shape::text(letter, Point::new(0.0, 4.0), Font::SMALL.bold(), ink),
     ]);
     half.at(Point::new(x, 0.0))
 }

@@ -43,7 +43,7 @@ pub(super) fn sites(details: &SiteDetails, ring: &Ring, language: Language) -> V
 
 fn round_trip(details: &SiteDetails, (one, other): (usize, usize), language: Language) -> Shape {
     let text = details.settings.round_trip(one, other).to_string();
-    let font = Font::new(12.0);
+    let font = Font::SMALL;
     let background = Shape::centred_rect(font.width(&text) + 8.0, 16.0, 4.0).fill(Colour::Panel);
     let title = say!(language, "site-round-trip", time = text);
     let label = Shape::text(text, Point::new(0.0, 4.0), font, Colour::Muted);
@@ -67,12 +67,12 @@ fn site(details: &SiteDetails, frame: &SiteBox, language: Language) -> Shape {
     let inset = PADDING + 3.0;
     let room = rect.width - 2.0 * inset;
     let baseline = rect.y + HEADING - 5.0;
-    let (name, font) =
-        Font::new(12.5).bold().anchored(Anchor::Start).fitted_name(site.name(), room);
+    let font = Font::SMALL.bold().anchored(Anchor::Start);
+    let name = font.shortened_name(site.name(), room);
     let rest = room - font.width(&name);
     shapes.push(Shape::text(name, Point::new(rect.x + inset, baseline), font, Colour::Ink));
 
-    let font = Font::new(11.0).anchored(Anchor::End);
+    let font = Font::SMALL.anchored(Anchor::End);
     if let Some(fault) = fault.filter(|fault| font.width(fault) <= rest) {
         let at = Point::new(rect.x + rect.width - inset, baseline);
         shapes.push(Shape::text(fault, at, font, Colour::Danger).marked(Mark::SiteFault));

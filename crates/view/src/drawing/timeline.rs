@@ -1,28 +1,35 @@
-//! The space-time diagram: a band for each server, a line for each message, and the markers.
+//! The timeline: the markers, the band of who leads, a row for each server, and a line for each message.
+
+mod leaders;
+mod markers;
 
 use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
 use super::traffic::Traffic;
-use crate::frame::{Band, Concern, FlightView, MarkerKind, MarkerView, StepView, TimelineView};
+use crate::frame::leadership::Leadership;
+use crate::frame::{Band, Concern, FlightView, StepView, TimelineView};
 use crate::geometry::shapes::TERM_COLOURS;
-use crate::geometry::{Anchor, Point, Rect, Round, Scale, Size, Tracks, path, place_labels};
+use crate::geometry::{Anchor, Point, Rect, Round, Scale, Size, Tracks, path};
 use crate::panel::timeline::TimelinePanel;
 use playback::internal::failover::Period;
 use raft::{NodeId, Term};
+use scenario::Language;
 use sim::internal::Stamped;
 use sim::{Note, RoleKind, Sorted, Time};
 use std::fmt::Write as _;
 
-const FONT: Font = Font::new(11.0).anchored(Anchor::Start);
+const FONT: Font = Font::SMALL.anchored(Anchor::Start);
 /// The least distance between two steps on a band.
 const STEP_WIDTH: f64 = 17.0;
 
 /// The height of the row for a measured period.
 const BRACKET_HEIGHT: f64 = 14.0;
-/// The height below which the tracks give up that row only for a trial.
-const MIN_HEIGHT_WITH_BRACKET: f64 = 70.0;
+/// The height that the rows of one run need below its band of leaders.
+const MIN_ROWS_HEIGHT: f64 = 36.0;
+/// The width in pixels that a heartbeat's line needs in the lab, which it has only when zoomed in.
+const MIN_HEARTBEAT_WIDTH: f64 = 12.0;
 
 /// The timeline. Its shapes are listed from the back to the front.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,7 +40,9 @@ pub struct TimelineDrawing {
     pub tracks: Tracks,
     /// The ticks.
     pub axis: Shape,
-    /// The bands and the messages, also of a compared run.
+    /// The band of who leads, also of a compared run.
+    pub leaders: Shape,
+    /// The servers' rows and the messages, also of a compared run.
     pub runs: Shape,
     /// The cover of everything after the current moment.
     pub veil: Shape,
@@ -50,76 +59,114 @@ pub struct TimelineDrawing {
 impl TimelineDrawing {
     /// Lays out the timeline at this moment, in an area of this size.
     #[must_use]
-    pub fn of(panel: &TimelinePanel, now: Time, size: Size) -> Self {
+    pub fn of(panel: &TimelinePanel, now: Time, size: Size, language: Language) -> Self {
         let timeline = &panel.view;
-        let violation = panel.violation.as_deref();
         let scale = Scale::of(timeline.from, timeline.to, size.width);
-        let (mut tracks, other_tracks) = tracks_of(timeline, size.height);
-        let leaderless =
-            if size.height >= MIN_HEIGHT_WITH_BRACKET { panel.leaderless.as_ref() } else { None };
-        let measured =
-            if other_tracks.is_none() { panel.measured.as_ref().or(leaderless) } else { None };
-        if measured.is_some() {
-            let lower = Tracks::of(tracks.count, size.height - BRACKET_HEIGHT);
-            tracks = Tracks { top: lower.top + BRACKET_HEIGHT, step: lower.step, ..tracks };
-        }
-        let plot = Plot { scale, tracks };
+        let measured = if timeline.beside.is_none() { panel.measured.as_ref() } else { None };
+        let top = Tracks::MARKS + if measured.is_some() { BRACKET_HEIGHT } else { 0.0 };
+        let (plot, other) = Plot::both(panel, scale, top, size.height);
 
+        let mut leaders = Vec::new();
         let mut runs = Vec::new();
-        if let Some((beside, tracks)) = timeline.beside.as_ref().zip(other_tracks) {
-            let other = Plot { scale, tracks };
+        if let (Some(beside), Some(other)) = (&timeline.beside, &other) {
             if let Some(first) = beside.first {
                 runs.extend([plot.divergence(first), other.divergence(first)]);
             }
-            let run = Shape::group(vec![
-                other.bands(&beside.bands, panel),
-                other.flights(&beside.flights),
-            ]);
-            runs.push(run.opacity(0.85).marked(Mark::OtherRun));
+            let rows = Shape::group(other.rows(&beside.bands, &beside.flights, panel));
+            runs.push(rows.opacity(0.85).marked(Mark::OtherRun));
         }
-        runs.extend([plot.bands(&timeline.bands, panel), plot.flights(&timeline.flights)]);
+        runs.extend(plot.rows(&timeline.bands, &timeline.flights, panel));
 
-        let mut steps = plot.steps(violation.map_or(&[], |violation| &violation.steps));
+        let mut guide_top = 12.0;
+        if let Some(band) = &panel.band {
+            leaders.extend(
+                other.as_ref().map(|it| it.leaders(&band.compared, band.has_lengths, language)),
+            );
+            leaders.push(plot.leaders(&band.shown, band.has_lengths, language));
+
+            // The lines of the markers would cross the names of the leaders.
+            let lowest = other.as_ref().map_or(plot.top, |other| other.top.max(plot.top));
+            guide_top = if plot.has_rows { lowest + leaders::HEIGHT } else { plot.tracks.below() };
+        }
+
+        let mut steps = match &panel.violation {
+            Some(violation) if plot.has_rows => plot.steps(&violation.steps),
+            Some(_) | None => Shape::group(Vec::new()),
+        };
         if let Some((period, label)) = measured {
             steps = Shape::group(vec![plot.bracket(*period, label), steps]);
         }
 
+        let tracks = plot.tracks;
         let veil = plot.area_after(now, tracks.above(), tracks.below() - tracks.above());
         let printed = panel.console.chunk_by(|one, next| one.record == next.record);
         Self {
             scale,
             tracks,
             axis: plot.axis(&timeline.ticks),
+            leaders: Shape::group(leaders),
             runs: Shape::group(runs),
             veil: veil.fill(Colour::Panel).opacity(0.62).marked(Mark::Future),
             playhead: plot.playhead(),
-            markers: plot.markers(&timeline.markers),
+            markers: plot.markers(panel, guide_top),
             console: printed.map(|lines| plot.console_dot(lines)).collect(),
             steps,
         }
     }
 }
 
-/// The place of the shown run, and that of the compared one. The run without the change is above.
-fn tracks_of(timeline: &TimelineView, height: f64) -> (Tracks, Option<Tracks>) {
-    let count = timeline.bands.len();
-    let Some(beside) = &timeline.beside else { return (Tracks::of(count, height), None) };
-    if beside.names.is_changed {
-        let [other, shown] = Tracks::pair([beside.bands.len(), count], height);
-        (shown, Some(other))
-    } else {
-        let [shown, other] = Tracks::pair([count, beside.bands.len()], height);
-        (shown, Some(other))
-    }
-}
-
 /// The area of one run.
 struct Plot {
     scale: Scale,
+    /// The upper edge, where the band of leaders is.
+    top: f64,
     tracks: Tracks,
+    /// True if the rows have room.
+    has_rows: bool,
+}
+
+/// True if the shown run is the lower of two. The run without the change is above.
+fn is_below(timeline: &TimelineView) -> bool {
+    timeline.beside.as_ref().is_some_and(|beside| beside.names.is_changed)
 }
 
 impl Plot {
+    /// The area of the shown run, and that of the compared one. They share the height between `top` and the axis.
+    fn both(panel: &TimelinePanel, scale: Scale, top: f64, height: f64) -> (Self, Option<Self>) {
+        let timeline = &panel.view;
+        let runs = if timeline.beside.is_some() { 2.0 } else { 1.0 };
+        let share = (height - top - Tracks::AXIS).max(1.0) / runs;
+        let band = if panel.band.is_some() { leaders::HEIGHT + 2.0 } else { 0.0 };
+        let has_rows = panel.band.is_none() || share - band >= MIN_ROWS_HEIGHT;
+
+        let plot = |count: usize, is_lower: bool| {
+            let top = if is_lower { top + share } else { top };
+            let room = if has_rows { share - band - 4.0 * (runs - 1.0) } else { 0.0 };
+            Self { scale, top, tracks: Tracks::within(count, top + band, room, height), has_rows }
+        };
+        let other = timeline.beside.as_ref().map(|it| plot(it.bands.len(), !is_below(timeline)));
+        (plot(timeline.bands.len(), is_below(timeline)), other)
+    }
+
+    fn leaders(&self, periods: &[Leadership], has_lengths: bool, language: Language) -> Shape {
+        leaders::Band { scale: self.scale, top: self.top, has_lengths, language }.draw(periods)
+    }
+
+    /// The servers' rows and the messages between them, if they have room.
+    fn rows(&self, bands: &[Band], flights: &[FlightView], panel: &TimelinePanel) -> Vec<Shape> {
+        if !self.has_rows {
+            return Vec::new();
+        }
+        let has_heartbeats = panel.band.is_none() || self.is_zoomed_in(flights);
+        vec![self.bands(bands, panel), self.flights(flights, has_heartbeats)]
+    }
+
+    /// True if the lines of these messages are wide enough, on average, to be told apart.
+    fn is_zoomed_in(&self, flights: &[FlightView]) -> bool {
+        let widths = flights.iter().map(|it| self.scale.x(it.ended_at) - self.scale.x(it.sent_at));
+        widths.sum::<f64>() >= MIN_HEARTBEAT_WIDTH * flights.len() as f64
+    }
+
     /// A line from this height down to the axis.
     fn vertical(&self, x: f64, top: f64) -> Shape {
         Shape::path(path(&[Point::new(x, top), Point::new(x, self.tracks.below())]))
@@ -132,7 +179,7 @@ impl Plot {
 
     fn divergence(&self, first: Time) -> Shape {
         let (y, height) = self.tracks.area();
-        self.area_after(first, y, height)
+        self.area_after(first, self.top, y + height - self.top)
             .fill(Colour::Accent)
             .opacity(0.08)
             .marked(Mark::Divergence)
@@ -151,7 +198,7 @@ impl Plot {
         let corners = [(left, y + 6.0), (left, y), (right, y), (right, y + 6.0)];
         let line = Shape::path(path(&corners.map(|(x, y)| Point::new(x, y))));
 
-        let font = Font::new(11.0).bold();
+        let font = Font::SMALL.bold();
         let width = font.width(label) + 8.0;
         let fits = width + 12.0 < right - left;
         let x = if fits {
@@ -177,7 +224,6 @@ impl Plot {
     }
 
     fn axis(&self, ticks: &[(Time, String)]) -> Shape {
-        let font = FONT.code();
         let mut shapes = Vec::new();
         let mut occupied = f64::NEG_INFINITY;
         for (time, label) in ticks {
@@ -185,7 +231,7 @@ impl Plot {
             let mut tick = vec![self.vertical(x, self.tracks.above()).stroke(Colour::Line, 1.0)];
 
             // The first label begins at the edge of the plot, and the last ends there.
-            let width = font.width(label);
+            let width = FONT.width(label);
             let (left, anchor) = if x < self.scale.left + width / 2.0 {
                 (x, Anchor::Start)
             } else if x > self.scale.right() - width / 2.0 {
@@ -195,8 +241,8 @@ impl Plot {
             };
             if left > occupied + 8.0 {
                 occupied = left + width;
-                let at = Point::new(x, self.tracks.below() + 12.0);
-                tick.push(Shape::text(label, at, font.anchored(anchor), Colour::Muted));
+                let at = Point::new(x, self.tracks.below() + 13.0);
+                tick.push(Shape::text(label, at, FONT.anchored(anchor), Colour::Muted));
             }
             shapes.push(Shape::group(tick).marked(Mark::Tick));
         }
@@ -216,7 +262,7 @@ impl Plot {
         let mut shapes = Vec::new();
         if row.is_multiple_of(self.tracks.named_every()) {
             let at = Point::new(0.0, y + 4.0);
-            shapes.push(Shape::text(band.id.to_string(), at, FONT.code().bold(), Colour::Ink));
+            shapes.push(Shape::text(band.id.to_string(), at, FONT, Colour::Muted));
         }
 
         // Pieces that look alike share a path, because a band can have hundreds.
@@ -244,7 +290,7 @@ impl Plot {
     }
 
     /// The messages, as one path for each colour and strength. Heartbeats are faint, and their loss has no cross.
-    fn flights(&self, flights: &[FlightView]) -> Shape {
+    fn flights(&self, flights: &[FlightView], has_heartbeats: bool) -> Shape {
         let mut paths: Sorted<(Term, bool), String> = Sorted::new();
         let mut crosses = String::new();
         let mut traffic = Traffic::default();
@@ -253,6 +299,9 @@ impl Plot {
             let rows = (row_of(from), row_of(to));
             let (start, end) = self.tracks.flight(self.scale, rows, (sent_at, ended_at), way);
             let is_idle = traffic.add(flight);
+            if is_idle && !has_heartbeats {
+                continue;
+            }
             add_line(paths.entry((first_of_colour(term), is_idle), String::new), start, end);
             if lost && !is_idle {
                 crosses += &path(&[end]);
@@ -269,58 +318,6 @@ impl Plot {
             shapes.push(Shape::path(crosses).stroke(Colour::Danger, 1.4).marked(Mark::Losses));
         }
         Shape::group(shapes).marked(Mark::Flights)
-    }
-
-    fn markers(&self, markers: &[MarkerView]) -> Vec<Shape> {
-        let places: Vec<f64> = markers.iter().map(|marker| self.scale.x(marker.time)).collect();
-        let labels: Vec<String> = markers.iter().map(|marker| label(marker, markers)).collect();
-        let mut extents = Vec::new();
-        for ((marker, x), label) in markers.iter().zip(&places).zip(&labels) {
-            extents.push((*x, FONT.width(label) + 16.0, marker.kind as u8));
-        }
-        let shown = place_labels(&extents, self.scale.right());
-
-        let mut shapes = Vec::new();
-        for (position, marker) in markers.iter().enumerate() {
-            let x = places[position];
-            // A label begins after the markers that overlap its own.
-            let overlap =
-                places.iter().map(|other| other - x).filter(|it| *it <= 6.0).fold(0.0, f64::max);
-            let label = (labels[position].as_str(), 8.0 + overlap);
-            shapes.push(self.marker(marker, if shown[position] { Some(label) } else { None }));
-        }
-        shapes
-    }
-
-    /// A marker has a shape of its own, so that colour is never alone. It is hollow while still to come.
-    fn marker(&self, marker: &MarkerView, label: Option<(&str, f64)>) -> Shape {
-        const DISC: &str = "M0 1.5a6 6 0 1 1 0 12a6 6 0 1 1 0-12Z";
-        const NOT_EQUAL: &str = "M-3 5.7H3M-3 9.3H3M1.8 3.8-1.8 11.2";
-        const EXCLAMATION: &str = "M0 4.2v4M0 10v1.2";
-        let (mark, colour, outline, sign) = match marker.kind {
-            MarkerKind::Request => (Mark::Request, Colour::Accent, "M-5 3H5L0 11.5Z", None),
-            MarkerKind::Fault => (Mark::Fault, Colour::Danger, "M-4 3.5h8v8h-8Z", None),
-            MarkerKind::Election => (Mark::Election, Colour::Muted, "M0 2 5 7.5 0 13-5 7.5Z", None),
-            MarkerKind::Difference => (Mark::Difference, Colour::Accent, DISC, Some(NOT_EQUAL)),
-            MarkerKind::Violation => (Mark::Violation, Colour::Danger, DISC, Some(EXCLAMATION)),
-        };
-
-        let guide = self.vertical(0.0, 12.0).stroke(colour, 1.0).marked(Mark::Guide);
-        let mut shapes = vec![if sign.is_some() { guide } else { guide.dashed(1.5, 3.5) }];
-        let (body, ink) = if marker.is_to_come {
-            (Shape::path(outline).fill(Colour::Panel).stroke(colour, 1.4), colour)
-        } else {
-            (Shape::path(outline).fill(colour), Colour::Panel)
-        };
-        shapes.push(body);
-        shapes.extend(sign.map(|sign| Shape::path(sign).stroke(ink, 1.6)));
-        if let Some((text, x)) = label {
-            let label = Shape::text(text, Point::new(x, 11.0), FONT, colour);
-            shapes.push(label.stroke(Colour::Panel, 3.0));
-        }
-
-        let place = Point::new(self.scale.x(marker.time), 0.0);
-        Shape::group(shapes).at(place).marked(mark).titled(&marker.label)
     }
 
     /// The record of these lines, and a dot for them on their server's band.
@@ -374,14 +371,4 @@ fn first_of_colour(term: Term) -> Term {
 fn add_line(data: &mut String, from: Point, to: Point) {
     // Writing into a string cannot fail.
     let _ = write!(data, "M{} {}L{} {}", from.x.px(), from.y.px(), to.x.px(), to.y.px());
-}
-
-/// A marker's label. Faults at one moment look like one marker, so it counts the others: `S1 crashes +2`.
-fn label(marker: &MarkerView, all: &[MarkerView]) -> String {
-    let is_simultaneous = |it: &&MarkerView| it.kind == MarkerKind::Fault && it.time == marker.time;
-    let count = all.iter().filter(is_simultaneous).count();
-    if marker.kind == MarkerKind::Fault && count > 1 {
-        return format!("{} +{}", marker.label, count - 1);
-    }
-    marker.label.clone()
 }

@@ -5,7 +5,7 @@ use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use core::mem::{Discriminant, discriminant};
-use playback::internal::{Condition, Health, Outcome, Repair, StateReport};
+use playback::internal::{Condition, Health, Outcome, Repair, StateReport, activity};
 use raft::RequestId;
 use scenario::internal::typography::join;
 use scenario::say;
@@ -18,6 +18,8 @@ pub struct Headline {
     pub sentence: String,
     /// Its reason, or other facts. May be empty.
     pub other: String,
+    /// The activity of the cluster, which the lab shows if `other` is empty.
+    pub activity: String,
     /// The label and the message of each action that could help.
     pub repairs: Vec<(String, Intent)>,
     /// The reason and the fate of pending requests.
@@ -95,12 +97,19 @@ impl Headline {
         Self {
             sentence,
             other: report.second_line(),
+            activity: activity(world, store.code().is_some(), language),
             repairs,
             fates: fates.collect(),
             kind: (report.outcome, condition),
             is_violation: health.violated().is_some(),
             is_outdated: false,
         }
+    }
+
+    /// The line below the sentence, which is never empty.
+    #[must_use]
+    pub fn second_line(&self) -> &str {
+        if self.other.is_empty() { &self.activity } else { &self.other }
     }
 
     /// True if the sentence rests on a look ahead.

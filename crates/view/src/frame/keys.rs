@@ -343,7 +343,7 @@ pub const ZOOM: f64 = 1.5;
 /// A leap is this share of the window.
 const LEAP: f64 = 0.2;
 
-/// The last place of the speed slider.
+/// The position of the highest speed.
 pub const FASTEST: u8 = 40;
 
 /// The usual message for `key`, under the browser's name for it. A dialog keeps all keys except Escape.
@@ -391,6 +391,9 @@ impl Keystroke<'_> {
 
         if let Some(editor) = &store.editor {
             return key_modes::in_log_editor(key, editor);
+        }
+        if key == "Escape" && store.layout.is_stretched {
+            return Some(Msg::Stretch(false).into());
         }
         rows(key).find_map(|row| match row.meaning {
             InMode(intent) => intent(self),

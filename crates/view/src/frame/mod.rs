@@ -17,6 +17,7 @@ pub(crate) mod headline;
 pub(crate) mod key_modes;
 pub mod keys;
 pub(crate) mod lanes;
+pub(crate) mod leadership;
 mod lesson;
 pub(crate) mod listing;
 pub(crate) mod logs;

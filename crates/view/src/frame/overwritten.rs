@@ -23,8 +23,10 @@ pub(crate) struct Deletion {
 pub(crate) struct DeletedEntry {
     /// The position of the column.
     pub(crate) column: usize,
-    /// The command, or else the term. An ellipsis stands for further entries of a stack.
+    /// The command, or else the term.
     pub(crate) label: String,
+    /// The number of deleted entries in the column, of which this is the first.
+    pub(crate) count: u64,
     /// The position of the event that a click explains.
     pub(crate) event: usize,
 }
@@ -49,11 +51,14 @@ impl Deletion {
         Some(Self { server: server.id, indexes, first_event })
     }
 
-    /// The first deleted entry of each column.
+    /// The first deleted entry of each column, and the first beyond the table.
     pub(super) fn entries(self, store: &Store, columns: &[LogColumn]) -> Vec<DeletedEntry> {
         let story = Narrator::of(&store.play, store.language).story;
+        let end = columns.last().map_or(0, |column| column.last);
+        let beyond = LogColumn { first: end.saturating_add(1), last: u64::MAX };
+
         let mut entries = Vec::new();
-        for (position, column) in columns.iter().enumerate() {
+        for (position, column) in columns.iter().chain([&beyond]).enumerate() {
             let first = column.first.max(self.indexes.first);
             let last = column.last.min(self.indexes.last);
             let Some((event, old)) = story.overwrite_at(self.server, Index(first)) else {
@@ -70,10 +75,7 @@ impl Deletion {
             if label.is_empty() {
                 label = old.term.to_string();
             }
-            if first < last {
-                label.push('…');
-            }
-            entries.push(DeletedEntry { column: position, label, event });
+            entries.push(DeletedEntry { column: position, label, count: last - first + 1, event });
         }
         entries
     }

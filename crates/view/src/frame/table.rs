@@ -17,17 +17,18 @@ use sim::internal::lanes::Copies;
 /// The distance between two cells.
 pub const GAP: f64 = 3.0;
 /// The font size of a command.
-pub const COMMAND_SIZE: f64 = 11.5;
+pub const COMMAND_SIZE: f64 = 12.0;
 /// The part of a column's width that is not for its command: the gap, the borders and the padding.
-pub const COMMAND_PADDING: f64 = 12.0;
+pub const COMMAND_PADDING: f64 = 8.0;
 
 /// The widths of columns, each with its gap.
 const NAME: f64 = 45.0;
+const LONG_NAME: f64 = 54.0;
 const IMPORTED_NAME: f64 = 135.0;
 const NUMBER: f64 = 50.0;
 const MIN_PINNED: f64 = 60.0;
 const PINNED_STORE: f64 = 108.0;
-const MIN_SLOT: f64 = 52.0;
+const MIN_SLOT: f64 = 50.0;
 const MAX_SLOT: f64 = 96.0;
 const TERM_CELL: f64 = 19.0;
 /// The width of a digit of a term or an index.
@@ -36,7 +37,7 @@ const DIGIT: f64 = 7.7;
 const DEFAULT_WIDTH: u32 = 600;
 /// The widths of the table from which it has `commitIndex`, and the store. A laptop has both.
 const COMMIT_FROM: f64 = 420.0;
-const STORE_FROM: f64 = 520.0;
+const STORE_FROM: f64 = 470.0;
 /// The store's share of the width.
 const STORE_SHARE: f64 = 0.18;
 const MAX_SLOTS: usize = 64;
@@ -259,7 +260,13 @@ impl TableWidths {
         // The names of an imported log take the place of its store.
         let names = store.open_trace().map_or(&[][..], |trace| trace.servers());
         let has_names = names.iter().any(|(id, name)| !is_usual(*id, name));
-        let name = if has_names { IMPORTED_NAME.min(width / 4.0) } else { NAME };
+        let name = if has_names {
+            IMPORTED_NAME.min(width / 4.0)
+        } else if shown.servers.iter().any(|server| server.id.number() > 9) {
+            LONG_NAME
+        } else {
+            NAME
+        };
 
         let mut side = pinned_columns(store);
         if side.is_empty() && width >= COMMIT_FROM {
@@ -313,7 +320,7 @@ fn pinned_columns(store: &Store) -> Vec<(SideColumn, f64)> {
         let least = if variable == Variable::Store { PINNED_STORE } else { MIN_PINNED };
         columns.push((
             SideColumn::Pinned(columns.len(), variable),
-            least.max(code_width(&name, 11.0) + 2.0 * GAP),
+            least.max(code_width(&name, COMMAND_SIZE) + 2.0 * GAP),
         ));
     }
     columns

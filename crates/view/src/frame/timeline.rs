@@ -28,7 +28,7 @@ pub struct TimelineView {
     pub end: Time,
     /// The record that was reached.
     pub record: u64,
-    /// True if a phone shows the whole timeline.
+    /// True if the whole timeline is open over the panels.
     pub is_stretched: bool,
     /// True if the run is playing.
     pub is_playing: bool,

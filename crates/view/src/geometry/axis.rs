@@ -75,10 +75,14 @@ impl Tracks {
     /// The bands of this many servers in an area of this height.
     #[must_use]
     pub fn of(count: usize, height: f64) -> Self {
-        let room = (height - Self::MARKS - Self::AXIS).max(1.0);
+        Self::within(count, Self::MARKS, (height - Self::MARKS - Self::AXIS).max(1.0), height)
+    }
+
+    /// The same in the middle of the part of that area that starts at `top`, and is `room` high.
+    pub(crate) fn within(count: usize, top: f64, room: f64, height: f64) -> Self {
         let step = (room / count.max(1) as f64).min(Self::WIDEST);
         let used = step * count.max(1) as f64;
-        Self { top: Self::MARKS + step / 2.0 + (room - used) / 2.0, step, count, height }
+        Self { top: top + step / 2.0 + (room - used) / 2.0, step, count, height }
     }
 
     /// The bands of two runs, one above the other, as far apart as in one.
@@ -158,7 +162,7 @@ impl Tracks {
     /// The interval of named bands: 1 if every band has room for its name, 2 for every second, …
     #[must_use]
     pub fn named_every(&self) -> usize {
-        (10.5 / self.step.max(0.1)).ceil().max(1.0) as usize
+        (11.0 / self.step.max(0.1)).ceil().max(1.0) as usize
     }
 }
 

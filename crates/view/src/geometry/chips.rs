@@ -15,8 +15,8 @@ pub(crate) struct Chip {
 /// The diameter of the largest chip.
 const LARGEST: f64 = 28.0;
 /// The room for one letter of a label.
-const LETTER_WIDTH: f64 = 7.0;
-const LETTER_HEIGHT: f64 = 10.0;
+const LETTER_WIDTH: f64 = 8.0;
+const LETTER_HEIGHT: f64 = 14.0;
 const GAP: f64 = 2.0;
 const MAX_ROWS: usize = 5;
 
@@ -108,7 +108,8 @@ mod tests {
                                 && outer.y <= rect.y
                                 && rect.y + rect.height <= outer.y + outer.height;
                             assert!(is_inside && !label.is_empty(), "{count} in {stand:?}");
-                            assert!(label.starts_with('S') || stand.standing != RoleKind::Follower);
+                            let is_usual = count <= 5 && stand.standing == RoleKind::Follower;
+                            assert!(label.starts_with('S') || !is_usual, "{count} in {stand:?}");
                         }
                     }
                 }

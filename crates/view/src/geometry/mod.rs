@@ -11,6 +11,7 @@ mod lanes;
 pub mod plot;
 mod ring;
 mod rounded;
+pub(crate) mod rows;
 pub mod shapes;
 pub(crate) mod sites;
 pub(crate) mod strip;

@@ -54,6 +54,8 @@ const TALLEST: f64 = 1.15;
 const NARROW: f64 = 280.0;
 const TALLEST_IF_NARROW: f64 = 1.6;
 const MIN_LABELLED_RADIUS: f64 = 24.0;
+/// Below this height, the servers reach the upper and the lower edge, and their labels stand beside them.
+const LOW: f64 = 228.0;
 /// A border begins this far beyond the ring, as a share of its radius.
 const BEYOND: f64 = 1.28;
 
@@ -62,7 +64,7 @@ impl Ring {
     #[must_use]
     pub fn of(servers: NodeSet, size: Size) -> Self {
         let order: Vec<NodeId> = servers.iter().collect();
-        let wished = (28.0 + (size.height - 228.0) * 0.045).clamp(26.0, 46.0);
+        let wished = (28.0 + (size.height - LOW) * 0.045).clamp(26.0, 46.0);
         let wished = if size.width < NARROW { wished.min(MIN_LABELLED_RADIUS) } else { wished };
         // Smaller servers need less room at the edges, which leaves more for the ring.
         let first = Self::with_margin(&order, size, wished, wished);
@@ -112,7 +114,8 @@ impl Ring {
     /// The ring that leaves room for servers of radius `edge`, and their labels, at the edges.
     fn with_margin(order: &[NodeId], size: Size, wished: f64, edge: f64) -> Self {
         let count = order.len();
-        let margin = Size { width: edge + 13.0, height: edge + 25.0 };
+        let above = if size.height < LOW { 5.0 } else { 25.0 };
+        let margin = Size { width: edge + 13.0, height: edge + above };
         let unit: Vec<Point> =
             (0..count).map(|slot| on_circle(angle(slot as f64, count))).collect();
         let (left, right) = bounds(unit.iter().map(|point| point.x));
@@ -129,10 +132,17 @@ impl Ring {
             size.width / 2.0 - axes.0 * (left + right) / 2.0,
             size.height / 2.0 - axes.1 * (top + bottom) / 2.0,
         );
-        let apart = 2.0 * axes.0.min(axes.1) * sine(PI / count.max(2) as f64);
-        let radius = if count < 2 { wished } else { wished.min(0.44 * apart) };
         let at = |unit: &Point| Point::new(center.x + axes.0 * unit.x, center.y + axes.1 * unit.y);
-        let places = order.iter().copied().zip(unit.iter().map(at)).collect();
+        let places: Vec<_> = order.iter().copied().zip(unit.iter().map(at)).collect();
+
+        // The nearest neighbours keep a gap between them.
+        let mut radius = wished;
+        if count > 1 {
+            for (slot, (_, place)) in places.iter().enumerate() {
+                let (_, next) = places[(slot + 1) % count];
+                radius = radius.min(0.44 * place.distance(next));
+            }
+        }
         Self { size, center, axes, places, boxes: Vec::new(), radius }
     }
 
@@ -153,16 +163,6 @@ impl Ring {
         self.places.iter().find(|(id, _)| *id == server).map(|(_, point)| *point)
     }
 
-    /// True if the point is well inside the ring, where no server has its labels.
-    pub(crate) fn surrounds(&self, point: Point) -> bool {
-        if !self.boxes.is_empty() {
-            return false;
-        }
-        let across = (point.x - self.center.x) / self.axes.0;
-        let down = (point.y - self.center.y) / self.axes.1;
-        across.hypot(down) < 0.8
-    }
-
     /// True if there is room for more than the servers' names.
     #[must_use]
     pub fn has_labels(&self) -> bool {
@@ -178,7 +178,16 @@ impl Ring {
         if self.places.len() <= MAX_WITH_LABELS {
             let above = place.y < self.center.y - 1.0;
             let y = if above { -self.radius - 8.0 } else { self.radius + 17.0 };
-            return (Point::new(0.0, y), Anchor::Middle);
+            if (10.0..self.size.height - 2.0).contains(&(place.y + y)) {
+                return (Point::new(0.0, y), Anchor::Middle);
+            }
+
+            let beside = self.radius + 6.0;
+            let y = if above { -2.0 } else { 8.0 };
+            if place.x < self.center.x - 1.0 {
+                return (Point::new(-beside, y), Anchor::End);
+            }
+            return (Point::new(beside, y), Anchor::Start);
         }
         let (x, y) = (place.x - self.center.x, place.y - self.center.y);
         let far = (self.radius + 8.0) / x.hypot(y).max(1.0);
@@ -244,8 +253,8 @@ const fn has_labels(count: usize, radius: f64) -> bool {
     count <= MAX_WITH_LABELS && radius >= MIN_LABELLED_RADIUS
 }
 
-/// The distance from the centre of a message's icon to its edge, at full size.
-const ICON: f64 = 9.0;
+/// The distance from the centre of a message's icon to a server's circle, which clears the timer on it.
+const ICON: f64 = 12.0;
 
 /// The position of a message that has travelled this share of its way, from the edge of one
 /// server's circle to the edge of the other's. Messages keep to the right, so that two that meet
@@ -255,7 +264,7 @@ pub fn along(from: Point, to: Point, radius: f64, way: f64) -> Spot {
     let distance = from.distance(to).max(0.001);
     let (x, y) = ((to.x - from.x) / distance, (to.y - from.y) / distance);
     let lane = LANE.min(radius / 2.0);
-    let size = (radius / 28.0).clamp(0.55, 1.0);
+    let size = (radius / MIN_LABELLED_RADIUS).clamp(0.55, 1.0);
     // The whole icon stays outside the circle, so that it hides no term.
     let outside = radius + ICON * size;
     let edge = (outside * outside - lane * lane).sqrt().min(distance / 2.0);

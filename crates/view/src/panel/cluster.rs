@@ -3,7 +3,7 @@
 use super::names::ServerNames;
 use crate::frame::marks::{Mark, isolated, network_faults};
 use crate::frame::sites::SiteDetails;
-use crate::frame::{Cluster, Motion, Moving, ServerView};
+use crate::frame::{Cluster, ServerView};
 use crate::geometry::{Ring, Size};
 use crate::state::store::Store;
 use playback::Observed;
@@ -22,8 +22,6 @@ pub struct ClusterPanel {
     pub names: ServerNames,
     /// The values that an imported log does not state.
     pub gaps: Gaps,
-    /// The messages in flight, unless they are moving.
-    pub paused_messages: Vec<Moving>,
     /// The state of each server; empty for an imported log.
     pub states: Vec<(NodeId, ServerState)>,
     /// The servers of each cluster, if a forced recovery has left several.
@@ -36,8 +34,6 @@ pub struct ClusterPanel {
     pub majority_group: Option<NodeSet>,
     /// The most important fault that all links share, and each such fault in words.
     pub network: Option<(Mark, Vec<String>)>,
-    /// True if a server can be added with one click.
-    pub can_add: bool,
 }
 
 impl ClusterPanel {
@@ -46,12 +42,8 @@ impl ClusterPanel {
             view: Cluster::of(store, shown),
             names: ServerNames::of(store),
             gaps: Gaps::of(&store.play),
-            can_add: store.embedded.is_none() && store.code().is_none(),
             ..Self::default()
         };
-        if !store.is_moving() {
-            panel.paused_messages = Motion::of(store).messages;
-        }
 
         // An imported log has no world, and says nothing about the rest.
         let Some(world) = shown.world else { return panel };

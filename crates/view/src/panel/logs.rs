@@ -4,6 +4,7 @@ use super::names::ServerNames;
 use crate::frame::PropertyBadges;
 use crate::frame::table::Table;
 use crate::state::store::Store;
+use crate::state::writes::NextWrite;
 use playback::Observed;
 use playback::internal::{Gaps, Narrator};
 use raft::{Index, NodeId};
@@ -41,8 +42,8 @@ pub struct LogControls {
     pub can_ask: bool,
     /// The entry that was asked about.
     pub asked: Option<(NodeId, usize)>,
-    /// The command that Write sends, such as `x=3`; none in an embed and for an imported log.
-    pub next_write: Option<String>,
+    /// The offer of Write; none in an embed and for an imported log.
+    pub next_write: Option<NextWrite>,
 }
 
 impl LogControls {

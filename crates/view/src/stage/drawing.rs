@@ -118,8 +118,8 @@ pub enum EntryMark {
     Highlighted,
     /// Smaller type, and then an ellipsis, if a command of so many em does not fit.
     Long(usize),
-    /// The entry's term.
-    Term(String),
+    /// The entry's term: above its command as in Figure 6 of the paper, or in a low row as a badge before it.
+    Term,
 }
 
 /// The marks of a scene, from the back to the front.
@@ -205,6 +205,8 @@ fn log_heading(scene: &Scene, details: &StageDetails) -> [String; 2] {
     let [mut name, mut caption] = parts(say!(scene.language, "scene.logs"));
     if details.is_shortened {
         name = say!(scene.language, "scene.logs-last", count = scene.stage.plan.rows);
+    } else if scene.stage.first.is_some() {
+        say!(scene.language, "scene.logs-terms").clone_into(&mut name);
     }
     let mut entries = scene.stage.servers.iter().flat_map(|actor| &actor.log);
     if !details.involved.is_empty() && entries.any(|entry| entry.is_writing) {
@@ -348,8 +350,7 @@ fn entry(scene: &Scene, entry: &EntryView, is_committed: bool) -> Vec<EntryMark>
         all.push(EntryMark::Long(code_width(&scene.entry(entry), 1.0).ceil() as usize));
     }
     if scene.stage.first.is_some() && entry.covers == 0 && !is_only_term {
-        let term = if is_long { entry.term.0.to_string() } else { scene.term(entry.term) };
-        all.push(EntryMark::Term(term));
+        all.push(EntryMark::Term);
     }
     all
 }

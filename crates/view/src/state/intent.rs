@@ -134,9 +134,9 @@ pub enum Intent {
     /// Pauses, and opens a folded range of the logs.
     #[doc(hidden)]
     OpenStack(LogColumn),
-    /// Sends a fresh value to the leader.
+    /// Sends a fresh value to this server, or else to the newest leader.
     #[doc(hidden)]
-    Write,
+    Write(Option<NodeId>),
     /// Edit the logs, or ask about an entry.
     #[doc(hidden)]
     EditTable(Edit),

@@ -135,7 +135,7 @@ impl Intent {
             Self::ToggleClusterMenu | Self::ToggleCardSection(_) | Self::ClickLink(..) => {
                 VIEW.prepares()
             }
-            Self::Write | Self::CardEdit(CardEdit::Apply) => CHANGES,
+            Self::Write(_) | Self::CardEdit(CardEdit::Apply) => CHANGES,
             Self::CardEdit(_) | Self::OpenRecoveries(_) => RUN.prepares(),
             Self::SeekToLine(_) | Self::PresentDraft => OPENS,
             Self::Redo => CHANGES,

@@ -21,7 +21,7 @@ pub(crate) struct Layout {
     pub(crate) shows_losses: bool,
     /// True if the timeline is scaled for the steps of manual mode.
     pub(crate) shows_steps: bool,
-    /// True if a phone shows the whole timeline instead of a strip.
+    /// True if the whole timeline is open over the panels.
     pub(crate) is_stretched: bool,
 }
 

@@ -199,6 +199,12 @@ impl Player {
         }
     }
 
+    /// The positions that the speed menu offers, with their labels: 1, 2 and 5 in each decade.
+    pub(crate) fn usual_speeds() -> impl Iterator<Item = (u8, String)> {
+        let usual = (0..=Self::FASTEST).filter(|speed| matches!(speed % 10, 0 | 3 | 7));
+        usual.map(|speed| (speed, Self { speed, is_auto: false, ..Self::default() }.speed_label()))
+    }
+
     /// Up to when to play, `ms` milliseconds of real time after the last tick. A passage is played
     /// to its end, in a few seconds at most.
     pub(crate) fn tick(&mut self, ms: f64, now: Time, passage: Option<Passage>) -> Option<Time> {

@@ -2,8 +2,35 @@
 
 use crate::geometry::code_width;
 use playback::messages::entry::short;
+use raft::{NodeId, NodeSet};
 use sim::internal::initial_commands;
-use sim::{ClientOperation, Command, Script};
+use sim::{ClientOperation, Command, RoleKind, Script, World};
+
+/// The offer of the Write button.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NextWrite {
+    /// The command, such as `x=3`.
+    pub command: String,
+    /// The newest leader, to which a request "to leader" goes.
+    pub leader: Option<NodeId>,
+    /// The other servers that still lead.
+    pub stale: NodeSet,
+}
+
+impl NextWrite {
+    pub(crate) fn new(command: String, world: &World) -> Self {
+        let leader = world.leader();
+        let leaders = world.servers().iter().filter(|it| it.standing() == RoleKind::Leader);
+        let stale = leaders.map(|it| it.node().id()).filter(|id| Some(*id) != leader).collect();
+        Self { command, leader, stale }
+    }
+
+    /// The newest leader, if "the leader" would be ambiguous.
+    #[must_use]
+    pub fn named_leader(&self) -> Option<NodeId> {
+        if self.stale.is_empty() { None } else { self.leader }
+    }
+}
 
 /// The facts about all commands of a script, including those after the shown moment.
 #[derive(Clone, Debug)]

@@ -20,7 +20,6 @@ use crate::frame::table::Table;
 use crate::frame::{Content, Dialog};
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
-use playback::internal::failover::Period;
 use std::rc::Rc;
 
 /// The view models of the open tools.
@@ -29,8 +28,6 @@ pub(crate) struct Views {
     pub(crate) card: Option<Rc<CardView>>,
     pub(crate) story: Option<Rc<StoryView>>,
     pub(crate) algorithm: Option<Rc<AlgorithmView>>,
-    /// The longest period without a leader, with its label.
-    pub(crate) leaderless: Option<(Period, String)>,
     pub(crate) inspector: Option<Inspector>,
     pub(crate) menu: Option<MenuView>,
     pub(crate) drawer: Option<Content>,

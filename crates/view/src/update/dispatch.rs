@@ -278,7 +278,7 @@ impl Store {
                 self.player.pause();
                 self.layout.opened_stack = Some(stack);
             }
-            Intent::Write => self.write(),
+            Intent::Write(server) => self.write(server),
             Intent::ShareFromStart(_) | Intent::ShareInLab(_) => {
                 requests.extend(self.delegate(ToolId::Share, intent))
             }

@@ -1,28 +1,23 @@
 //! The Write button, and the command that the Client panel suggests.
 
 use crate::state::store::Store;
-use crate::state::writes::Writes;
-use sim::{ClientAct, RoleKind, Target};
+use crate::state::writes::{NextWrite, Writes};
+use raft::NodeId;
+use sim::{ClientAct, Target};
 
 impl Store {
     /// The command that Write sends, if the page offers it.
-    pub(crate) fn next_write(&self) -> Option<String> {
+    pub(crate) fn next_write(&self) -> Option<NextWrite> {
         if self.embedded.is_some() || self.play.log().is_some() {
             return None;
         }
-        Some(format!("{}={}", Writes::KEY, self.writes.next_value))
+        let command = format!("{}={}", Writes::KEY, self.writes.next_value);
+        Some(NextWrite::new(command, self.timeline().world()))
     }
 
-    /// Sends a fresh value to the selected leader, or else to the newest, and lets the run play.
-    pub(super) fn write(&mut self) {
-        let world = self.timeline().world();
-        let target = match self.selected.server().and_then(|id| world.server(id)) {
-            Some(server) if server.standing() == RoleKind::Leader => {
-                Target::Server(server.node().id())
-            }
-            Some(_) | None => Target::Leader,
-        };
-
+    /// Sends a fresh value to this server, or else to the newest leader, and lets the run play.
+    pub(super) fn write(&mut self, server: Option<NodeId>) {
+        let target = server.map_or(Target::Leader, Target::Server);
         let value = self.writes.next_value.to_string();
         self.act(ClientAct::Put(Writes::KEY.into(), value, target));
         self.layout.opened_stack = None;

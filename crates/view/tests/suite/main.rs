@@ -14,6 +14,7 @@ mod groups;
 mod health;
 mod history;
 mod lanes;
+mod leaders;
 mod lessons;
 mod log;
 mod manual;

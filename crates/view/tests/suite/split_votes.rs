@@ -44,14 +44,3 @@ fn rivals_without_a_quorum_or_with_lost_replies_have_no_split_vote() {
         assert!(!row.sentence.contains("split"), "{fault}: {row:?}");
     }
 }
-
-#[test]
-fn the_timeline_brackets_the_longest_period_without_a_leader_so_far() {
-    let store =
-        &mut at_end("servers 3; at 0us timeout S1; at 200ms crash S1; at 1s crash leader; end 3s");
-    for (ms, start) in [(3_000, Some(1_000_000)), (1_010, Some(200_000)), (150, None)] {
-        seek(store, ms);
-        let details = Page::of(store, false).run.timeline;
-        assert_eq!(details.leaderless.as_ref().map(|(period, _)| period.from), start);
-    }
-}

@@ -13,7 +13,7 @@ fn last_action(store: &Store) -> String {
 fn offers(store: &mut Store) -> [String; 2] {
     let page = Page::of(store, false);
     [
-        page.run.logs.controls.next_write.clone().expect("a button"),
+        page.run.logs.controls.next_write.clone().expect("a button").command,
         page.run.client.view.input.clone(),
     ]
 }
@@ -21,7 +21,7 @@ fn offers(store: &mut Store) -> [String; 2] {
 #[test]
 fn write_and_send_count_on_from_the_highest_value_also_after_undo_and_reload() {
     let mut store = at_end("at 400ms put x 7; at 410ms put x blue; at 420ms put y 99");
-    store.dispatch(Intent::Write);
+    store.dispatch(Intent::Write(None));
     assert!(store.is_moving() && last_action(&store) == "put x 8");
     store.dispatch(Msg::Send);
     assert_eq!(offers(&mut store), ["x=10", "put x 10"]);
@@ -32,17 +32,39 @@ fn write_and_send_count_on_from_the_highest_value_also_after_undo_and_reload() {
     assert_eq!(offers(&mut reloaded), ["x=9", "put x 9"]);
 
     reloaded.dispatch(Msg::Type("get y".into()));
-    reloaded.dispatch(Intent::Write);
+    reloaded.dispatch(Intent::Write(None));
     assert_eq!(offers(&mut reloaded), ["x=10", "get y"]);
 }
 
 #[test]
-fn write_goes_to_a_selected_stale_leader_but_to_no_follower() {
+fn write_names_its_server_only_while_two_lead() {
+    let offer =
+        |store: &mut Store| Page::of(store, false).run.logs.controls.next_write.clone().unwrap();
+    assert_eq!(offer(&mut at_end("at 0us timeout S1; end 200ms")).named_leader(), None);
+
     let mut store = at_end("at 0us timeout S1; at 200ms partition S1 S2");
-    for (number, expected) in [(1, "put x 1 to S1"), (2, "put x 2")] {
-        store.dispatch(Msg::Select(server(number)));
-        store.dispatch(Intent::Write);
-        assert_eq!(last_action(&store), expected);
+    let next = offer(&mut store);
+    assert_eq!(next.stale.iter().collect::<Vec<_>>(), [server(1)]);
+
+    // The selection does not redirect the button that names the newest leader.
+    store.dispatch(Msg::Select(server(1)));
+    for target in [None, Some(server(1))] {
+        store.dispatch(Intent::Write(target));
+        let sent_to = Page::of(&mut store, false).run.client.view.requests[0].server;
+        assert_eq!(Some(sent_to), target.or(next.named_leader()));
+    }
+}
+
+#[test]
+fn a_command_of_another_store_gets_one_suggestion() {
+    for (typed, meant) in
+        [("set x=9", "put x 9"), ("SET user:42 alice", "put user:42 alice"), ("del x", "delete x")]
+    {
+        let mut store = at_end("end 500ms");
+        store.dispatch(Msg::Type(typed.into()));
+        store.dispatch(Msg::Send);
+        let error = Page::of(&mut store, false).run.client.view.error.clone().unwrap();
+        assert!(error.ends_with(&format!("Did you mean “{meant}”?")), "{error}");
     }
 }
 

@@ -15,6 +15,7 @@ use yew::prelude::*;
 /// move.
 pub(crate) fn dock(
     card: Option<&Rc<CardView>>,
+    legend: &Html,
     cluster: &frame::Cluster,
     is_log: bool,
     tools: &Tools,
@@ -25,7 +26,9 @@ pub(crate) fn dock(
     let is_selected = card.is_some_and(|card| card.subject != Subject::Leader);
     let inside = match (card, &cluster.joint) {
         (_, Some(joint)) if !is_selected => joint_quorums(joint, language),
-        (Some(card), _) => tools.view(Slot::Card(card), language, dispatch),
+        (Some(card), _) => tools.view(Slot::Card(card, legend), language, dispatch),
+        // The head of the panel says what to select then.
+        (None, _) if cluster.composing.is_some() => Html::default(),
         (None, _) if is_log => html! { <p class="hint">{ say!(language, "log-hint") }</p> },
         (None, _) => html! { <p class="hint">{ say!(language, "cluster-hint") }</p> },
     };

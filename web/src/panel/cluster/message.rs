@@ -4,6 +4,7 @@ use crate::panel::handle::Handle;
 use crate::panel::{symbols, term_class};
 use crate::ports;
 use raft::NodeId;
+use scenario::say;
 use sim::MessageId;
 use view::frame::Moving;
 use view::geometry::{Point, Round};
@@ -34,6 +35,13 @@ impl Drawn {
         let mut cross = Handle::new(child(&group, "use"));
         cross.set("href", format!("#{}", symbols::LOST));
         cross.set("class", "lost".to_owned());
+
+        // The stylesheet shows it only for the selected message, and for the one under the pointer.
+        let receiver = child(&group, "text");
+        receiver.set_text_content(Some(&say!(language, "message-to", server = to)));
+        let mut receiver = Handle::new(receiver);
+        receiver.set("class", "receiver".to_owned());
+        receiver.set("y", "28".to_owned());
 
         let mut group = Handle::new(group);
         group.set("data-message", format!("{}-{}-{number}", from.number(), to.number()));

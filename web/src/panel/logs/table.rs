@@ -10,18 +10,25 @@ use scenario::say;
 use view::geometry::Round;
 use view::intent::Intent;
 use view::internal::drawing::{
-    CellDrawing, CellMark, GAP, LANE_HEIGHT, LaneDrawing, LogColumn, LogsDrawing, Mark, Pointer,
-    RowDrawing, SideColumn, SideValue,
+    COMMAND_PADDING, CellDrawing, CellMark, Font, GAP, LANE_HEIGHT, LaneDrawing, LogColumn,
+    LogsDrawing, Mark, Pointer, RowDrawing, RowSize, SideColumn, SideValue,
 };
 use view::words::Language;
 use yew::prelude::*;
 
-/// Draws the log table: a row per server, a column per visible index, and the side columns. `asked` is the server
-/// and the log index of the entry that the user asked about.
+/// The part of the table that the user has selected.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Selection {
+    pub(crate) server: Option<NodeId>,
+    /// The server and the log index of the entry that the user asked about.
+    pub(crate) entry: Option<(NodeId, usize)>,
+}
+
+/// Draws the log table: a row per server, a column per visible index, and the side columns.
 pub(crate) fn draw(
     drawing: &LogsDrawing,
-    selected: Option<NodeId>,
-    asked: Option<(NodeId, usize)>,
+    size: RowSize,
+    selection: Selection,
     onclick: Callback<MouseEvent>,
     dispatch: &Dispatch,
 ) -> Html {
@@ -40,7 +47,7 @@ pub(crate) fn draw(
 
     let class = classes!(
         table.widths.is_compact.then_some("is-compact"),
-        (!drawing.has_own_lanes()).then_some("shares-lane"),
+        size_class(size),
         (!panel.names.is_empty()).then_some("has-names")
     );
 
@@ -54,9 +61,22 @@ pub(crate) fn draw(
                     { for table.widths.side.iter().map(|(column, _)| heading(drawing, *column)) }
                 </tr>
             </thead>
-            <tbody>{ for drawing.rows().into_iter().map(|it| row(it, drawing, selected, asked)) }</tbody>
-            <tfoot>{ lane_row(lanes.shared.and_then(|id| lanes.lane(id)), true, drawing) }</tfoot>
+            <tbody>{ for drawing.rows().into_iter().map(|it| row(it, drawing, size, selection)) }</tbody>
+            if !size.has_own_lanes() {
+                <tfoot>{ lane_row(lanes.shared.and_then(|id| lanes.lane(id)), true, drawing) }</tfoot>
+            }
         </table>
+    }
+}
+
+const fn size_class(size: RowSize) -> &'static str {
+    match size {
+        RowSize::Roomy => "has-large-rows is-roomy",
+        RowSize::Large => "has-large-rows",
+        RowSize::Medium => "has-medium-rows",
+        RowSize::Small => "has-small-rows",
+        RowSize::SharedLane => "shares-lane",
+        RowSize::OneLine => "shares-lane has-one-line",
     }
 }
 
@@ -140,18 +160,14 @@ const fn side_class(column: SideColumn) -> &'static str {
     }
 }
 
-fn row(
-    row: RowDrawing,
-    drawing: &LogsDrawing,
-    selected: Option<NodeId>,
-    asked: Option<(NodeId, usize)>,
-) -> Html {
+fn row(row: RowDrawing, drawing: &LogsDrawing, size: RowSize, selection: Selection) -> Html {
     let RowDrawing { id, role, sign, cells, values } = row;
     let cells = cells.into_iter().map(|it| {
         let index = drawing.panel.table.columns[it.columns.start].first;
-        cell(it, index, asked == Some((id, index as usize)))
+        let has_command = size != RowSize::OneLine || drawing.differs_at(it.columns.start);
+        cell(it, drawing, has_command, selection.entry == Some((id, index as usize)))
     });
-    let class = classes!(role_class(role), (selected == Some(id)).then_some("is-selected"));
+    let class = classes!(role_class(role), (selection.server == Some(id)).then_some("is-selected"));
     let lane = drawing.lanes.lane(id);
     let label = lane.map(|lane| format!("{id} · {}", lane.description));
 
@@ -172,16 +188,15 @@ fn row(
                 { for cells }
                 { for values.into_iter().map(|it| value(it, drawing.language)) }
             </tr>
-            if drawing.has_own_lanes() { { lane_row(lane, false, drawing) } }
+            if size.has_own_lanes() { { lane_row(lane, false, drawing) } }
         </>
     }
 }
 
-fn cell(
-    CellDrawing { columns, term, title, marks }: CellDrawing,
-    index: u64,
-    is_asked: bool,
-) -> Html {
+/// A cell. Without `has_command`, an entry shows only its term.
+fn cell(cell: CellDrawing, drawing: &LogsDrawing, has_command: bool, is_asked: bool) -> Html {
+    let CellDrawing { columns, term, title, marks } = cell;
+    let index = drawing.panel.table.columns[columns.start].first;
     let mut class = classes!(Mark::Cell.name(), term_class(term), is_asked.then_some("is-asked"));
     let mut entry_index = Some(index.to_string());
     let mut stack = None;
@@ -212,8 +227,11 @@ fn cell(
             CellMark::Compared => class.push(Mark::Compared.name()),
             CellMark::Rejected => class.push(Mark::Rejected.name()),
             CellMark::Pointed => class.push("is-pointed"),
-            CellMark::Command(command) => contents.push(text("command", command)),
-            CellMark::Term(term) => contents.push(text("of-term", term)),
+            CellMark::Command(_) if !has_command => {}
+            CellMark::Command(whole) => {
+                contents.push(command(whole, drawing.panel.table.widths.slot))
+            }
+            CellMark::Term => contents.push(text("of-term", term.0.to_string())),
             CellMark::OnlyTerm => {
                 class.push(Mark::OnlyTerm.name());
                 contents.push(text("of-term", term.0.to_string()));
@@ -247,6 +265,16 @@ fn cell(
             if !title.is_empty() { <span class="unseen">{ title }</span> }
         </td>
     }
+}
+
+/// A command in a column of this width. One that is shortened unfolds while the table has the focus.
+fn command(whole: String, width: f64) -> Html {
+    // A monospaced font gives an estimate that holds for any letters, and is that of pictures.
+    let shown = Font::SMALL.code().shortened_command(&whole, width - COMMAND_PADDING);
+    if shown == whole {
+        return text("command", whole);
+    }
+    html! { <>{ text("command is-shortened", shown) }{ text("whole-command", whole) }</> }
 }
 
 /// A visible text of a cell. Screen readers get the cell's title instead.

@@ -22,7 +22,7 @@ pub(crate) const NOW: &str = "overview-now";
 
 /// The distance of a name from the end of its line, and the size of its letters.
 const NAME_GAP: f64 = 8.0;
-const NAME_SIZE: f64 = 11.5;
+const NAME_SIZE: f64 = 12.0;
 
 #[derive(Properties)]
 pub(crate) struct Props {

@@ -23,8 +23,18 @@ pub(super) fn draw(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let TimelineDrawing { scale, tracks, axis, runs, veil, playhead, markers, console, steps } =
-        drawing;
+    let TimelineDrawing {
+        scale,
+        tracks,
+        axis,
+        leaders,
+        runs,
+        veil,
+        playhead,
+        markers,
+        console,
+        steps,
+    } = drawing;
     let mut veil = shape::element(&veil);
     veil.add_attribute("data-name", VEIL);
 
@@ -52,6 +62,7 @@ pub(super) fn draw(
                 width={scale.width.px().to_string()}
                 height={Tracks::AXIS.px().to_string()}
             />
+            <g class="leaders">{ drawn("leaders", leaders) }</g>
             { drawn("runs", runs) }
             { Html::from(veil) }
             <g

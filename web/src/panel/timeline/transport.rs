@@ -1,16 +1,13 @@
-//! The deck: play, step, undo, clock, speed and jumps.
+//! The controls of time: play, step, clock, speed and jumps.
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use crate::panel::undo::Undo;
 use scenario::say;
 use view::choice::Jump;
-use view::frame::TimelineView;
-use view::internal::Pending;
-use view::keys::FASTEST;
+use view::internal::{Pending, TimelinePanel};
 use view::msg::Msg;
 use view::words::Language;
-use web_sys::HtmlInputElement;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 pub(crate) const TO_START: &str = "M1.5 1H3v10H1.5zM11 1v10L4 6z";
@@ -21,21 +18,14 @@ pub(crate) const PAUSE: &str = "M2 1h3v10H2zM7 1h3v10H7z";
 /// The clock.
 pub(crate) const CLOCK: &str = "clock";
 
-/// The buttons at the left of the tracks.
+/// The first row of the deck.
 pub(crate) fn transport(
-    timeline: &TimelineView,
+    panel: &TimelinePanel,
     pending: Option<&Pending>,
-    undo: Option<&Undo>,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let TimelineView { is_playing, speed, speed_label, jumps, .. } = timeline;
-    let oninput = dispatch.reform(|event: InputEvent| {
-        let value = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Speed(value.parse().unwrap_or_default())
-    });
-
-    let (playing, label) = if *is_playing {
+    let (playing, label) = if panel.view.is_playing {
         (PAUSE, say!(language, "pause"))
     } else {
         (FORWARD, say!(language, "play"))
@@ -46,6 +36,49 @@ pub(crate) fn transport(
     let forward =
         pending.and_then(|pending| pending.next.clone()).map_or(Msg::StepForward, Msg::Act);
 
+    html! {
+        <div class="drive">
+            { icon_button("start", TO_START, say!(language, "to-start"), Msg::ToStart, dispatch) }
+            { icon_button("", BACK, say!(language, "step-back"), Msg::StepBack, dispatch) }
+            <button class="primary play" disabled={is_at_end} onclick={on_click(dispatch, Msg::PlayOrPause)}>
+                { icon(playing) }
+                <span key={label}>{ label }</span>
+            </button>
+            { icon_button("", FORWARD, say!(language, "step-forward"), forward, dispatch) }
+            <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
+            { speed_menu(panel, pending.is_some(), language, dispatch) }
+        </div>
+    }
+}
+
+/// The choice of speed. It is disabled in manual mode, whose steps take no time.
+fn speed_menu(
+    panel: &TimelinePanel,
+    is_manual: bool,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
+    let onchange = dispatch.reform(|event: Event| {
+        let value = event.target_unchecked_into::<HtmlSelectElement>().value();
+        Msg::Speed(value.parse().unwrap_or_default())
+    });
+
+    // An option that the user has chosen ignores its attribute from then on, so the selected one is a new element.
+    let options = panel.speeds().into_iter().map(|(speed, label)| {
+        let selected = speed == panel.view.speed;
+        html! { <option key={format!("{speed} {selected}")} value={speed.to_string()} {selected}>{ label }</option> }
+    });
+
+    let label = say!(language, "speed");
+    html! {
+        <select class="speed" aria-label={label} title={label} translate="no" disabled={is_manual} {onchange}>
+            { for options }
+        </select>
+    }
+}
+
+/// The buttons that go to the previous and the next election, commit and fault.
+pub(crate) fn jumps(language: Language, dispatch: &Dispatch) -> Html {
     let election_labels = [
         say!(language, "elections"),
         say!(language, "previous-election"),
@@ -60,39 +93,10 @@ pub(crate) fn transport(
         [say!(language, "faults"), say!(language, "previous-fault"), say!(language, "next-fault")];
 
     html! {
-        <div class="deck">
-            <div class="drive">
-                { icon_button("start", TO_START, say!(language, "to-start"), Msg::ToStart, dispatch) }
-                { icon_button("", BACK, say!(language, "step-back"), Msg::StepBack, dispatch) }
-                <button class="primary play" disabled={is_at_end} onclick={on_click(dispatch, Msg::PlayOrPause)}>
-                    { icon(playing) }
-                    <span key={label}>{ label }</span>
-                </button>
-                { icon_button("", FORWARD, say!(language, "step-forward"), forward, dispatch) }
-                if let Some(undo) = undo { { undo.buttons(true, language, dispatch) } }
-            </div>
-            <div class="pace">
-                <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
-                <label class="speed">
-                    <span>{ say!(language, "speed") }</span>
-                    <input
-                        type="range"
-                        aria-label={say!(language, "speed")}
-                        min="0"
-                        max={FASTEST.to_string()}
-                        step="1"
-                        value={speed.to_string()}
-                        aria-valuetext={speed_label.clone()}
-                        {oninput}
-                    />
-                    <output key={speed_label.clone()} translate="no">{ speed_label }</output>
-                </label>
-            </div>
-            <div class="jumps">
-                { jump(Jump::Election, jumps[0], election_labels, language, dispatch) }
-                { jump(Jump::Commit, jumps[1], commit_labels, language, dispatch) }
-                { jump(Jump::Fault, jumps[2], fault_labels, language, dispatch) }
-            </div>
+        <div class="jumps">
+            { jump(Jump::Election, election_labels, dispatch) }
+            { jump(Jump::Commit, commit_labels, dispatch) }
+            { jump(Jump::Fault, fault_labels, dispatch) }
         </div>
     }
 }
@@ -122,21 +126,12 @@ pub(crate) fn icon(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 12 12" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// The arrows to the previous and the next event of a kind, with its name and its count between them.
-fn jump(
-    jump: Jump,
-    (done, of): (usize, usize),
-    [name, before, after]: [&'static str; 3],
-    language: Language,
-    dispatch: &Dispatch,
-) -> Html {
+/// The arrows to the previous and the next event of a kind, with its name between them.
+fn jump(jump: Jump, [name, before, after]: [&'static str; 3], dispatch: &Dispatch) -> Html {
     html! {
         <span class="jump">
             { arrow(jump, false, before, dispatch) }
             <span class="of">{ name }</span>
-            <span key={format!("{done} {of}")} class="count">
-                { say!(language, "note-of", place = done, of = of) }
-            </span>
             { arrow(jump, true, after, dispatch) }
         </span>
     }

@@ -17,9 +17,14 @@ pub(super) struct Card;
 impl Tool for Card {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         match slot {
-            Slot::Card(card) => Some(drawn(
+            Slot::Card(card, legend) => Some(drawn(
                 "card",
-                CardPanel { card: card.clone(), language, dispatch: dispatch.clone() },
+                CardPanel {
+                    card: card.clone(),
+                    legend: legend.clone(),
+                    language,
+                    dispatch: dispatch.clone(),
+                },
             )),
             Slot::Recoveries(menu) => Some(recoveries::recoveries(menu, language, dispatch)),
             _ => None,

@@ -6,7 +6,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::drawing::Drawing;
 use crate::panel::entries::entries;
-use crate::panel::logs::write_button;
+use crate::panel::logs::write;
 use crate::panel::walk::walk;
 use crate::panel::word::{Reach, definition};
 use crate::panel::{MENU, term_class};
@@ -25,13 +25,15 @@ const MAX_SHORT: usize = 18;
 #[derive(PartialEq)]
 pub(super) struct CardPanel {
     pub(super) card: Rc<CardView>,
+    /// The legend of the ring, in the card of the cluster.
+    pub(super) legend: Html,
     pub(super) language: Language,
     pub(super) dispatch: Dispatch,
 }
 
 impl Drawing for CardPanel {
     fn draw(&self) -> Html {
-        let Self { card, language, dispatch } = self;
+        let Self { card, language, dispatch, .. } = self;
         let is_selected = card.subject != Subject::Leader;
         let has_rows = !card.rows.is_empty();
         let play = if card.is_playing { say!(language, "pause") } else { say!(language, "play") };
@@ -47,9 +49,11 @@ impl Drawing for CardPanel {
                 <header>
                     <h3 key={card.title.clone()} class={term_class(card.term)}>{ &card.title }</h3>
                     <span key={card.state.clone()} class="state">{ &card.state }</span>
-                    if let Some(command) = &card.next_write { { write_button(command, true, *language, dispatch) } }
+                    if let Some((next, server)) = &card.next_write {
+                        { write::selected_leader(next, *server, *language, dispatch) }
+                    }
                     if is_selected {
-                        <button class="small primary card-play" onclick={on_click(dispatch, Msg::PlayOrPause)}>
+                        <button class="primary card-play" onclick={on_click(dispatch, Msg::PlayOrPause)}>
                             <span key={play}>{ play }</span>
                         </button>
                         { sign_button("plain icon", say!(language, "close"), "×", Msg::Deselect, dispatch) }
@@ -68,7 +72,7 @@ impl Drawing for CardPanel {
 impl CardPanel {
     /// The actions and the state.
     fn contents(&self) -> Html {
-        let Self { card, language, dispatch } = self;
+        let Self { card, language, dispatch, .. } = self;
         let has_rows = !card.rows.is_empty();
         html! {
             <>
@@ -94,6 +98,7 @@ impl CardPanel {
                     </div>
                 }
                 <div class="card-sections">
+                    { self.legend.clone() }
                     if card.subject == Subject::Message {
                         { button("plain", say!(language, "pin"), Intent::TogglePinOfSelected, dispatch) }
                     }

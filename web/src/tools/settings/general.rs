@@ -2,7 +2,7 @@
 
 use super::switch::switch;
 use crate::dispatch::Dispatch;
-use crate::panel::button::{button, on_click};
+use crate::panel::button::on_click;
 use crate::ports;
 use crate::tools::compare::panel::{choosing, differ};
 use scenario::say;
@@ -21,6 +21,9 @@ pub(crate) fn settings(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
+    let changed = view.changed.clone().unwrap_or_else(|| say!(language, "changed", count = 0));
+    let needs_new_run = !view.waits.is_empty();
+
     html! {
         <>
             <div
@@ -29,29 +32,38 @@ pub(crate) fn settings(
                 role="group"
                 aria-label={language.part("panel", "settings", 0)}
             >
-                if let Some(changed) = &view.changed {
-                    <p class="changed">
-                        <span key={changed.clone()}>{ changed }</span>
-                        { " · " }
-                        { button("link", say!(language, "put-back"), Msg::Drawer(DrawerMsg::PutBack), dispatch) }
-                    </p>
-                }
+                <p class="changed">
+                    <span key={changed.clone()}>{ changed }</span>
+                    { " · " }
+                    { action("link", say!(language, "put-back"), DrawerMsg::PutBack, view.changed.is_some(), dispatch) }
+                </p>
                 if view.has_profiles() {
                     { super::profiles::profiles(view.profile, language, dispatch) }
                 }
                 { super::sites::sites(sites, language, dispatch) }
                 { for view.groups.iter().map(|it| group(it, language, dispatch)) }
             </div>
-            if !view.waits.is_empty() {
-                <footer>
-                    <p role="status">
-                        { for view.waits.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }
-                    </p>
-                    { button("", say!(language, "discard"), Msg::Drawer(DrawerMsg::Discard), dispatch) }
-                    { button("primary", say!(language, "start-run"), Msg::Drawer(DrawerMsg::Start), dispatch) }
-                </footer>
-            }
+            <footer class="pending-settings">
+                <p role="status">
+                    { for view.waits.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }
+                </p>
+                { action("", say!(language, "discard"), DrawerMsg::Discard, needs_new_run, dispatch) }
+                { action("primary", say!(language, "start-run"), DrawerMsg::Start, needs_new_run, dispatch) }
+            </footer>
         </>
+    }
+}
+
+/// A button that keeps its place while it has nothing to do, so that the first change moves no control.
+fn action(
+    class: &'static str,
+    label: &'static str,
+    msg: DrawerMsg,
+    is_enabled: bool,
+    dispatch: &Dispatch,
+) -> Html {
+    html! {
+        <button {class} disabled={!is_enabled} onclick={on_click(dispatch, Msg::Drawer(msg))}>{ label }</button>
     }
 }
 
@@ -80,7 +92,6 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                 <span
                     class="spring"
                 />
-                { was(row, dispatch) }
                 if let Some(change) = row.differs {
                     { differ(change, row.choosing.is_some(), language, dispatch) }
                 }
@@ -97,7 +108,7 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
                         { " " }
                         <span class="section">{ row.refers }</span>
                     </span>
-                    <code translate="no">{ &row.bounds }</code>
+                    { bounds_or_reset(row, dispatch) }
                 }
             </p>
             if let Some(open) = &row.choosing { { choosing(open, language, dispatch) } }
@@ -106,10 +117,10 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The button that resets a setting.
-fn was(row: &RowView, dispatch: &Dispatch) -> Html {
+/// The possible values, or the button that resets a changed setting. Beside the control, that button would move it.
+fn bounds_or_reset(row: &RowView, dispatch: &Dispatch) -> Html {
     let (Some(setting), Some((amount, label))) = (row.setting, row.was.clone()) else {
-        return Html::default();
+        return html! { <code key="bounds" translate="no">{ &row.bounds }</code> };
     };
     let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, amount)));
     html! { <button key={label.clone()} class="link" {onclick}>{ label }{ " ↺" }</button> }

@@ -14,8 +14,8 @@ use scenario::{Language, say};
 pub const LANE_HEIGHT: f64 = 14.0;
 /// The height of the middle of its signs.
 pub(super) const MIDDLE: f64 = 7.0;
-pub(super) const FONT: Font = Font::new(11.0).anchored(Anchor::Start);
-const BASELINE: f64 = 10.8;
+pub(super) const FONT: Font = Font::SMALL.anchored(Anchor::Start);
+const BASELINE: f64 = 11.0;
 
 /// One server's lane. Its origin is the lower left corner of the row's first cell.
 #[derive(Clone, Debug, PartialEq)]

@@ -10,8 +10,6 @@ use raft::{Index, LogPosition};
 use scenario::{Language, say};
 use sim::internal::lanes::{Ballot, Check, CheckResult, Denial};
 
-const TAG_FONT: Font = Font::new(10.5);
-
 /// The state of a comparison.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Outcome {
@@ -129,7 +127,7 @@ fn draw_tag(
 
     // A tag that is wider than its cell grows to the left, because the request's entries follow on the right.
     let cell = canvas.cell(index);
-    let width = (cell.end - cell.start).max(TAG_FONT.width(word) + 7.0);
+    let width = (cell.end - cell.start).max(Font::SMALL.width(word) + 3.0);
     let left = (cell.end.min(canvas.table.widths.lane()) - width).max(0.0);
     if !canvas.room.take(left, width) {
         return;
@@ -141,7 +139,7 @@ fn draw_tag(
         if outcome == Outcome::Open { (Colour::Panel, colour) } else { (colour, Colour::Panel) };
     let tag = vec![
         plate(&(left + 0.7..left + width - 0.7)).fill(fill).stroke(colour, 1.4),
-        text(word, left + width / 2.0, TAG_FONT, ink),
+        text(word, left + width / 2.0, Font::SMALL, ink),
     ];
     canvas.draw(Shape::group(tag).marked(Mark::Comparison));
     canvas.frames.push((index, if is_rejected { CellMark::Rejected } else { CellMark::Compared }));

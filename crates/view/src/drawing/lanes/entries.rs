@@ -68,13 +68,8 @@ fn label_bar(canvas: &mut Canvas, arriving: &Arriving, command: &str, free: Rang
     canvas.describe_at(arriving.first, &forms[0]);
 
     if count == 1 && !command.is_empty() && room >= 2.0 * TRIANGLE {
-        let font = FONT.code();
-        canvas.draw(text(
-            &font.shortened(command, room),
-            free.start + PADDING,
-            font,
-            Colour::OnSolid,
-        ));
+        let command = FONT.shortened_command(command, room);
+        canvas.draw(text(&command, free.start + PADDING, FONT, Colour::OnSolid));
     } else if let Some(form) = forms.iter().find(|form| FONT.width(form) <= room) {
         return canvas.draw(text(
             form,
@@ -136,39 +131,55 @@ fn triangle(left: f64, colour: Colour) -> Shape {
     sign.at(Point::new(left + TRIANGLE / 2.0, MIDDLE))
 }
 
-/// Strikes the deleted commands through, each below its old cell.
+/// Strikes the deleted commands through, each below its old cell. The last of them counts those without room.
 pub(super) fn draw_deleted(canvas: &mut Canvas, entries: &[DeletedEntry]) {
     if entries.is_empty() {
         return;
     }
-    let labels: Vec<&str> = entries.iter().map(|entry| entry.label.as_str()).collect();
+    let labels: Vec<String> =
+        entries.iter().map(|it| it.label.clone() + &more(it.count - 1)).collect();
     canvas.describe(&say!(canvas.language, "lane-deleted-list", entries = labels.join(", ")));
 
-    let font = FONT.code();
-    let mut edges: Option<Range<f64>> = None;
-    for entry in entries {
-        let cell = canvas.slot(entry.column);
-        if !canvas.room.take(cell.start, cell.end - cell.start) {
-            continue;
+    let mut placed = Vec::new();
+    let mut left_out: u64 = entries.iter().map(|entry| entry.count).sum();
+    for entry in entries.iter().filter(|entry| entry.column < canvas.table.columns.len()) {
+        // The tag of the entry before it may reach into its column.
+        let whole = canvas.slot(entry.column);
+        if let Some(cell) = canvas.room.take_part(whole.clone(), 0.7 * (whole.end - whole.start)) {
+            placed.push((entry, cell));
+            left_out -= 1;
         }
-
-        let left = cell.start + PADDING;
-        let label = font.shortened(&entry.label, cell.end - left);
-        let line = path(&[
-            Point::new(left - 1.0, MIDDLE),
-            Point::new(left + font.width(&label) + 1.0, MIDDLE),
-        ]);
-        let struck = vec![
-            Shape::path(line).stroke(Colour::Danger, 0.8),
-            text(&label, left, font, Colour::Danger),
-        ];
-        canvas.lane.shapes.push((Shape::group(struck).marked(Mark::Deleted), Some(entry.event)));
-        edges = Some(edges.map_or(cell.start, |it| it.start)..cell.end);
     }
 
-    if let Some(edges) = edges {
-        label_deleted(canvas, &edges);
+    let (Some((_, first)), Some((_, last))) = (placed.first(), placed.last()) else {
+        let words = say!(canvas.language, "lane-deleted-count", count = left_out);
+        return canvas.remark(vec![words], canvas.table.widths.lane(), Colour::Danger);
+    };
+    for (entry, cell) in &placed {
+        let rest = if cell == last { more(left_out) } else { String::new() };
+        canvas.lane.shapes.push((struck(&entry.label, &rest, cell), Some(entry.event)));
     }
+    label_deleted(canvas, &(first.start..last.end));
+}
+
+/// ` +2`, or nothing for none.
+fn more(count: u64) -> String {
+    if count == 0 { String::new() } else { format!(" +{count}") }
+}
+
+/// A struck command below a cell, followed by `rest`.
+fn struck(command: &str, rest: &str, cell: &Range<f64>) -> Shape {
+    let room = cell.end - cell.start - FONT.width(rest);
+    let command = FONT.shortened_command(command, room);
+    let width = FONT.width(&command);
+    let left = cell.start + (room - width) / 2.0;
+
+    let line = path(&[Point::new(left, MIDDLE), Point::new(left + width, MIDDLE)]);
+    let shapes = vec![
+        Shape::path(line).stroke(Colour::Danger, 0.8),
+        text(&(command + rest), left, FONT, Colour::Danger),
+    ];
+    Shape::group(shapes).marked(Mark::Deleted)
 }
 
 /// Writes “deleted” beside the struck commands. Without its arrow, it would seem to be about the entry above it.

@@ -11,8 +11,6 @@ use scenario::{Language, say};
 use sim::RoleKind;
 use sim::internal::diagram_role;
 
-/// The width that a low box keeps for its servers, however long its name is.
-const MIN_CHIPS_WIDTH: f64 = 38.0;
 const CAPTION_HEIGHT: f64 = 13.0;
 
 /// A role with its servers.
@@ -28,7 +26,7 @@ pub struct RoleBox {
 
 pub(super) fn role_box(
     stand: Stand,
-    font_size: f64,
+    mut font: Font,
     panel: &RolesPanel,
     language: Language,
 ) -> RoleBox {
@@ -39,17 +37,9 @@ pub(super) fn role_box(
         vec![if is_down { outline.dashed(4.0, 4.0) } else { outline.fill(Colour::Empty) }];
 
     let name = language.part("standing", role.id(), 0);
-    let mut font = Font::new(font_size).bold();
     let mut at = Point::new(rect.x + rect.width / 2.0, rect.y + stand.name_height() - 4.0);
     if stand.is_low() {
-        // A long name is also lighter, because a wide bold typeface would reach under the servers.
-        let fitting_size = (rect.width - MIN_CHIPS_WIDTH) / Font::new(1.0).bold().width(name);
-        font = if fitting_size < 11.0 {
-            Font::new(fitting_size)
-        } else {
-            Font::new(fitting_size.min(12.5)).bold()
-        };
-        font = font.anchored(Anchor::Start);
+        font = Font::SMALL.bold().anchored(Anchor::Start);
         at = Point::new(rect.x + 7.0, rect.y + rect.height / 2.0 + 4.5);
     }
     shapes.push(Shape::text(name, at, font, if is_down { Colour::Muted } else { Colour::Ink }));
@@ -62,7 +52,7 @@ pub(super) fn role_box(
 
     // A caption must not cost the servers their labels.
     if let Some(caption) = caption(&servers, language) {
-        let font = Font::new(11.0);
+        let font = Font::SMALL;
         let above = Stand { rect: Rect { height: rect.height - CAPTION_HEIGHT, ..rect }, ..stand };
         let smaller = chips(above, name_width, &ids);
         let has_labels = smaller.iter().all(|chip| !chip.label.is_empty());
@@ -116,9 +106,8 @@ fn chip(Chip { rect, label }: Chip, standing: RoleKind, term: Term, name: &str) 
 
     let mut shapes = vec![body];
     if !label.is_empty() {
-        let size = if rect.height > 25.0 { 12.0 } else { 11.0 };
-        let at = Point::new(rect.x + rect.width / 2.0, rect.y + rect.height / 2.0 + 0.36 * size);
-        shapes.push(Shape::text(label, at, Font::new(size).bold(), ink));
+        let at = Point::new(rect.x + rect.width / 2.0, rect.y + rect.height / 2.0 + 4.3);
+        shapes.push(Shape::text(label, at, Font::SMALL.bold(), ink));
     }
     Shape::group(shapes).marked(Mark::Chip).titled(title)
 }

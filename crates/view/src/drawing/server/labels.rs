@@ -6,6 +6,7 @@ use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, LINE, Point};
 use crate::state::choice::Composed;
+use playback::internal::ServerState;
 use scenario::say;
 use sim::RoleKind;
 
@@ -19,12 +20,14 @@ impl ServerLayout<'_> {
             at.y += 3.0_f64.copysign(at.y);
         }
 
-        let font = Font::new(12.0).anchored(anchor);
+        let font = Font::SMALL.anchored(anchor);
         let colour = if self.cut_off_with.is_some() { Colour::Danger } else { Colour::Muted };
-        let role = self.label(&self.role_words(), place, at, font, colour);
+        let words = self.role_words();
+        let has_role = !words.is_empty();
+        let role = self.label(&words, place, at, font, colour);
         if !self.ring.has_labels() {
             // Small servers stand close together in their site's box.
-            if self.ring.boxes().is_empty() {
+            if has_role && self.ring.boxes().is_empty() {
                 shapes.push(role);
             }
             return;
@@ -50,16 +53,17 @@ impl ServerLayout<'_> {
         };
 
         // At the edge of the area and in a site, a fault takes the place of the role, which the shape shows too.
-        let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
+        let is_above = anchor == Anchor::Middle && at.y < 0.0;
+        let beyond = Point::new(at.x, if is_above { at.y - LINE } else { at.y + LINE });
         let has_room = self.ring.boxes().is_empty()
             && (9.0..self.ring.size().height - 2.0).contains(&(place.y + beyond.y));
-        if has_news && !has_room && self.composed.is_none() {
-            shapes.push(self.label(&notes, place, at, font, colour).titled(&all_notes));
-            return;
+        let is_replaced = has_news && !has_room && self.composed.is_none();
+        if has_role && !is_replaced {
+            shapes.push(role);
+            at = beyond;
         }
-        shapes.push(role);
         if !notes.is_empty() {
-            shapes.push(self.label(&notes, place, beyond, font, colour).titled(&all_notes));
+            shapes.push(self.label(&notes, place, at, font, colour).titled(&all_notes));
         }
     }
 
@@ -75,7 +79,7 @@ impl ServerLayout<'_> {
     ) -> Shape {
         let text = words.join(" · ");
         if let Some(width) = self.ring.label_width() {
-            let (shown, font) = font.fitted(&text, width);
+            let shown = font.shortened(&text, width);
             return Shape::text(shown, at, font, colour).marked(Mark::Label).titled(&text);
         }
 
@@ -93,6 +97,7 @@ impl ServerLayout<'_> {
         Shape::text(text, at, font.anchored(anchor), colour).marked(Mark::Label)
     }
 
+    /// The caption, which names only what is unusual. A plain follower has none.
     fn role_words(&self) -> Vec<String> {
         let mut words = self.additions();
         if let Some(letter) = self.group.and_then(|group| ('A'..='Z').nth(group)) {
@@ -106,6 +111,8 @@ impl ServerLayout<'_> {
         if is_follower && !self.ring.has_labels() {
             return words;
         }
+
+        let is_usual = self.panel.state(self.server) == ServerState::Role(RoleKind::Follower);
         if self.is_retired() && !shows_future {
             words.insert(0, self.state_name().to_owned());
         } else if let Some(cut_off) = self.cut_off_words()
@@ -114,7 +121,7 @@ impl ServerLayout<'_> {
             && self.ring.has_labels()
         {
             words.insert(0, cut_off);
-        } else if self.is_unknown() || !shows_future || words.is_empty() {
+        } else if self.is_unknown() || !is_usual && (!shows_future || words.is_empty()) {
             words.insert(0, self.state_name().to_owned());
         }
         words

@@ -4,24 +4,23 @@ use super::parts::{RolePair, Stand};
 use crate::geometry::{Rect, Size};
 use sim::RoleKind::{self, Candidate, Down, Follower, Leader, PreCandidate};
 
-/// The width below which the wide diagram's labels would be too small.
+/// The widths below which the labels have no room between three boxes, or between four.
 const NARROW: f64 = 440.0;
-const NARROW_SIZE: Size = Size { width: 346.0, height: 171.0 };
+const NARROW_WITH_PRE_VOTE: f64 = 540.0;
+/// The widths for which the places of the boxes are given. Other widths stretch them, but no text.
+const NARROW_WIDTH: f64 = 346.0;
 const WIDTH: f64 = 568.0;
-const MIN_HEIGHT: f64 = 140.0;
+const MIN_WIDTH: f64 = 280.0;
+const MAX_WIDTH: f64 = 680.0;
+const MIN_HEIGHT: f64 = 150.0;
+const MAX_NARROW_HEIGHT: f64 = 180.0;
 const MAX_HEIGHT: f64 = 290.0;
-/// The largest scale of the diagram, so that its text does not become too large.
-const MAX_SCALE: f64 = 1.2;
 
-/// The diagram, in units of its own. No arrow moves a box.
+/// The diagram, in pixels. No arrow moves a box.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RoleLayout {
     pub(crate) size: Size,
     pub(crate) boxes: Vec<Stand>,
-    /// The font size of the arrows' labels.
-    pub(crate) label_size: f64,
-    /// The font size of the roles' names.
-    pub(crate) name_size: f64,
     /// True on a phone, where the boxes stand close together and labels have no counts.
     pub(crate) is_narrow: bool,
     pub(super) has_pre_vote: bool,
@@ -30,64 +29,35 @@ pub(crate) struct RoleLayout {
 impl RoleLayout {
     /// The diagram for an area of this size.
     pub(crate) fn new(room: Size, has_pre_vote: bool) -> Self {
-        if room.width < NARROW {
-            Self::narrow(has_pre_vote)
-        } else {
-            Self::wide(room, has_pre_vote)
-        }
-    }
-
-    fn narrow(has_pre_vote: bool) -> Self {
-        let row: &[_] = if has_pre_vote {
-            &[
-                (Follower, 1.0, 80.0),
-                (PreCandidate, 98.0, 92.0),
-                (Candidate, 207.0, 70.0),
-                (Leader, 294.0, 51.0),
-            ]
-        } else {
-            &[(Follower, 1.0, 112.0), (Candidate, 141.0, 96.0), (Leader, 265.0, 80.0)]
+        let min_width = if has_pre_vote { NARROW_WITH_PRE_VOTE } else { NARROW };
+        let is_narrow = room.width < min_width;
+        let max_height = if is_narrow { MAX_NARROW_HEIGHT } else { MAX_HEIGHT };
+        let size = Size {
+            width: room.width.floor().clamp(MIN_WIDTH, MAX_WIDTH),
+            height: room.height.floor().clamp(MIN_HEIGHT, max_height),
         };
-        Self {
-            size: NARROW_SIZE,
-            boxes: boxes(row, 67.0, 57.0, Size { width: 140.0, height: 24.0 }),
-            label_size: 11.0,
-            name_size: if has_pre_vote { 11.0 } else { 13.0 },
-            is_narrow: true,
-            has_pre_vote,
-        }
-    }
 
-    /// The diagram that fills the height of an area as far as it can.
-    fn wide(room: Size, has_pre_vote: bool) -> Self {
-        // An area can take its height from the diagram. With steps of ten, rounding errors do not add up.
-        let height = room.height / (room.width / WIDTH).min(MAX_SCALE);
-        let height = (10.0 * (height / 10.0 + 0.2).floor()).clamp(MIN_HEIGHT, MAX_HEIGHT);
-        let growth = (height - MIN_HEIGHT) / (MAX_HEIGHT - MIN_HEIGHT);
+        let growth = (size.height - MIN_HEIGHT) / (max_height - MIN_HEIGHT);
         let between = |low: f64, high: f64| (low + (high - low) * growth).round();
-
-        let row: &[_] = if has_pre_vote {
-            &[
-                (Follower, 1.0, 120.0),
-                (PreCandidate, 189.0, 110.0),
-                (Candidate, 367.0, 84.0),
-                (Leader, 503.0, 64.0),
-            ]
+        let (top, height, down_height) = if is_narrow {
+            (between(62.0, 68.0), between(42.0, 58.0), 22.0)
         } else {
-            &[(Follower, 1.0, 128.0), (Candidate, 232.0, 120.0), (Leader, 451.0, 116.0)]
+            (between(52.0, 108.0), between(46.0, 78.0), between(24.0, 38.0))
         };
-        let down = Size { width: 140.0, height: between(22.0, 38.0) };
 
-        // Four boxes in a row leave no room for larger type.
-        let type_growth = if has_pre_vote { 0.0 } else { growth };
-        Self {
-            size: Size { width: WIDTH, height },
-            boxes: boxes(row, between(50.0, 108.0), between(44.0, 78.0), down),
-            label_size: 11.5 + type_growth,
-            name_size: 13.0 + 2.0 * type_growth,
-            is_narrow: false,
-            has_pre_vote,
+        let stretch = size.width / if is_narrow { NARROW_WIDTH } else { WIDTH };
+        let mut boxes = Vec::new();
+        for &(role, x, width) in row(is_narrow, has_pre_vote) {
+            boxes.push(Stand::new(
+                role,
+                (x * stretch).round(),
+                top,
+                (width * stretch).floor(),
+                height,
+            ));
         }
+        boxes.push(Stand::new(Down, 1.0, 1.0, 150.0, down_height));
+        Self { size, boxes, is_narrow, has_pre_vote }
     }
 
     /// The box of a role, or else the follower's.
@@ -114,15 +84,32 @@ impl RoleLayout {
     }
 }
 
-/// The boxes in a row, each with its left edge and its width, and that of Down.
-fn boxes(row: &[(RoleKind, f64, f64)], top: f64, height: f64, down: Size) -> Vec<Stand> {
-    let row = row.iter().map(|&(role, x, width)| Stand::new(role, x, top, width, height));
-    row.chain([Stand::new(Down, 1.0, 1.0, down.width, down.height)]).collect()
+/// The boxes in a row, each with its left edge and its width.
+const fn row(is_narrow: bool, has_pre_vote: bool) -> &'static [(RoleKind, f64, f64)] {
+    match (is_narrow, has_pre_vote) {
+        (true, false) => &[(Follower, 1.0, 112.0), (Candidate, 141.0, 96.0), (Leader, 265.0, 80.0)],
+        (true, true) => &[
+            (Follower, 1.0, 80.0),
+            (PreCandidate, 96.0, 96.0),
+            (Candidate, 207.0, 72.0),
+            (Leader, 294.0, 51.0),
+        ],
+        (false, false) => {
+            &[(Follower, 1.0, 144.0), (Candidate, 248.0, 112.0), (Leader, 463.0, 104.0)]
+        }
+        (false, true) => &[
+            (Follower, 1.0, 120.0),
+            (PreCandidate, 189.0, 110.0),
+            (Candidate, 367.0, 84.0),
+            (Leader, 503.0, 64.0),
+        ],
+    }
 }
 
-/// The visible part of the plane in an area: a diagram of this size in the middle, not too large.
+/// The visible part of the plane in an area, with a diagram of this size in the middle. Only an area that is too
+/// small scales it.
 pub(crate) fn view_box(size: Size, room: Size) -> Rect {
-    let width = size.width.max(room.width / MAX_SCALE);
-    let height = size.height.max(room.height / MAX_SCALE);
+    let width = size.width.max(room.width);
+    let height = size.height.max(room.height);
     Rect { x: (size.width - width) / 2.0, y: (size.height - height) / 2.0, width, height }
 }

@@ -12,6 +12,7 @@ use crate::state::choice::Composed;
 use crate::state::msg::Msg;
 use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
+use crate::state::writes::NextWrite;
 use raft::{NodeId, Term};
 use scenario::internal::typography::colon;
 use scenario::{Language, say, say_amount};
@@ -71,8 +72,8 @@ pub struct CardView {
     pub offers_failover: bool,
     /// True if the run plays. A phone's card covers Play, and so has its own.
     pub is_playing: bool,
-    /// The command that Write sends to the selected leader. A phone's card hides the other Write.
-    pub next_write: Option<String>,
+    /// The offer of Write, and the selected leader. A phone's card hides the other Write.
+    pub next_write: Option<(NextWrite, NodeId)>,
 }
 
 impl CardView {
@@ -84,7 +85,8 @@ impl CardView {
     ) -> Option<Self> {
         let selected = store.selected.server().and_then(|id| store.timeline().world().server(id));
         let is_leader = selected.is_some_and(|server| server.standing() == RoleKind::Leader);
-        let next_write = if is_leader { store.next_write() } else { None };
+        let next_write =
+            if is_leader { store.next_write().zip(store.selected.server()) } else { None };
         Some(Self {
             is_playing: store.is_moving(),
             next_write,

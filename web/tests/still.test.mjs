@@ -1,0 +1,136 @@
+// Nothing moves unless the user resizes the window.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { openTool, stands, together } from './support/browser.mjs';
+import { click, openLab } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
+
+const here = together();
+const RUN = 'servers=5&seed=7&at=1s';
+const SIZES = [[1440, 900], [1366, 650], [1280, 585], [1920, 1080]];
+
+/** The panels and the controls that every state has. */
+const PERMANENT = [
+  '.panel.cluster', '.cluster .stage', '.dock', '.panel.logs', '.log-scroll', '.panel.roles', '.roles .diagram', '.health',
+  '.panel.timeline', '.tracks', '.composer > button', '.logs > .panel-head > :is(.write, .overflow-menu)',
+  '.drive > *', '.run-controls > *', '.bar :is(.site-links > *, .tool, .share-run, .more)',
+];
+/** The parts that a drawer or a violation may replace, but not move. */
+const REPLACEABLE = ['.client form'];
+
+/** The place and the size of each visible match, by its selector. */
+function places(page, selectors) {
+  return page.evaluate((all) => Object.fromEntries(all.map((selector) => {
+    const boxes = [...document.querySelectorAll(selector)].map((it) => it.getBoundingClientRect()).filter((it) => it.width > 0);
+    return [selector, boxes.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round).join()).join(' ')];
+  })), selectors);
+}
+
+const press = (...keys) => async (page) => {
+  for (const key of keys) {
+    await page.keyboard.press(key);
+    await stands(page);
+  }
+};
+const openDrawer = (name) => async (page) => {
+  if (['Settings', 'Scenario', 'Analyze'].includes(name)) await click(page, name);
+  else await openTool(page, name);
+  await page.locator('.drawer :is(.drawer-body, .text)').first().waitFor();
+};
+
+const CHANGES = [
+  ['a step', async (page) => {
+    await click(page, 'One step forward');
+    await page.locator('.algorithm').first().waitFor();
+  }],
+  ['a struck line', async (page) => {
+    await page.getByLabel('Other handlers').selectOption('append-entries');
+    await page.locator('[data-line$=".conflict"] > button').click();
+    await click(page, 'Strike out');
+    await page.locator('.badge.is-modified').waitFor();
+  }],
+  ['Play', async (page) => {
+    await click(page, 'Play');
+    await click(page, 'Pause');
+  }],
+  ['a write', (page) => page.locator('.logs .write').click()],
+  ['a selection', press('2')],
+  ['a fault', press('c')],
+  ['a lost quorum', press('3', 'c', '4', 'c', 'Escape')],
+  ['a branch', press('Home', '5', 'c', 'Escape')],
+  ['manual mode', (page) => click(page, 'Manual')],
+  ['a selection in manual mode', press('1')],
+  ['automatic mode', (page) => click(page, 'Auto')],
+  ['Settings', openDrawer('Settings')],
+  ['Network', openDrawer('Network')],
+  ['Rules', openDrawer('Rules')],
+  ['a disabled rule', async (page) => {
+    await page.locator('.drawer .seek input').fill('up-to-date-log');
+    await page.locator('.drawer').getByRole('switch').first().click();
+  }],
+  ['Scenario', openDrawer('Scenario')],
+  ['Analyze', openDrawer('Analyze')],
+  ['Compare', openDrawer('Compare')],
+  ['Status', openDrawer('Status')],
+  ['Import logs', (page) => page.locator('.bar').getByRole('link', { name: 'Import logs' }).click()],
+];
+
+/** A leader lacks a committed entry, because a rule is struck out. */
+const VIOLATION = 'AQ7cRYLUbhjrmxGHD3NJhPSoapR3an3QFsOAN8b4yZ6ymgfZxEa-tu4RLOQOrVzIB9lc6u0Qbo8';
+
+async function moved(page, before) {
+  await stands(page);
+  const after = await places(page, [...PERMANENT, ...REPLACEABLE]);
+  const isReplaced = (selector) => REPLACEABLE.includes(selector) && after[selector] === '';
+  return Object.keys(before).filter((it) => after[it] !== before[it] && !isReplaced(it)).map((it) => `${it}: ${before[it]} → ${after[it]}`);
+}
+
+for (const [width, height] of sample(SIZES)) {
+  test(`the panels and their controls keep their places at ${width}×${height}`, async (t) => {
+    const page = await openLab(t, here, RUN, { width, height, ready: '.lab-card', reducedMotion: 'reduce' });
+    await stands(page);
+    const before = await places(page, [...PERMANENT, ...REPLACEABLE]);
+    assert.deepEqual(PERMANENT.filter((it) => before[it] === ''), []);
+
+    const found = [];
+    for (const [name, change] of CHANGES) {
+      await change(page);
+      found.push(...(await moved(page, before)).map((it) => `after ${name}, ${it}`));
+    }
+
+    const violated = await openLab(t, here, VIOLATION, { width, height, ready: '.panel.broken', reducedMotion: 'reduce' });
+    found.push(...(await moved(violated, before)).map((it) => `after a violation, ${it}`));
+    assert.deepEqual(found, []);
+  });
+
+  test(`four clicks in one place add four servers at ${width}×${height}`, async (t) => {
+    const page = await openLab(t, here, `${RUN};settings`, { width, height, ready: '.setting' });
+    const servers = page.locator('.setting').first();
+    const more = servers.getByRole('button').last();
+    await more.scrollIntoViewIfNeeded();
+    const box = await more.boundingBox();
+    for (let count = 0; count < 4; count += 1) {
+      await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+      await stands(page);
+    }
+    assert.equal(await servers.locator('input').inputValue(), '9');
+  });
+}
+
+test('no button of the card moves as a result of its own click', async (t) => {
+  const page = await openLab(t, here, RUN, { width: 1366, height: 650, ready: '.lab-card' });
+  await press('2')(page);
+  const buttons = page.locator('.lab-card :is(.doings, .card-sections) > button');
+  const found = [];
+  for (let place = 0; place < await buttons.count(); place += 1) {
+    const name = await buttons.nth(place).textContent();
+    const { x, y, width, height } = await buttons.nth(place).boundingBox();
+    await page.mouse.click(x + width / 2, y + height / 2);
+    await stands(page);
+    const after = await buttons.nth(place).boundingBox();
+    if (Math.abs(after.x + after.width / 2 - x - width / 2) > 1 || after.y !== y) found.push(name);
+    if (place < 4) await press('u', 'Escape', '2')(page);
+  }
+  assert.deepEqual(found, []);
+});
