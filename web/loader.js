@@ -105,7 +105,7 @@ let hasStarted = false;
 /** Applies the typeface, unless it arrives after the program: its controls must not move. The next visit then has it. */
 async function loadFont() {
   const source = url(find('meta[data-font]').getAttribute('content') ?? '');
-  const face = await new FontFace('Inter', `url("${source}")`, { weight: '400 700' }).load();
+  const face = await new window.FontFace('Inter', `url("${source}")`, { weight: '400 700' }).load();
   if (!hasStarted) document.fonts.add(face);
 }
 

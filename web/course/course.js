@@ -1,4 +1,4 @@
-// The optional script of the course's static pages: the reader's theme and progress, the search, and the player's download.
+// The optional script of the course's static pages: the reader's theme and progress, the search, the typeface and the player's download.
 // `web/src/ports/storage.rs` has the same keys, and `view/src/state/learned.rs` the same rules for the progress.
 {
   /** @typedef {{ finished?: string[], reading?: [string, number] | null }} Progress */
@@ -6,6 +6,14 @@
   const root = document.documentElement;
   const HOME = root.dataset.playground ?? '';
   const PROGRESS = 'raft-playground.lessons';
+
+  const savesData = Reflect.get(navigator, 'connection')?.saveData || window.matchMedia('(prefers-reduced-data: reduce)').matches;
+  const mayDownload = !savesData && location.protocol !== 'file:';
+
+  // The fallback has the same measures, so the page does not wait for its typeface.
+  if (mayDownload) {
+    new window.FontFace('Inter', `url("${HOME}inter.woff2")`, { weight: '400 700' }).load().then((face) => document.fonts.add(face), () => {});
+  }
 
   /** @param {string} key */
   const recall = (key) => {
@@ -113,8 +121,7 @@
 
   /** Lets the figures play, and fetches the player into the browser's cache, unless the reader saves data. */
   const loadPlayer = () => {
-    const savesData = Reflect.get(navigator, 'connection')?.saveData || window.matchMedia('(prefers-reduced-data: reduce)').matches;
-    if (savesData || !document.querySelector('main:not(.manual) .steps, .example raft-playground') || location.protocol === 'file:') return;
+    if (!mayDownload || !document.querySelector('main:not(.manual) .steps, .example raft-playground')) return;
     loadElement();
     for (const file of ['', ...root.dataset.player?.split(' ') ?? []]) {
       fetch(HOME + file, { priority: 'low' }).then((response) => response.blob()).catch(() => {});

@@ -82,7 +82,7 @@ test('a reload shows the same moment and every branch', async (t) => {
   await led(page);
   await crash(page, 'S5');
   await leaps(page, 'To the beginning');
-  await page.locator('.marker.is-election').first().press('Enter');
+  for (const key of ['Home', 'e']) await page.keyboard.press(key);
   await crash(page, 'S4');
   await page.keyboard.press('ArrowRight');
   await settles(page);

@@ -178,7 +178,8 @@ test('a reader who saves data gets the page alone', async (t) => {
   await watched.page.getByRole('link', { name: 'How does Raft elect a leader?' }).click();
   await watched.page.locator('.steps').waitFor();
   await watched.loaded();
-  assert.deepEqual(watched.requests.map((it) => it.type), ['document', 'document']);
+  // The index was opened before the reader began to save data.
+  assert.deepEqual(watched.requests.map((it) => it.type), ['document', 'font', 'document']);
 });
 
 test('the article and the playground share their progress, and own lessons survive', async (t) => {

@@ -241,7 +241,7 @@ test('seeking back shows the old state, and acting there makes a branch', async 
   await button('To the beginning').click();
   assert.equal(await clock(), 0);
   assert.equal(await page.locator(LEADER).count(), 0);
-  await page.locator('.marker.is-election').first().press('Enter');
+  for (const key of ['Home', 'e']) await page.keyboard.press(key);
   assert.equal(await leader(), first);
   await server(first).click();
   await button('Crash').click();

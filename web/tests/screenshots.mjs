@@ -57,7 +57,7 @@ const SHOTS = [
     file: 'guide/branches.png', address: RUN, part: '.time-sheet',
     async act(page) {
       await replaceLeader(page);
-      await page.locator('.marker.is-election').first().press('Enter');
+      for (const key of ['Home', 'e']) await page.keyboard.press(key);
       await replaceLeader(page);
       await click(page, '2 branches');
     },

@@ -118,6 +118,32 @@ for (const [width, height] of sample(SIZES)) {
   });
 }
 
+/** The changes that need no control which only a desktop has. A selection is closed again. */
+const ANYWHERE = [
+  ['a step', press('ArrowRight')],
+  ['a write', (page) => page.locator('.write:visible').click()],
+  ['a pause', press(' ')],
+  ['a fault', press('2', 'c', 'Escape')],
+  ['a lost quorum', press('3', 'c', '4', 'c', 'Escape')],
+  ['a branch', press('Home', '5', 'c', 'Escape')],
+  ['manual mode', press('k')],
+];
+
+for (const [width, height] of sample([[390, 664], [390, 844], [820, 1180], [1024, 768], [1152, 631], [900, 600]])) {
+  test(`a small screen of ${width}×${height} keeps its panels in place`, async (t) => {
+    const page = await openLab(t, here, RUN, { width, height, hasTouch: true, ready: '.stage .server', reducedMotion: 'reduce' });
+    await stands(page);
+    const selectors = ['.cluster .stage', '.composer > button', '.tabs', '.panel.timeline', '.drive > *', '.bar :is(.share-run, .more)'];
+    const before = await places(page, selectors);
+
+    for (const [name, change] of [...ANYWHERE, ...(width > 760 ? [['a selection', press('1')]] : [])]) {
+      await change(page);
+      await stands(page);
+      assert.deepEqual(await places(page, selectors), before, `after ${name}`);
+    }
+  });
+}
+
 test('no button of the card moves as a result of its own click', async (t) => {
   const page = await openLab(t, here, RUN, { width: 1366, height: 650, ready: '.lab-card' });
   await press('2')(page);

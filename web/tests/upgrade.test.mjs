@@ -59,10 +59,11 @@ async function open(t, build, cached) {
   return { deploy, visit };
 }
 
-test('only the entry points and the licences have an address without a version', () => {
+test('only the entry points, the typeface and the licences have an address without a version', () => {
   const fixed = [...filesIn(DIST).keys()].filter((name) => !VERSION.test(name));
   assert.deepEqual(fixed.sort(), [
-    'embed-task.js', 'embed.d.ts', 'embed.js', 'gallery.html', 'index.htm', 'index.html', 'licenses.txt', 'own-editor.txt', 'quickjs.txt', 'worker.js',
+    'embed-task.js', 'embed.d.ts', 'embed.js', 'gallery.html', 'index.htm', 'index.html', 'inter.txt', 'inter.woff2', 'licenses.txt',
+    'own-editor.txt', 'quickjs.txt', 'worker.js',
   ]);
 });
 

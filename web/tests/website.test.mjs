@@ -55,7 +55,7 @@ test('an article and the manual have the header of the lab', async (t) => {
     for (const [name, screen] of TOUR.slice(0, 4)) {
       await follow(page, name);
       await page.locator(screen).first().waitFor();
-      await page.evaluate(() => document.fonts.ready);
+      await page.waitForFunction(() => [...document.fonts].some((it) => it.family === 'Inter'));
       headers.push(await page.locator('header.site').evaluate(describeHeader));
     }
     for (const header of headers) assert.deepEqual(header, headers[0]);

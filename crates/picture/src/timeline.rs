@@ -23,7 +23,7 @@ pub(crate) fn draw(pen: &mut Pen, run: &RunView, now: Time, width: f64) {
         TimelineDrawing::of(&run.timeline, now, size, run.language);
 
     let mut shapes = vec![axis, runs, veil, playhead.at(Point::new(scale.x(now), 0.0))];
-    shapes.extend(markers);
+    shapes.extend(markers.into_iter().map(|(_, marker)| marker));
     shapes.extend(console.into_iter().map(|(_, dot)| dot));
     shapes.push(steps);
 

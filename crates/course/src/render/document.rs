@@ -37,8 +37,7 @@ pub(crate) struct Head<'a> {
 }
 
 pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
-    let mut style = font_face(head.home)
-        + &compact(TOKENS)
+    let mut style = compact(TOKENS)
         + &compact(STYLE)
         + &compact(HEADER)
         + &compact(WEBSITE)
@@ -69,13 +68,6 @@ pub(crate) fn page(head: &Head<'_>, body: &Markup) -> String {
         }
     };
     page.into_string() + "\n"
-}
-
-/// The typeface in the playground's folder. Text is drawn in the fallback until it has arrived.
-fn font_face(home: &str) -> String {
-    format!(
-        "@font-face{{font-family:Inter;font-weight:400 700;font-display:swap;src:url(\"{home}inter.woff2\")}}\n"
-    )
 }
 
 /// The policy that allows the page's own style and script, the styles of its pictures, and the player.

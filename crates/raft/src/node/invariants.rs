@@ -160,7 +160,8 @@ mod tests {
 
     #[test]
     fn each_violated_invariant_is_named() {
-        let faults: [(fn(&mut Node), &str); 6] = [
+        type Fault = fn(&mut Node);
+        let faults: [(Fault, &str); 6] = [
             (|node| node.last_applied = Index(1), "lastApplied <= commitIndex"),
             (|node| node.commit_index = Index(4), "commitIndex <= lastLogIndex"),
             (|node| *node = leader(&[1, 3, 2]), "terms never fall"),

@@ -26,6 +26,9 @@ const STEP_WIDTH: f64 = 17.0;
 
 /// The height of the row for a measured period.
 const BRACKET_HEIGHT: f64 = 14.0;
+/// The least distance between two labels of the axis. The lab has fewer, because its band gives the lengths.
+const TICK_GAP: f64 = 8.0;
+const LAB_TICK_GAP: f64 = 56.0;
 /// The height that the rows of one run need below its band of leaders.
 const MIN_ROWS_HEIGHT: f64 = 36.0;
 /// The width in pixels that a heartbeat's line needs in the lab, which it has only when zoomed in.
@@ -48,8 +51,8 @@ pub struct TimelineDrawing {
     pub veil: Shape,
     /// The line of the current moment, at the origin.
     pub playhead: Shape,
-    /// The markers, in the order of the timeline's.
-    pub markers: Vec<Shape>,
+    /// The markers, each with its position among the timeline's.
+    pub markers: Vec<(usize, Shape)>,
     /// A dot for each record with console output.
     pub console: Vec<(u64, Shape)>,
     /// The numbered steps towards a violation, and the bracket of a measured period.
@@ -103,7 +106,8 @@ impl TimelineDrawing {
         Self {
             scale,
             tracks,
-            axis: plot.axis(&timeline.ticks),
+            axis: plot
+                .axis(&timeline.ticks, if panel.band.is_some() { LAB_TICK_GAP } else { TICK_GAP }),
             leaders: Shape::group(leaders),
             runs: Shape::group(runs),
             veil: veil.fill(Colour::Panel).opacity(0.62).marked(Mark::Future),
@@ -223,7 +227,7 @@ impl Plot {
         ])
     }
 
-    fn axis(&self, ticks: &[(Time, String)]) -> Shape {
+    fn axis(&self, ticks: &[(Time, String)], gap: f64) -> Shape {
         let mut shapes = Vec::new();
         let mut occupied = f64::NEG_INFINITY;
         for (time, label) in ticks {
@@ -239,7 +243,7 @@ impl Plot {
             } else {
                 (x - width / 2.0, Anchor::Middle)
             };
-            if left > occupied + 8.0 {
+            if left > occupied + gap {
                 occupied = left + width;
                 let at = Point::new(x, self.tracks.below() + 13.0);
                 tick.push(Shape::text(label, at, FONT.anchored(anchor), Colour::Muted));

@@ -19,6 +19,11 @@ pub(super) fn reference<'a>(store: &Store, shown: &'a Observed<'_>) -> Option<&'
     })
 }
 
+/// True unless a log ends in a later term than the leader's. Such a leader is deposed, and overwrites nothing there.
+pub(super) fn can_overwrite(leader_term: Term, last_term: Term) -> bool {
+    last_term <= leader_term
+}
+
 /// The first index at which two servers have entries of different terms.
 pub(super) fn first_conflict(store: &Store, one: &Seen, other: &Seen) -> Option<u64> {
     let differs = |index: u64| {

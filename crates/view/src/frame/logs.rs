@@ -1,5 +1,6 @@
 //! The log tables.
 
+use super::conflicts::can_overwrite;
 use crate::geometry::folds::LogColumn;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -150,7 +151,14 @@ fn row(
     let node = server.node();
     let leads = leader.filter(|leader| leader.id() == node.id()).is_some();
     let progress = leader.and_then(|leader| progress(leader, node));
-    let rival = if leads { None } else { leader.map(Node::log) };
+    let rival = match leader {
+        Some(leader)
+            if !leads && can_overwrite(leader.current_term(), node.log().last_position().term) =>
+        {
+            Some(leader.log())
+        }
+        Some(_) | None => None,
+    };
     let is_down = server.standing() == RoleKind::Down;
     let cells = columns.iter().map(|column| {
         let index = Index(node.log().last_index().0.clamp(column.first, column.last));
@@ -209,6 +217,8 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
     let row = |server: &Seen| {
         let is_down = server.standing == RoleKind::Down;
         let state = state(server.id)?;
+        let last_term = log.trace.entry(state.log, server.last).map_or(Term(0), |it| it.term);
+        let is_rival = leader.is_some_and(|leader| can_overwrite(leader.term, last_term));
         let cell = |column: &LogColumn| {
             let index = server.last.0.clamp(column.first, column.last);
             let entry = log.trace.entry(state.log, Index(index)).filter(|it| Term(0) < it.term)?;
@@ -221,7 +231,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
                 is_committed: Index(index) <= state.commit
                     || is_down && is_saved(Index(index), entry.place),
                 is_durable: true,
-                conflicts: theirs.is_some_and(|theirs| theirs.place != entry.place),
+                conflicts: is_rival && theirs.is_some_and(|theirs| theirs.place != entry.place),
                 is_corrupt: false,
             })
         };

@@ -1,6 +1,6 @@
 //! The columns of the log table: equal slots for the entries, and the side columns that its width allows.
 
-use super::conflicts::{first_conflict, reference, term_at};
+use super::conflicts::{can_overwrite, first_conflict, reference, term_at};
 use super::logs::Logs;
 use super::overwritten::Deletion;
 use super::pins::variable_name;
@@ -218,7 +218,8 @@ fn landmarks(store: &Store, shown: &Observed<'_>) -> (Landmarks, Vec<(NodeId, u6
         landmarks.borders.push(server.last.0);
         if let Some(first) = first_conflict(store, server, reference) {
             landmarks.conflicts.push(LogColumn { first, last: server.last.0 });
-            if truncates {
+            let last_term = term_at(store, server.id, server.last.0).unwrap_or_default();
+            if truncates && can_overwrite(reference.term, last_term) {
                 diverged.push((server.id, first));
             }
         }

@@ -56,6 +56,8 @@ const TALLEST_IF_NARROW: f64 = 1.6;
 const MIN_LABELLED_RADIUS: f64 = 24.0;
 /// Below this height, the servers reach the upper and the lower edge, and their labels stand beside them.
 const LOW: f64 = 228.0;
+/// The room for such a label.
+const SIDE_LABEL: f64 = 68.0;
 /// A border begins this far beyond the ring, as a share of its radius.
 const BEYOND: f64 = 1.28;
 
@@ -114,8 +116,11 @@ impl Ring {
     /// The ring that leaves room for servers of radius `edge`, and their labels, at the edges.
     fn with_margin(order: &[NodeId], size: Size, wished: f64, edge: f64) -> Self {
         let count = order.len();
-        let above = if size.height < LOW { 5.0 } else { 25.0 };
-        let margin = Size { width: edge + 13.0, height: edge + above };
+        let margin = if size.height < LOW {
+            Size { width: (edge + SIDE_LABEL).min(size.width / 4.0), height: edge + 5.0 }
+        } else {
+            Size { width: edge + 13.0, height: edge + 25.0 }
+        };
         let unit: Vec<Point> =
             (0..count).map(|slot| on_circle(angle(slot as f64, count))).collect();
         let (left, right) = bounds(unit.iter().map(|point| point.x));
@@ -169,25 +174,28 @@ impl Ring {
         has_labels(self.places.len(), self.radius)
     }
 
+    /// True if the labels of a few servers stand beside them, because the ring is low.
+    pub(crate) fn has_side_labels(&self) -> bool {
+        self.size.height < LOW && self.boxes.is_empty() && self.places.len() <= MAX_WITH_LABELS
+    }
+
     /// The position of a server's label relative to `place`, outside the ring.
     #[must_use]
     pub fn label(&self, place: Point) -> (Point, Anchor) {
         if !self.boxes.is_empty() {
             return (Point::new(0.0, self.radius + 15.0), Anchor::Middle);
         }
+        if self.has_side_labels() {
+            let beside = self.radius + 6.0;
+            if place.x < self.center.x - 1.0 {
+                return (Point::new(-beside, 4.0), Anchor::End);
+            }
+            return (Point::new(beside, 4.0), Anchor::Start);
+        }
         if self.places.len() <= MAX_WITH_LABELS {
             let above = place.y < self.center.y - 1.0;
             let y = if above { -self.radius - 8.0 } else { self.radius + 17.0 };
-            if (10.0..self.size.height - 2.0).contains(&(place.y + y)) {
-                return (Point::new(0.0, y), Anchor::Middle);
-            }
-
-            let beside = self.radius + 6.0;
-            let y = if above { -2.0 } else { 8.0 };
-            if place.x < self.center.x - 1.0 {
-                return (Point::new(-beside, y), Anchor::End);
-            }
-            return (Point::new(beside, y), Anchor::Start);
+            return (Point::new(0.0, y), Anchor::Middle);
         }
         let (x, y) = (place.x - self.center.x, place.y - self.center.y);
         let far = (self.radius + 8.0) / x.hypot(y).max(1.0);

@@ -80,3 +80,18 @@ fn the_appends_of_a_leader_that_cannot_commit_are_one_row() {
     assert_eq!(rows.len(), 1);
     assert_eq!(rows[0].sentence, "S3 appended x = 1 and x = 2.");
 }
+
+#[test]
+fn no_entry_conflicts_with_a_leader_of_an_earlier_term() {
+    let conflicts = |lines: &str| {
+        let run = format!(
+            "at 0us timeout S1; at 200ms partition S1 S5; at 210ms put x 1; at 220ms timeout S3; {lines}"
+        );
+        let logs = Page::of(&mut at_end(&run), false).run.logs;
+        let rows = logs.table.logs.rows.iter();
+        let marked = rows.filter(|row| row.cells.iter().flatten().any(|cell| cell.conflicts));
+        marked.map(|row| row.id.number()).collect::<Vec<_>>()
+    };
+    assert_eq!(conflicts("end 500ms"), [1, 5]);
+    assert_eq!(conflicts("at 490ms crash S3; end 500ms"), [0_u8; 0]);
+}

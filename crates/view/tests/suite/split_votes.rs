@@ -1,6 +1,6 @@
 //! Slow elections: a split vote is called one, and the timeline shows the time without a leader.
 
-use crate::support::{at_end, seek};
+use crate::support::at_end;
 use sim::RoleKind;
 use view::intent::Intent;
 use view::internal::{Page, StoryMsg, StoryRow};

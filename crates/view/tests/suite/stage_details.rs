@@ -253,7 +253,7 @@ fn a_shortened_log_says_so_and_figure_7_is_whole() {
             Some(name)
         })
     };
-    assert_eq!(heading("made-fast", 2).unwrap(), "Log (terms)");
+    assert_eq!(heading("made-fast", 2).unwrap(), "Log");
     assert_eq!(heading("made-fast", 4).unwrap(), "Log: last 8");
     assert_eq!(heading("figure-7", 1).unwrap(), "Log (terms)");
     let scene = Page::of(&mut open_any("figure-7"), false).stage.unwrap().narration.scene;

@@ -38,15 +38,16 @@ pub(super) fn draw(
     let mut veil = shape::element(&veil);
     veil.add_attribute("data-name", VEIL);
 
-    let markers =
-        timeline.markers.iter().zip(markers).enumerate().map(|(place, (marker, shape))| {
-            // Past events have a record of their own; future ones have only their place.
-            let key = match marker.record {
-                Some(record) => format!("{record} {}", marker.label),
-                None => format!("to come {place}"),
-            };
-            drawn(key, Marker { marker: marker.clone(), shape, dispatch: dispatch.clone() })
-        });
+    let markers = markers.into_iter().map(|(place, shape)| {
+        let marker = &timeline.markers[place];
+
+        // Past events have a record of their own; future ones have only their place.
+        let key = match marker.record {
+            Some(record) => format!("{record} {}", marker.label),
+            None => format!("to come {place}"),
+        };
+        drawn(key, Marker { marker: marker.clone(), shape, dispatch: dispatch.clone() })
+    });
     let console = console.into_iter().map(|(record, dot)| {
         let onclick = on_click(dispatch, Msg::SeekRecord(record));
         html! { <g key={record} {onclick}>{ drawn("dot", dot) }</g> }

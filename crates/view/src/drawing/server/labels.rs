@@ -24,6 +24,10 @@ impl ServerLayout<'_> {
         let colour = if self.cut_off_with.is_some() { Colour::Danger } else { Colour::Muted };
         let words = self.role_words();
         let has_role = !words.is_empty();
+        if self.ring.has_side_labels() {
+            return self.add_side_labels(shapes, words, colour, place);
+        }
+
         let role = self.label(&words, place, at, font, colour);
         if !self.ring.has_labels() {
             // Small servers stand close together in their site's box.
@@ -53,8 +57,7 @@ impl ServerLayout<'_> {
         };
 
         // At the edge of the area and in a site, a fault takes the place of the role, which the shape shows too.
-        let is_above = anchor == Anchor::Middle && at.y < 0.0;
-        let beyond = Point::new(at.x, if is_above { at.y - LINE } else { at.y + LINE });
+        let beyond = Point::new(at.x, at.y + LINE.copysign(at.y));
         let has_room = self.ring.boxes().is_empty()
             && (9.0..self.ring.size().height - 2.0).contains(&(place.y + beyond.y));
         let is_replaced = has_news && !has_room && self.composed.is_none();
@@ -64,6 +67,38 @@ impl ServerLayout<'_> {
         }
         if !notes.is_empty() {
             shapes.push(self.label(&notes, place, at, font, colour).titled(&all_notes));
+        }
+    }
+
+    /// Adds the role, the faults and the name beside a server of a low ring, as far as they fit. The title has all.
+    fn add_side_labels(
+        &self,
+        shapes: &mut Vec<Shape>,
+        role: Vec<String>,
+        colour: Colour,
+        place: Point,
+    ) {
+        let server = self.server;
+        let note_colour = if server.troubles.is_empty() { Colour::Muted } else { Colour::Warning };
+        let mut lines: Vec<_> = role.into_iter().map(|text| (text, colour)).collect();
+        lines.extend(server.goes_on(self.language).into_iter().map(|text| (text, note_colour)));
+        lines.extend(self.panel.names.short(server.id).map(|name| (name, Colour::Muted)));
+
+        let (at, anchor) = self.ring.label(place);
+        let font = Font::SMALL.anchored(anchor);
+        let x = place.x + at.x;
+        let room = if anchor == Anchor::End { x } else { self.ring.size().width - x };
+
+        let words: Vec<&str> = lines.iter().map(|(text, _)| text.as_str()).collect();
+        let title = words.join(" · ");
+        let max_lines = if self.ring.has_labels() { 2 } else { 1 };
+        let shown = &lines[..lines.len().min(max_lines)];
+
+        let mut y = at.y - LINE * (shown.len() as f64 - 1.0) / 2.0;
+        for (text, colour) in shown {
+            let label = Shape::text(font.shortened(text, room), Point::new(at.x, y), font, *colour);
+            shapes.push(label.marked(Mark::Label).titled(&title));
+            y += LINE;
         }
     }
 

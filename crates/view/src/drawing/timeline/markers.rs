@@ -18,32 +18,29 @@ struct Look<'a> {
 }
 
 impl Plot {
-    /// The markers. Their lines start at `guide_top`.
-    pub(super) fn markers(&self, panel: &TimelinePanel, guide_top: f64) -> Vec<Shape> {
-        let markers = &panel.view.markers;
-        let places: Vec<f64> = markers.iter().map(|marker| self.scale.x(marker.time)).collect();
-        let labels: Vec<String> = markers.iter().map(|marker| label(marker, markers)).collect();
+    /// The markers, each with its position among the timeline's. Their lines start at `guide_top`.
+    pub(super) fn markers(&self, panel: &TimelinePanel, guide_top: f64) -> Vec<(usize, Shape)> {
+        let all = &panel.view.markers;
+        let mut markers: Vec<_> = all.iter().enumerate().collect();
+        markers.retain(|(_, marker)| !is_in_band(marker, panel));
 
-        // The band of leaders names the winner of an election already.
-        let is_named =
-            |marker: &MarkerView| panel.band.is_some() && marker.kind == MarkerKind::Election;
+        let labels: Vec<String> = markers.iter().map(|(_, marker)| label(marker, all)).collect();
         let mut extents = Vec::new();
-        for ((marker, x), label) in markers.iter().zip(&places).zip(&labels) {
-            let width = if is_named(marker) { 0.0 } else { FONT.width(label) + 16.0 };
-            extents.push((*x, width, marker.kind as u8));
+        for ((_, marker), label) in markers.iter().zip(&labels) {
+            extents.push((self.scale.x(marker.time), FONT.width(label) + 16.0, marker.kind as u8));
         }
         let shown = place_labels(&extents, self.scale.right());
 
         let mut shapes = Vec::new();
-        for (position, marker) in markers.iter().enumerate() {
+        for (place, &(position, marker)) in markers.iter().enumerate() {
             let mut look = Look { label: None, is_repair: panel.repairs[position], guide_top };
-            if shown[position] && !is_named(marker) {
+            if shown[place] {
                 // A label begins after the markers that overlap its own.
-                let distances = places.iter().map(|other| other - places[position]);
+                let distances = extents.iter().map(|(x, ..)| x - extents[place].0);
                 let overlap = distances.filter(|it| *it <= 6.0).fold(0.0, f64::max);
-                look.label = Some((&labels[position], 8.0 + overlap));
+                look.label = Some((&labels[place], 8.0 + overlap));
             }
-            shapes.push(self.marker(marker, &look));
+            shapes.push((position, self.marker(marker, &look)));
         }
         shapes
     }
@@ -79,6 +76,13 @@ impl Plot {
         let place = Point::new(self.scale.x(marker.time), 0.0);
         Shape::group(shapes).at(place).marked(mark).titled(&marker.label)
     }
+}
+
+/// True for an election whose winner starts a bar in the band of leaders. One without a majority keeps its marker.
+fn is_in_band(marker: &MarkerView, panel: &TimelinePanel) -> bool {
+    let Some(band) = &panel.band else { return false };
+    let starts_bar = band.shown.iter().any(|it| it.from == marker.time && it.leader.is_some());
+    marker.kind == MarkerKind::Election && marker.count == 1 && starts_bar
 }
 
 /// A marker's label. Faults at one moment look like one marker, so it counts the others: `S1 crashes +2`.

@@ -90,9 +90,9 @@ const fn row(is_narrow: bool, has_pre_vote: bool) -> &'static [(RoleKind, f64, f
         (true, false) => &[(Follower, 1.0, 112.0), (Candidate, 141.0, 96.0), (Leader, 265.0, 80.0)],
         (true, true) => &[
             (Follower, 1.0, 80.0),
-            (PreCandidate, 96.0, 96.0),
-            (Candidate, 207.0, 72.0),
-            (Leader, 294.0, 51.0),
+            (PreCandidate, 95.0, 96.0),
+            (Candidate, 205.0, 72.0),
+            (Leader, 291.0, 54.0),
         ],
         (false, false) => {
             &[(Follower, 1.0, 144.0), (Candidate, 248.0, 112.0), (Leader, 463.0, 104.0)]
