@@ -99,14 +99,16 @@ function addStyles(text) {
   document.adoptedStyleSheets.push(sheet);
 }
 
-/** True once the program has drawn its first frame. */
-let hasStarted = false;
+/** The milliseconds after the program's start in which nobody has aimed at a control yet. */
+const SETTLING_MS = 300;
+/** True once that time has passed. */
+let hasSettled = false;
 
-/** Applies the typeface, unless it arrives after the program: its controls must not move. The next visit then has it. */
+/** Applies the typeface, unless it arrives so late that it would move a control. The next visit then has it. */
 async function loadFont() {
   const source = url(find('meta[data-font]').getAttribute('content') ?? '');
   const face = await new window.FontFace('Inter', `url("${source}")`, { weight: '400 700' }).load();
-  if (!hasStarted) document.fonts.add(face);
+  if (!hasSettled) document.fonts.add(face);
 }
 
 /** Asks the service worker to keep a language, which it does not do for readers of the others. @param {string} code */
@@ -218,7 +220,7 @@ try {
     download(language).catch(() => {}), texts.then(translate),
   ]);
   await start({ module_or_path: program });
-  hasStarted = true;
+  window.setTimeout(() => { hasSettled = true; }, SETTLING_MS);
   const { pressed } = root.dataset;
   if (pressed) /** @type {HTMLElement | undefined} */ (document.querySelectorAll('.front button')[Number(pressed)])?.click();
   // Without HTTPS only a loopback address allows a worker. Its ports serve other applications too, so a test opts in

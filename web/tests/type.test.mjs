@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, resize, stands, together } from './support/browser.mjs';
+import { openPage, passes, resize, stands, together } from './support/browser.mjs';
 import { describeHeader } from './support/header.mjs';
 import { openLab } from './support/lab.mjs';
 import { LOCALES } from './support/languages.mjs';
@@ -81,13 +81,15 @@ async function openHeld(t, fragment) {
 }
 
 test('the lab has its typeface, does not wait for a late one, and does not move when it arrives', async (t) => {
-  assert.ok(await hasInter(await openLab(t, here, RUN, { ready: '.lab-card' })));
+  for (const [fragment, ready] of [[RUN, '.lab-card'], ['start', '.front:not(.is-painted)']]) {
+    assert.ok(await hasInter(await openLab(t, here, fragment, { ready })), fragment);
+  }
 
   const { page, release } = await openHeld(t, `#${RUN}`);
   release.wasm();
   await page.locator('.lab-card').waitFor();
   await page.locator('.story-row').first().waitFor();
-  await stands(page);
+  await passes(page, 400);
   const before = await boxesOf(page, 'button, a, p, .panel');
 
   const arrived = page.waitForResponse(/inter\.woff2/);

@@ -16,7 +16,9 @@ pub(crate) struct Chip {
 const LARGEST: f64 = 28.0;
 /// The room for one letter of a label.
 const LETTER_WIDTH: f64 = 8.0;
-const LETTER_HEIGHT: f64 = 14.0;
+/// The least height of a chip with a name, and of one with a single digit.
+const NAME_HEIGHT: f64 = 14.0;
+const DIGIT_HEIGHT: f64 = 12.0;
 const GAP: f64 = 2.0;
 const MAX_ROWS: usize = 5;
 
@@ -32,18 +34,23 @@ impl Grid {
     /// The grid with the largest chips that have room for so many letters.
     fn fitting(room: Rect, count: usize, letters: u8) -> Option<Self> {
         let min_width = LETTER_WIDTH * f64::from(letters) + if letters > 1 { 3.0 } else { 0.0 };
+        let min_height = match letters {
+            0 => 0.0,
+            1 => DIGIT_HEIGHT,
+            _ => NAME_HEIGHT,
+        };
+
         let mut best: Option<Self> = None;
         for rows in 1..=MAX_ROWS {
             let columns = count.div_ceil(rows);
             let width = LARGEST.min((room.width + GAP) / columns as f64 - GAP);
             let height = LARGEST.min((room.height + GAP) / rows as f64 - GAP);
-            if letters > 0 && (width < min_width || height < LETTER_HEIGHT) {
+            if letters > 0 && (width < min_width || height < min_height) {
                 continue;
             }
 
             // A chip is a circle, unless its label needs more.
             let diameter = width.min(height);
-            let min_height = if letters > 0 { LETTER_HEIGHT } else { 0.0 };
             let grid =
                 Self { columns, width: diameter.max(min_width), height: diameter.max(min_height) };
             if best.is_none_or(|best| grid.height > best.height + 1.0) {

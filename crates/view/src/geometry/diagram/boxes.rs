@@ -42,7 +42,7 @@ impl RoleLayout {
         let (top, height, down_height) = if is_narrow {
             (between(62.0, 68.0), between(42.0, 58.0), 22.0)
         } else {
-            (between(52.0, 108.0), between(46.0, 78.0), between(24.0, 38.0))
+            (between(52.0, 108.0), between(48.0, 78.0), between(24.0, 38.0))
         };
 
         let stretch = size.width / if is_narrow { NARROW_WIDTH } else { WIDTH };
