@@ -85,8 +85,11 @@ const SHOTS = [
     },
   },
   {
-    file: 'guide/compare.png', address: '#lesson/raft-and-paxos;lab', part: '.timeline',
-    act: (page) => page.keyboard.press('d'),
+    file: 'guide/compare.png', address: '#lesson/raft-and-paxos;lab', part: '.time-sheet',
+    async act(page) {
+      await page.keyboard.press('d');
+      await click(page, '2 branches');
+    },
   },
   {
     file: 'guide/analyze.png', address: scenario('servers 3', 'manual on', 'rules off vote-on-disk'), part: '.panels',

@@ -66,7 +66,7 @@ impl TimelineDrawing {
         let timeline = &panel.view;
         let scale = Scale::of(timeline.from, timeline.to, size.width);
         let measured = if timeline.beside.is_none() { panel.measured.as_ref() } else { None };
-        let top = Tracks::MARKS + if measured.is_some() { BRACKET_HEIGHT } else { 0.0 };
+        let top = if measured.is_some() { Tracks::MARKS + BRACKET_HEIGHT } else { Tracks::MARKS };
         let (plot, other) = Plot::both(panel, scale, top, size.height);
 
         let mut leaders = Vec::new();
@@ -82,9 +82,9 @@ impl TimelineDrawing {
 
         let mut guide_top = 12.0;
         if let Some(band) = &panel.band {
-            leaders.extend(
-                other.as_ref().map(|it| it.leaders(&band.compared, band.has_lengths, language)),
-            );
+            if let Some(other) = &other {
+                leaders.push(other.leaders(&band.compared, band.has_lengths, language));
+            }
             leaders.push(plot.leaders(&band.shown, band.has_lengths, language));
 
             // The lines of the markers would cross the names of the leaders.
@@ -101,13 +101,13 @@ impl TimelineDrawing {
         }
 
         let tracks = plot.tracks;
+        let tick_gap = if panel.band.is_some() { LAB_TICK_GAP } else { TICK_GAP };
         let veil = plot.area_after(now, tracks.above(), tracks.below() - tracks.above());
         let printed = panel.console.chunk_by(|one, next| one.record == next.record);
         Self {
             scale,
             tracks,
-            axis: plot
-                .axis(&timeline.ticks, if panel.band.is_some() { LAB_TICK_GAP } else { TICK_GAP }),
+            axis: plot.axis(&timeline.ticks, tick_gap),
             leaders: Shape::group(leaders),
             runs: Shape::group(runs),
             veil: veil.fill(Colour::Panel).opacity(0.62).marked(Mark::Future),

@@ -35,7 +35,7 @@ pub struct Situation {
     pub drawer: bool,
     /// True if a notice is shown.
     pub notice: bool,
-    /// The position of the speed slider.
+    /// The position on the scale of speeds.
     pub speed: u8,
 }
 

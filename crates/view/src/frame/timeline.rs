@@ -32,7 +32,7 @@ pub struct TimelineView {
     pub is_stretched: bool,
     /// True if the run is playing.
     pub is_playing: bool,
-    /// Place of the speed slider, from 0 (1/1000) to 40 (10×): ten steps a decade.
+    /// The position on the scale of speeds, from 0 (1/1000) to 40 (10×): ten steps a decade.
     pub speed: u8,
     /// `1/20×`.
     pub speed_label: String,

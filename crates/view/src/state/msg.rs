@@ -39,7 +39,7 @@ pub enum Msg {
     Jump(Jump, bool),
     /// To where this edge of the role diagram was last taken.
     SeekEdge(Edge),
-    /// The speed slider's place, from 0 to 40.
+    /// The position on the scale of speeds, from 0 to 40.
     Speed(u8),
     /// Zoom the timeline: a factor above or below 1 on the window's length.
     Zoom(f64),

@@ -14,7 +14,7 @@ pub(crate) enum Speed {
     Auto,
     /// The same, but so that the span up to the end takes a few seconds.
     Fit,
-    /// A place of the slider.
+    /// A position on the scale of speeds.
     Fixed(u8),
 }
 
@@ -54,11 +54,11 @@ impl Default for Player {
 }
 
 impl Player {
-    /// The slider's last place: 10×.
+    /// The last position: 10×.
     pub(crate) const FASTEST: u8 = 40;
-    /// The slider's initial place: 1/20×.
+    /// The initial position: 1/20×.
     const USUAL: u8 = 17;
-    /// The slider's place of real time.
+    /// The position of real time.
     const REAL: i32 = 30;
     /// The maximum number of records per frame of the screen. Beyond it the page plays slower than
     /// asked, instead of freezing.
@@ -130,7 +130,7 @@ impl Player {
 
     /// Chooses the automatic speed at which this much simulated time is neither missed nor tedious.
     pub(crate) fn fit(&mut self, micros: f64) {
-        // The slider's steps change these by up to an eighth.
+        // The scale's steps change these by up to an eighth.
         const MIN_MS: f64 = 2_600.0;
         const MAX_MS: f64 = 9_500.0;
 
@@ -152,7 +152,7 @@ impl Player {
 
     /// The factor by which the run's usual speed is slower than real time.
     pub(crate) fn usual_slower(&self) -> f64 {
-        // The slider's place only approximates 1/20.
+        // The position only approximates 1/20.
         20.0 * Self::default().rate() / Self { speed: self.usual, ..Self::default() }.rate()
     }
 
@@ -169,7 +169,7 @@ impl Player {
         self.speed
     }
 
-    /// The slider position with the nearest speed.
+    /// The position with the nearest speed.
     pub(crate) fn nearest(rate: f64) -> u8 {
         // Halfway between two places of a tenth of a decade each.
         const HALF_A_STEP: f64 = 1.1220;
