@@ -323,11 +323,13 @@ fn files(props: &Props) -> Html {
             </button>
             <details>
                 <summary>{ say!(language, "share-version") }</summary>
-                { ports::VERSION }
-                { " · " }
-                { say!(language, "engine") }
-                { colon(language) }
-                <code>{ &props.engine }</code>
+                <p>
+                    { ports::VERSION }
+                    { " · " }
+                    { say!(language, "engine") }
+                    { colon(language) }
+                    <code>{ &props.engine }</code>
+                </p>
             </details>
         </div>
     }
