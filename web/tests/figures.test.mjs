@@ -99,7 +99,7 @@ function labelsOf(root) {
     const isWanted = /^(S\d( down)?|x = \d|noop|Leader|Follower|Log|No leader|0:\d\d)$/.test(data) && !parentElement.closest('.unseen');
     const layout = parentElement.closest('.raft-wide, .raft-narrow');
     const isHidden = width === 0 || (layout && window.getComputedStyle(layout).display === 'none');
-    if (isWanted && !isHidden) labels.push({ data, x: x + width / 2 - origin.x, y: y + height / 2 - origin.y });
+    if (isWanted && !isHidden) labels.push({ data, left: x - origin.x, x: x + width / 2 - origin.x, y: y + height / 2 - origin.y });
   }
   return labels;
 }
@@ -115,7 +115,9 @@ for (const width of sample([1280, 632, 390])) {
       const pictured = await embed.locator('> svg').evaluate(labelsOf);
       await embed.evaluate((it) => it.state());
       const player = embed.frameLocator('iframe').locator('.embed:has(.scene, .diagram, .tracks)');
-      const isNear = (one, other) => one.data === other.data && Math.hypot(one.x - other.x, one.y - other.y) < 4;
+      // The picture has the system's typeface, so a label shares either its middle or its start with the player's.
+      const across = (one, other) => Math.min(Math.abs(one.x - other.x), Math.abs(one.left - other.left));
+      const isNear = (one, other) => one.data === other.data && Math.hypot(across(one, other), one.y - other.y) < 4;
       assert.ok(pictured.length >= 5, run);
       const moved = (played) => ({ run, labels: pictured.filter((it) => !played.some((other) => isNear(it, other))) });
       await becomes(() => player.evaluate(labelsOf).then(moved), (it) => it.labels.length === 0);

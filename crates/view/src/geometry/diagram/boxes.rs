@@ -40,7 +40,7 @@ impl RoleLayout {
         let growth = (size.height - MIN_HEIGHT) / (max_height - MIN_HEIGHT);
         let between = |low: f64, high: f64| (low + (high - low) * growth).round();
         let (top, height, down_height) = if is_narrow {
-            (between(62.0, 68.0), between(42.0, 58.0), 22.0)
+            (between(66.0, 68.0), between(40.0, 58.0), 22.0)
         } else {
             (between(52.0, 108.0), between(48.0, 78.0), between(24.0, 38.0))
         };
