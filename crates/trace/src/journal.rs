@@ -85,9 +85,7 @@ impl Reader {
         }
 
         // systemd also reports the kill of a helper, which the kernel has named before.
-        if is_about_any_process(prefix.message)
-            && core::mem::take(&mut self.journal.has_killed_other)
-        {
+        if is_about_any_process(prefix.message) && self.journal.take_other_kill(prefix.host) {
             return false;
         }
 
@@ -96,7 +94,12 @@ impl Reader {
         let is_of_server = self.end_processes(file, prefix.host, &target, ending);
         match target {
             Target::Service(service) => self.journal.on_service_ended(&service),
-            Target::Pid(_) => self.journal.has_killed_other = !is_of_server,
+            Target::Pid(_) => {
+                self.journal.take_other_kill(prefix.host);
+                if !is_of_server {
+                    self.journal.on_other_killed(prefix.host);
+                }
+            }
             Target::Description(_) | Target::Host => {}
         }
         is_of_server

@@ -226,3 +226,40 @@ fn hosts_in_different_time_zones_are_ordered_by_the_times_of_their_servers() {
         .replace("term=8", "term=9");
     assert_says(&report(&[VAULT, &killed, &successor].concat()), &["(10.1 s"], &["5 h"]);
 }
+
+#[test]
+fn the_start_of_a_new_process_ends_the_old_leadership() {
+    let json = r#"{"level":"info","ts":"2026-03-03T10:04:00.010Z","caller":"embed/etcd.go:308","msg":"starting an etcd server","etcd-version":"3.5.17","name":"kv-1"}"#;
+    let etcd = "Mar 03 10:00:00 kv-a etcd[900]: {\"level\":\"info\",\"ts\":\"2026-03-03T10:00:00.010Z\",\
+        \"logger\":\"raft\",\"msg\":\"7a1c0e55d2b94f10 became leader at term 8\"}\n";
+    for (log, start) in [
+        (ETCD, "etcd[950]: starting an etcd server"),
+        (ETCD, "etcd[950]: etcd Version: 3.4.23"),
+        (etcd, &format!("etcd[950]: {json}")),
+        (VAULT, "vault[950]: ==> Vault server configuration:"),
+        (&VAULT.replace("vault", "consul"), "consul[950]: ==> Starting Consul agent..."),
+        (&VAULT.replace("vault", "nomad"), "nomad[950]: ==> Starting Nomad agent..."),
+    ] {
+        let text = report(&(log.to_owned() + &later(&[start])));
+        assert_says(&text, &[UNKNOWN, "restarted"], &[LEADS]);
+    }
+}
+
+#[test]
+fn the_start_of_another_server_ends_no_leadership() {
+    let start = "etcd[950]: starting an etcd server";
+    let follows = "etcd[950]: 1b2c0e55d2b94f22 became follower at term 8";
+    for lines in [later(&[start]).replace("kv-a", "kv-b"), later(&[start, follows])] {
+        assert_says(&report(&(ETCD.to_owned() + &lines)), &[LEADS], &["restarted"]);
+    }
+}
+
+#[test]
+fn a_helper_on_another_host_does_not_hide_a_kill() {
+    let helper =
+        "Mar 03 10:03:00 kv-b kernel: Out of memory: Killed process 77 (java) total-vm:9kB\n";
+    let of_unit = later(&[
+        "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.",
+    ]);
+    assert_says(&report(&[ETCD, helper, &of_unit].concat()), &["memory ran out"], &[LEADS]);
+}

@@ -22,8 +22,8 @@ pub(crate) struct Journal {
     pub(crate) reboot: Option<LineNumber>,
     /// The services that systemd has started, and that have not ended.
     services: Vec<Service>,
-    /// True if the last process that the kernel killed for lack of memory was no server.
-    pub(crate) has_killed_other: bool,
+    /// The hosts on which the last process that the kernel killed for lack of memory was no server.
+    hosts_with_other_kill: Vec<String>,
 }
 
 /// The place of a line.
@@ -87,6 +87,20 @@ impl Journal {
 
     pub(crate) fn on_service_ended(&mut self, service: &Service) {
         self.services.retain(|running| running != service);
+    }
+
+    /// Notes that the kernel has killed a process that is no server.
+    pub(crate) fn on_other_killed(&mut self, host: &str) {
+        if self.hosts_with_other_kill.len() < MAX_PROCESSES {
+            self.hosts_with_other_kill.push(host.into());
+        }
+    }
+
+    /// Forgets those kills on a host. True if there was one.
+    pub(crate) fn take_other_kill(&mut self, host: &str) -> bool {
+        let count = self.hosts_with_other_kill.len();
+        self.hosts_with_other_kill.retain(|known| known != host);
+        self.hosts_with_other_kill.len() < count
     }
 
     /// Adds the report at this position to the process that wrote it.
