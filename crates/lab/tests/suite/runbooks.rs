@@ -184,6 +184,15 @@ fn a_network_that_allows_no_first_election_is_an_outage_from_the_start() {
 fn an_outage_before_the_first_leader_follows_its_fault() {
     for (lines, step) in [
         ("profile etcd-3.6; at 0s link all latency 3s; at 8s heal", "latency 3s” at 0us"),
+        (
+            "profile etcd-3.6; at 0s set disk sync 3s; at 8s set disk sync 1ms; at 20s crash S3",
+            "sync 3s” at 0us",
+        ),
+        (
+            "at 0s timeout S1; at 0s set disk sync 600ms; at 1s set disk sync 1ms; at 5s crash S3",
+            "sync 600ms” at 0us",
+        ),
+        ("profile etcd-3.6; at 0s link all loss 95%; at 8s heal", "loss 95%” at 0us"),
         ("profile vault-1.19; at 1ms crash S2 S3; at 8s restart S2 S3", "crash S3” at 1ms"),
     ] {
         let (_, out, _) = lab(

@@ -1,5 +1,6 @@
 //! The part of a trial that does not depend on its seed.
 
+use super::outages::CLIENT_TIMEOUT;
 use raft::internal::MAX_BACK_OFF;
 use raft::{Configuration, NodeId};
 use scenario::Change;
@@ -174,24 +175,27 @@ impl Plan {
     /// True if an action is part of a step. Those that prepare a site's crash or another step are not.
     pub(super) fn is_step(&self, timed: &TimedAction) -> bool {
         let is_preparation = self.crash.is_some() && timed.at < self.last_step;
-        (timed.at > Time::ZERO || !is_set_up(timed) || self.makes_votes_late(timed))
+        (timed.at > Time::ZERO || !is_set_up(timed) || self.sets_harmful_delay(timed))
             && timed.act.asks().is_none()
             && !is_preparation
             && !self.prepares_step(timed)
     }
 
-    /// True if an action sets a latency whose round trip can outlast every election timeout.
-    fn makes_votes_late(&self, timed: &TimedAction) -> bool {
-        let (ActKind::Link(LinkAct::Turn(_, (setting, amount)))
-        | ActKind::Setting(SettingAct::Set((setting, amount)))) = ActKind::of(&timed.act)
-        else {
-            return false;
-        };
-
+    /// True if an action sets a delay of messages or disks that alone can fail a write or an election.
+    fn sets_harmful_delay(&self, timed: &TimedAction) -> bool {
+        let Some((setting, amount)) = changed_setting(&timed.act) else { return false };
         let mut changed = Settings::default();
         setting.set(&mut changed, *amount);
-        let is_latency = changed.link.latency != Settings::default().link.latency;
-        is_latency && changed.longest_round_trip() >= self.settings().longest_timeout()
+
+        let round = changed.broadcast_time();
+        let limit = self.settings().longest_timeout().min(CLIENT_TIMEOUT);
+        round > Settings::default().broadcast_time() && round >= limit
+    }
+
+    /// True if an action of time 0 changes a setting.
+    pub(super) fn changes_initial_setting(&self) -> bool {
+        let mut initial = self.script.acts.iter().take_while(|timed| timed.at == Time::ZERO);
+        initial.any(|timed| changed_setting(&timed.act).is_some())
     }
 
     /// True for a setting that is changed just before a fault, as the page does when it stands at that fault. A
@@ -233,6 +237,17 @@ impl Plan {
         let leader =
             if self.script.settings.all().contains(leader) { leader } else { FIRST_SERVER };
         Some(ServerAct::ElectionTimeout(leader).into())
+    }
+}
+
+/// The setting that an action changes, for the cluster or for some links.
+pub(super) fn changed_setting(act: &Act) -> Option<&(&'static Setting, Amount)> {
+    if let ActKind::Link(LinkAct::Turn(_, change)) | ActKind::Setting(SettingAct::Set(change)) =
+        ActKind::of(act)
+    {
+        Some(change)
+    } else {
+        None
     }
 }
 

@@ -157,7 +157,9 @@ impl Settings {
     }
 
     /// The longest time from a request to its reply, with a disk write on each side (§5.6).
-    pub(crate) fn broadcast_time(&self) -> Span {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broadcast_time(&self) -> Span {
         let write = self.group_wait.0 + self.disk_sync.most.0;
         let reordering =
             if self.link.overtaken_ppm > 0 { self.link.reorder_delay().most.0 } else { 0 };
