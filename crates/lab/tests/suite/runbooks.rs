@@ -204,6 +204,17 @@ fn an_outage_before_the_first_leader_follows_its_fault() {
 }
 
 #[test]
+fn a_run_without_the_back_off_names_the_profile_that_has_it() {
+    for (profile, is_named) in [("hashicorp-1.7", true), ("vault-1.19", false), ("consul", false)] {
+        let text = format!("raft-scenario 1\nprofile {profile}\nend 30s\n");
+        for command in ["run", "check"] {
+            let (code, out, _) = lab(&[command, "-"], &text);
+            assert_eq!((code, out.contains("Use profile vault-1.19")), (0, is_named), "{out}");
+        }
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn every_command_stops_at_the_limit_of_events() {
     let day = "raft-scenario 1\nservers 5\nat 1s crash S1\nend 24h\n";
