@@ -37,6 +37,8 @@ impl Reader {
             line = rest;
         }
 
+        self.withdraw_false_restart(file, line);
+
         if let Some(marker) = self.journal.reboot.take()
             && let Some(prefix) = Prefix::of(line)
         {
@@ -50,6 +52,21 @@ impl Reader {
         }
         let is_of_server = self.read_system_line(file, line, place);
         if is_of_server { None } else { Some(line) }
+    }
+
+    /// Withdraws the start of a new process if this line is of the old one, so that both run.
+    fn withdraw_false_restart(&mut self, file: &File, line: &str) {
+        if self.reports.last().is_some_and(|last| last.symptom == Some(Symptom::Start)) {
+            self.examine_reports(file);
+        }
+
+        let is_writer =
+            |(old, _): &mut (Process, usize)| Prefix::of(line).is_some_and(|it| old.wrote(it));
+        if let Some((old, start)) = self.journal.replaced.take_if(is_writer) {
+            self.reports[start].symptom = None;
+            self.journal.processes.push(old);
+            self.journal.has_revised = true;
+        }
     }
 
     /// Reads a reboot marker that no line follows. It counts if its file has the servers of only one host.
@@ -121,6 +138,11 @@ impl Reader {
         processes.retain(|it| it.stream == stream && it.host == host && it.is(target));
 
         // Units such as `etcd@1` and `etcd@2` run the same program.
+        if let Target::Service(service) = target
+            && processes.iter().any(|it| it.is_started_by(service))
+        {
+            processes.retain(|it| it.is_started_by(service));
+        }
         if matches!(target, Target::Service(_) | Target::Description(_)) && processes.len() > 1 {
             return false;
         }

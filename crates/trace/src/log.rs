@@ -222,6 +222,9 @@ impl Log {
         } else {
             self.reader.read_final_reboot(file);
         }
+        if core::mem::take(&mut self.reader.journal.has_revised) {
+            self.assembly = Assembly::default();
+        }
 
         let Options { patterns, unit, assumed, .. } = &self.options;
         file.patterns = [patterns.as_slice(), &self.reader.guessed].concat();

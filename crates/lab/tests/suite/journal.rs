@@ -249,7 +249,12 @@ fn the_start_of_a_new_process_ends_the_old_leadership() {
 fn the_start_of_another_server_ends_no_leadership() {
     let start = "etcd[950]: starting an etcd server";
     let follows = "etcd[950]: 1b2c0e55d2b94f22 became follower at term 8";
-    for lines in [later(&[start]).replace("kv-a", "kv-b"), later(&[start, follows])] {
+    let goes_on = "etcd[900]: finished scheduled compaction";
+    for lines in [
+        later(&[start]).replace("kv-a", "kv-b"),
+        later(&[start, follows]),
+        later(&[start, goes_on]),
+    ] {
         assert_says(&report(&(ETCD.to_owned() + &lines)), &[LEADS], &["restarted"]);
     }
 }
@@ -262,4 +267,32 @@ fn a_helper_on_another_host_does_not_hide_a_kill() {
         "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.",
     ]);
     assert_says(&report(&[ETCD, helper, &of_unit].concat()), &["memory ran out"], &[LEADS]);
+}
+
+#[test]
+fn the_timestamp_of_a_program_is_no_server() {
+    let second = VAULT.replace("[900]", "[901]").replace("10.0.0.1", "10.0.0.2");
+    let follows = second.lines().next().unwrap().replace("term=8", "term=7") + "\n";
+    for time in ["2026-03-03T10:00:00.130Z", "2026-03-03T10:00:00.130+0000", "2026/03/03 10:00:00"]
+    {
+        let won = format!(
+            "Mar 03 10:00:00 kv-a vault[900]: {time} [INFO]  storage.raft: election won: term=8 tally=2\n"
+        );
+        let text = report(&[&follows, VAULT, &won].concat());
+        assert_says(&text, &["10.0.0.1:8201 is the last known leader"], &["Violated"]);
+    }
+}
+
+#[test]
+fn a_unit_ends_the_process_that_it_started_beside_other_servers() {
+    let start = "Mar 03 09:59:59 kv-a systemd[1]: Starting etcd@1.service - A store...\n";
+    let second = "Mar 03 10:00:00 kv-a etcd[901]: 1b2c0e55d2b94f22 became follower at term 8\n";
+    let killed = |unit: &str| {
+        let exit =
+            format!("systemd[1]: {unit}.service: Main process exited, code=killed, status=9/KILL");
+        report(&[start, ETCD, second, &later(&[&exit])].concat())
+    };
+
+    assert_says(&killed("etcd@1"), &["7a1c0e55d2b94f10 was killed"], &[LEADS]);
+    assert_says(&killed("etcd@2"), &[LEADS], &["7a1c0e55d2b94f10 was killed"]);
 }

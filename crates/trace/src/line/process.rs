@@ -22,6 +22,10 @@ pub(crate) struct Journal {
     pub(crate) reboot: Option<LineNumber>,
     /// The services that systemd has started, and that have not ended.
     services: Vec<Service>,
+    /// A running process that seems replaced, and the position of the report that says so: a start without a name.
+    pub(crate) replaced: Option<(Process, usize)>,
+    /// True if an earlier report has changed since the clusters were last assembled.
+    pub(crate) has_revised: bool,
     /// The hosts on which the last process that the kernel killed for lack of memory was no server.
     hosts_with_other_kill: Vec<String>,
 }
@@ -116,6 +120,16 @@ impl Journal {
             it.stream == stream && it.host == prefix.host && it.program == prefix.program
         };
 
+        if report.symptom == Some(Symptom::Start) && report.server.is_none() {
+            let is_replaced =
+                |it: &&Process| is_same_program(it) && it.pid != prefix.pid && it.exit.is_none();
+            if let Some(old) = self.processes.iter().find(is_replaced) {
+                self.replaced = Some((old.clone(), position));
+            }
+        } else {
+            self.replaced.take_if(|(old, _)| is_same_program(old));
+        }
+
         // A process with a new id succeeds the old one, unless that still runs another server.
         self.processes.retain(|old| {
             let has_other_server = old.reports.values().any(|last| {
@@ -131,6 +145,9 @@ impl Journal {
         if known.is_none() && self.processes.len() < MAX_PROCESSES {
             let mut services = self.services.clone();
             services.retain(|it| it.host == prefix.host && runs(&it.name, prefix.program));
+            // A service has one main process.
+            let running = self.processes.iter().filter(|it| it.exit.is_none());
+            services.retain(|service| !running.clone().any(|it| it.is_started_by(service)));
             self.processes.push(Process {
                 stream,
                 host: prefix.host.into(),
@@ -157,13 +174,22 @@ impl Journal {
 }
 
 impl Process {
+    /// True if it has written the line with this prefix.
+    pub(crate) fn wrote(&self, prefix: Prefix<'_>) -> bool {
+        self.host == prefix.host && self.program == prefix.program && self.pid == prefix.pid
+    }
+
+    /// True if only this service can have started it.
+    pub(crate) fn is_started_by(&self, service: &Service) -> bool {
+        matches!(self.services.as_slice(), [only] if only == service)
+    }
+
     pub(crate) fn is(&self, target: &Target<'_>) -> bool {
         match target {
-            Target::Service(service) => match self.services.as_slice() {
-                [] => runs(&service.name, &self.program),
-                [only] => only == service,
-                [_, _, ..] => false,
-            },
+            Target::Service(service) if self.services.is_empty() => {
+                runs(&service.name, &self.program)
+            }
+            Target::Service(service) => self.is_started_by(service),
             Target::Description(description) => runs(description, &self.program),
             Target::Pid(pid) => self.pid == *pid,
             Target::Host => true,

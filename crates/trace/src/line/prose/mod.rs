@@ -15,6 +15,8 @@ mod terms;
 mod vocabulary;
 
 use crate::format::pattern::MAX_MATCHED;
+use crate::text::date::Date;
+use crate::text::syslog::Prefix;
 use crate::text::words::{Word, offset_in, start, words};
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -160,6 +162,19 @@ impl<'a> Sentence<'a> {
     fn of(line: &'a str, time: Range<usize>) -> Self {
         let mut words = words(start(line, MAX_BYTES));
         words.retain(|word| !time.contains(&offset_in(line, word.text)));
+
+        // Behind syslog's prefix, a program may write a timestamp of its own.
+        if let Some((_, message)) = line.split_once("]: ")
+            && message.starts_with(|character: char| character.is_ascii_digit())
+            && Prefix::of(line).is_some()
+        {
+            let own_time = &message[Date::range(message)];
+            if Date::is_in(own_time) {
+                let from = offset_in(line, own_time);
+                let own_time = from..from + own_time.len();
+                words.retain(|word| !own_time.contains(&offset_in(line, word.text)));
+            }
+        }
         Self { words }
     }
 
