@@ -181,6 +181,18 @@ fn a_network_that_allows_no_first_election_is_an_outage_from_the_start() {
 }
 
 #[test]
+fn a_harmful_delay_does_not_excuse_a_late_first_election() {
+    for steps in [
+        "at 0s timeout S1; at 0s set disk sync 2s; at 1s set disk sync 2ms",
+        "at 0s link all network latency 400ms; at 1500ms heal",
+        "at 0s set network latency 400ms; at 1500ms set network latency 1ms",
+    ] {
+        let checked = Checked::of(&format!("{ETCD}; {steps}; at 9s timeout S1"), "1s");
+        assert_says(&checked.headline, &["Writes wait longer than 1s in 4 of 4"], &[]);
+    }
+}
+
+#[test]
 fn an_outage_before_the_first_leader_follows_its_fault() {
     for (lines, step) in [
         ("profile etcd-3.6; at 0s link all latency 3s; at 8s heal", "latency 3s” at 0us"),

@@ -1,17 +1,21 @@
 //! The time that a healthy first election may take. It is no outage.
 
+use super::outages::CLIENT_TIMEOUT;
 use sim::internal::broadcast_time;
 use sim::internal::quorum::{passes, servers_where};
-use sim::{Span, World};
+use sim::{Settings, Span, World};
 
 /// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
 const ELECTION_ROUNDS: u64 = 2;
 
-/// The time after which an undisturbed election has ended.
-pub(super) fn longest_election(world: &World) -> Span {
+/// The time after which an undisturbed election has ended. A delay that an action has added to the `initial`
+/// settings disturbs it if that alone would fail a write.
+pub(super) fn longest_election(world: &World, initial: &Settings) -> Span {
     let timeout = world.settings().longest_timeout();
-    let timely_rounds = rounds(world).into_iter().filter(|round| *round < timeout);
-    let round = timely_rounds.max().unwrap_or(broadcast_time(world).min(timeout));
+    let usual = initial.broadcast_time();
+    let is_timely = |round: &Span| *round < timeout && (*round < CLIENT_TIMEOUT || *round <= usual);
+
+    let round = rounds(world).into_iter().filter(is_timely).max().unwrap_or(usual.min(timeout));
     Span(ELECTION_ROUNDS * round.0 + 1)
 }
 

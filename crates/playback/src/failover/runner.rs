@@ -100,8 +100,8 @@ impl<'a> Runner<'a> {
         let has_leader = self.run.world().leader().is_some();
         self.perform_moment(Time::ZERO, Time::ZERO);
         if !has_leader && self.run.world().leader().is_none() {
-            let election_end =
-                self.plan.first_election_start() + longest_election(self.run.world());
+            let allowance = longest_election(self.run.world(), &self.script.settings);
+            let election_end = self.plan.first_election_start() + allowance;
             self.client.on_leaderless_start(election_end, self.has_fault());
         }
         if let Some(act) = self.plan.first_election() {
