@@ -37,6 +37,9 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
     if args.json {
         let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
         print(&format!("{json}\n"))?;
+        for remark in &examined.remarks {
+            note!("{remark}");
+        }
         for failed in &examined.failures {
             note!("{}", failed.sentence());
         }

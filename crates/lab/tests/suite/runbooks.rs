@@ -223,6 +223,8 @@ fn a_run_without_the_back_off_names_the_profile_that_has_it() {
             let (code, out, _) = lab(&[command, "-"], &text);
             assert_eq!((code, out.contains("Use profile vault-1.19")), (0, is_named), "{out}");
         }
+        let (_, _, errors) = lab(&["run", "-", "--json"], &text);
+        assert_eq!(errors.contains("Use profile vault-1.19"), is_named, "{errors}");
     }
 }
 
