@@ -38,7 +38,9 @@ for (const [name, options, press] of [['mouse', {}, (it) => it.click()], ['keybo
     await page.getByText('min(5, 4) = 4').waitFor();
     await page.mouse.move(0, 0);
     await becomes(() => pointed(page), (cells) => cells === 'S1:3');
-    assert.ok(await page.locator('.logs .is-pointed').isVisible());
+    if (options === PHONE) await press(page.locator('.tab.of-logs'));
+    await page.locator('.logs .is-pointed').waitFor();
+    if (options === PHONE) await press(page.locator('.tab.of-why'));
 
     await press(button('Strike out'));
     await line(page, 'conflict-off').waitFor();

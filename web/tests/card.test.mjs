@@ -66,7 +66,7 @@ for (const mode of ['Auto', 'Manual']) {
         assert.deepEqual(await hidden(page), [], place);
         assert.deepEqual(await buttons(page), before, place);
 
-        for (const section of await page.locator('.card-sections [aria-expanded]').all()) {
+        for (const section of await page.locator('.card-sections [aria-expanded]:visible').all()) {
           await section.click();
           await page.locator('.card-rows').waitFor();
           assert.deepEqual(await hidden(page), [], place);
@@ -115,13 +115,21 @@ for (const height of sample([844, 664])) {
   });
 }
 
-test('a phone keeps its tabs in place, and its logs above the card', async (t) => {
+test('a phone keeps its tabs in place, and its logs above a server\'s card', async (t) => {
   const page = await openLab(t, here, START, { ...PHONE, height: 664 });
-  for (const target of ['[data-name=server-S1] .track', '[data-link="1-2"]', '[data-name=cluster-menu]']) {
-    await clickAt(page, target);
-    assert.deepEqual(await hidden(page, ['logs']), [], await title(page));
-    await click(page, 'Close');
+  await clickAt(page, '[data-name=server-S1] .track');
+  assert.deepEqual(await hidden(page, ['logs']), []);
+
+  // The values open upwards, and also replace an open section.
+  const values = page.getByRole('button', { name: 'Values' });
+  const button = await centre(values);
+  for (const section of ['Values', 'Members']) {
+    await click(page, section);
+    await click(page, 'Values');
+    assert.equal(await page.locator('.card-state').isVisible(), section === 'Members');
+    assert.deepEqual(await centre(values), button);
   }
+  await click(page, 'Close');
 
   await page.keyboard.press('k');
   await drawn(page);

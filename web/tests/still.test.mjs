@@ -22,7 +22,7 @@ const REPLACEABLE = ['.client form'];
 /** The place and the size of each visible match, by its selector. */
 function places(page, selectors) {
   return page.evaluate((all) => Object.fromEntries(all.map((selector) => {
-    const boxes = [...document.querySelectorAll(selector)].map((it) => it.getBoundingClientRect()).filter((it) => it.width > 0);
+    const boxes = [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true })).map((it) => it.getBoundingClientRect()).filter((it) => it.width > 0);
     return [selector, boxes.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round).join()).join(' ')];
   })), selectors);
 }
@@ -118,7 +118,7 @@ for (const [width, height] of sample(SIZES)) {
   });
 }
 
-/** The changes that need no control which only a desktop has. A selection is closed again. */
+/** The changes that need no control which only a desktop has. */
 const ANYWHERE = [
   ['a step', press('ArrowRight')],
   ['a write', (page) => page.locator('.write:visible').click()],
@@ -126,17 +126,23 @@ const ANYWHERE = [
   ['a fault', press('2', 'c', 'Escape')],
   ['a lost quorum', press('3', 'c', '4', 'c', 'Escape')],
   ['a branch', press('Home', '5', 'c', 'Escape')],
-  ['manual mode', press('k')],
+  ['the cluster menu', (page) => page.locator('[data-name=cluster-menu]').click()],
+  ['a selection', press('1')],
+  ['manual mode', async (page) => {
+    await press('Escape', 'k')(page);
+    // Where panels share one place, manual mode turns to the pending messages.
+    if (await page.locator('.panel.logs').isHidden()) await page.locator('.tab.of-logs').click();
+  }],
 ];
 
 for (const [width, height] of sample([[390, 664], [390, 844], [820, 1180], [1024, 768], [1152, 631], [900, 600]])) {
   test(`a small screen of ${width}×${height} keeps its panels in place`, async (t) => {
     const page = await openLab(t, here, RUN, { width, height, hasTouch: true, ready: '.stage .server', reducedMotion: 'reduce' });
     await stands(page);
-    const selectors = ['.cluster .stage', '.composer > button', '.tabs', '.panel.timeline', '.drive > *', '.bar :is(.share-run, .more)'];
+    const selectors = ['.cluster .stage', '.composer > button', '.tabs', '.health', '.panel.logs', '.panel.timeline', '.drive > *', '.bar :is(.share-run, .more)'];
     const before = await places(page, selectors);
 
-    for (const [name, change] of [...ANYWHERE, ...(width > 760 ? [['a selection', press('1')]] : [])]) {
+    for (const [name, change] of ANYWHERE) {
       await change(page);
       await stands(page);
       assert.deepEqual(await places(page, selectors), before, `after ${name}`);
@@ -144,10 +150,21 @@ for (const [width, height] of sample([[390, 664], [390, 844], [820, 1180], [1024
   });
 }
 
+test('a phone keeps its ring and its tabs when Why shows the algorithm', async (t) => {
+  const page = await openLab(t, here, `${RUN};why`, { width: 390, height: 664, hasTouch: true, ready: '.panel.why' });
+  await stands(page);
+  const selectors = ['.cluster .stage', '.composer > button', '.tabs', '.health', '.panel.why'];
+  const before = await places(page, selectors);
+
+  await click(page, 'One step forward');
+  await page.locator('.algorithm').first().waitFor();
+  assert.deepEqual(await places(page, selectors), before);
+});
+
 test('no button of the card moves as a result of its own click', async (t) => {
   const page = await openLab(t, here, RUN, { width: 1366, height: 650, ready: '.lab-card' });
   await press('2')(page);
-  const buttons = page.locator('.lab-card :is(.doings, .card-sections) > button');
+  const buttons = page.locator('.lab-card :is(.doings, .card-sections) > button:visible');
   const found = [];
   for (let place = 0; place < await buttons.count(); place += 1) {
     const name = await buttons.nth(place).textContent();

@@ -107,6 +107,9 @@ pub enum Intent {
     /// Opens or closes a group of actions in the card. Without a selection, that is the leader's.
     #[doc(hidden)]
     ToggleCardSection(CardSection),
+    /// Shows or hides a server's values in a phone's card.
+    #[doc(hidden)]
+    ToggleCardValues,
     /// A step of an edit in the card.
     #[doc(hidden)]
     CardEdit(CardEdit),

@@ -132,9 +132,10 @@ impl Intent {
             | Self::TogglePinOfSelected
             | Self::TypeNote(_)
             | Self::RestoreDraft => RUN.draft(),
-            Self::ToggleClusterMenu | Self::ToggleCardSection(_) | Self::ClickLink(..) => {
-                VIEW.prepares()
-            }
+            Self::ToggleClusterMenu
+            | Self::ToggleCardSection(_)
+            | Self::ToggleCardValues
+            | Self::ClickLink(..) => VIEW.prepares(),
             Self::Write(_) | Self::CardEdit(CardEdit::Apply) => CHANGES,
             Self::CardEdit(_) | Self::OpenRecoveries(_) => RUN.prepares(),
             Self::SeekToLine(_) | Self::PresentDraft => OPENS,

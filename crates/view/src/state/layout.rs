@@ -21,6 +21,8 @@ pub(crate) struct Layout {
     pub(crate) shows_losses: bool,
     /// True if the timeline is scaled for the steps of manual mode.
     pub(crate) shows_steps: bool,
+    /// True if a phone's card shows a server's values, which cover part of Logs.
+    pub(crate) shows_values: bool,
     /// True if the whole timeline is open over the panels.
     pub(crate) is_stretched: bool,
 }
@@ -35,6 +37,7 @@ impl Default for Layout {
             pending_filter: None,
             shows_losses: false,
             shows_steps: false,
+            shows_values: false,
             is_stretched: false,
         }
     }

@@ -292,6 +292,7 @@ impl Store {
             Intent::Sites(_) => requests.extend(self.delegate(ToolId::Settings, intent)),
             Intent::ToggleClusterMenu => self.open_cluster_menu(),
             Intent::ToggleCardSection(section) => self.toggle_card_section(section),
+            Intent::ToggleCardValues => self.toggle_card_values(),
             Intent::CardEdit(_) => requests.extend(self.delegate(ToolId::Card, intent)),
             Intent::OpenRecoveries(id) => self.open_recoveries(id),
             Intent::Redo => self.redo(),

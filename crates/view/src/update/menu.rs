@@ -41,6 +41,12 @@ impl Store {
         self.selected.section = section;
     }
 
+    /// Shows or hides the values. They take the place of an open section.
+    pub(crate) fn toggle_card_values(&mut self) {
+        self.layout.shows_values = self.selected.is_menu_open || !self.layout.shows_values;
+        self.open_menu(MenuOf::Nothing);
+    }
+
     /// Lists the forced recoveries. Their costs hold for one moment, so the run pauses.
     pub(crate) fn open_recoveries(&mut self, first: NodeId) {
         if self.timeline().world().server(first).is_some() {

@@ -74,6 +74,7 @@ impl CardPanel {
     fn contents(&self) -> Html {
         let Self { card, language, dispatch, .. } = self;
         let has_rows = !card.rows.is_empty();
+        let is_folded = card.shows_values == Some(false);
         html! {
             <>
                 if !card.actions.is_empty() {
@@ -89,7 +90,7 @@ impl CardPanel {
                         }) }
                     </ul>
                 } else {
-                    <div class="card-state" tabindex="0" translate="no">
+                    <div class={classes!("card-state", is_folded.then_some("is-folded"))} tabindex="0" translate="no">
                         { entries(&card.entries) }
                         <dl>
                             { for card.fields.iter().map(|(name, value)| self.field(name, value)) }
@@ -106,6 +107,15 @@ impl CardPanel {
                         { button("plain", say!(language, "trials-site-question"), TrialsMsg::FailSelectedSite, dispatch) }
                     }
                     { for card.sections.iter().map(|(section, label)| self.section(*section, label)) }
+                    if card.shows_values.is_some() {
+                        <button
+                            class="plain card-values"
+                            aria-expanded={(!is_folded && !has_rows).to_string()}
+                            onclick={on_click(dispatch, Intent::ToggleCardValues)}
+                        >
+                            <span>{ say!(language, "card-values") }</span>
+                        </button>
+                    }
                 </div>
             </>
         }

@@ -60,6 +60,8 @@ pub struct CardView {
     pub sections: Vec<(CardSection, String)>,
     /// The group that is open.
     pub open: Option<CardSection>,
+    /// True if a phone shows the fields; none if it always does. A server's would cover part of Logs.
+    pub shows_values: Option<bool>,
     /// The further actions that are shown. They take the place of the fields.
     pub rows: Vec<CardRow>,
     /// The fields that follow those actions.
@@ -166,6 +168,7 @@ impl CardView {
             entries: Vec::new(),
             sections: Vec::new(),
             open: None,
+            shows_values: None,
             rows: Vec::new(),
             section_fields: Vec::new(),
             editable: Vec::new(),
@@ -214,7 +217,13 @@ impl CardView {
         sections.push((CardSection::More, name(CardSection::More, language).to_owned()));
 
         let actions = MenuBuilder { store }.main_server_actions(server);
-        Self { actions, sections, ..Self::of_state(subject, inspector::server(store, server)) }
+        let shows_values = Some(store.layout.shows_values);
+        Self {
+            actions,
+            sections,
+            shows_values,
+            ..Self::of_state(subject, inspector::server(store, server))
+        }
     }
 
     fn of_message(store: &Store, flight: &InFlight, state: &Inspector) -> Self {
