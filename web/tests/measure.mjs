@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { finding } from './support/finding.mjs';
 import { following } from './support/following.mjs';
-import { forecasts } from './support/forecasts.mjs';
+import { interactions } from './support/interactions.mjs';
 import { puzzleClicks } from './support/puzzle-clicks.mjs';
 import { quantileOf, traceFrames } from './support/frames.mjs';
 import { loading } from './support/loading.mjs';
@@ -200,7 +200,7 @@ const isWanted = (part) => process.argv.length === 2 || process.argv.includes(pa
 try {
   if (isWanted('loading')) console.table(await loading(browser, folders));
   if (isWanted('frames')) console.table(await frames(browser, hosts.map((host) => host.url)));
-  if (isWanted('forecasts')) console.table(await forecasts(browser, hosts.map((host) => host.url)));
+  if (isWanted('interactions')) console.table(await interactions(browser, hosts.map((host) => host.url)));
   if (isWanted('plotting')) console.table(await plotting(browser, dist.url));
   if (isWanted('puzzles')) console.table(await puzzleClicks(browser, dist.url));
   if (isWanted('editing')) await editing(browser, dist.url);

@@ -1,0 +1,145 @@
+// The time from a key or a pointer's move until the page has painted its answer.
+
+import { openPage, passes } from './browser.mjs';
+
+/** @typedef {import('playwright-core').Page} Page */
+/** @typedef {{ width: number, height: number, slower: number }} Device */
+/** @typedef {Record<string, number[]>} Times */
+
+/** @type {Record<string, Device>} */
+const DEVICES = { desktop: { width: 1440, height: 900, slower: 1 }, phone: { width: 390, height: 844, slower: 4 } };
+/** @type {Record<string, string>} */
+const CLUSTERS = { healthy: '', troubled: 'at 1s set network loss 30%\nat 1s cut all->leader\nat 1s crash S2\n' };
+const ROUNDS = Number(process.env.ROUNDS ?? 5);
+/** The pause after an input, in which the page finishes what it has put off. */
+const PAUSE_MS = 100;
+
+/** Resolves with the milliseconds from the next input to the end of the first frame that differs. Runs in the page. */
+function watchNextInput() {
+  const painted = new Promise((resolve, reject) => {
+    setTimeout(() => reject(new Error('the input changed nothing')), 10_000);
+    const inputs = new window.AbortController();
+    const onInput = (/** @type {Event} */ event) => {
+      inputs.abort();
+      const changes = new window.MutationObserver(() => {
+        changes.disconnect();
+        // A message that is posted during a frame arrives right after its paint.
+        const { port1, port2 } = new window.MessageChannel();
+        port1.onmessage = () => resolve(performance.now() - event.timeStamp);
+        if (document.timeline.currentTime === frame) port2.postMessage(0);
+        else requestAnimationFrame(() => port2.postMessage(0));
+      });
+      changes.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+    };
+    for (const type of ['keydown', 'click', 'pointermove']) window.addEventListener(type, onInput, { capture: true, signal: inputs.signal });
+  });
+
+  // A page that draws inside an animation frame is painted at the end of that one.
+  /** @type {CSSNumberish | null | undefined} */
+  let frame;
+  const request = window.requestAnimationFrame.bind(window);
+  window.requestAnimationFrame = (then) => request((now) => {
+    frame = document.timeline.currentTime;
+    then(now);
+    setTimeout(() => { frame = undefined; });
+  });
+  return { painted: painted.finally(() => { window.requestAnimationFrame = request; }) };
+}
+
+/**
+ * The milliseconds until the answer to one input is painted.
+ * @param {Page} page
+ * @param {() => Promise<unknown>} input
+ * @returns {Promise<number>}
+ */
+export async function timeInput(page, input) {
+  const watch = await page.evaluateHandle(watchNextInput);
+  await input();
+  const time = await watch.evaluate(({ painted }) => painted);
+  await passes(page, PAUSE_MS);
+  return Number(time);
+}
+
+/**
+ * Performs each interaction, and adds its times.
+ * @param {Page} page
+ * @param {Times} times
+ */
+async function playRound(page, times) {
+  const time = async (/** @type {string} */ name, /** @type {() => Promise<unknown>} */ input) => {
+    (times[name] ??= []).push(await timeInput(page, input));
+  };
+  const key = (/** @type {string} */ name) => () => page.keyboard.press(name);
+
+  await time('select', key('4'));
+  await time('crash', key('c'));
+  await time('restart', key('r'));
+  await time('undo', key('u'));
+  await page.keyboard.press('r');
+  await page.keyboard.press('Escape');
+  for (let count = 0; count < 5; count += 1) await time('step', key('ArrowRight'));
+
+  // Write plays on, so it is paused again.
+  await page.locator('.write:visible').first().hover();
+  await page.mouse.down();
+  await time('write', () => page.mouse.up());
+  await page.keyboard.press('End');
+
+  const tracks = await page.locator('.tracks').boundingBox();
+  if (!tracks) throw new Error('the timeline is not shown');
+  const moveTo = (/** @type {number} */ share) => () => page.mouse.move(tracks.x + tracks.width * share, tracks.y + tracks.height / 2);
+  await moveTo(0.3)();
+  await page.mouse.down();
+  await passes(page, PAUSE_MS);
+  for (const share of [0.4, 0.5]) await time('drag', moveTo(share));
+  await page.mouse.up();
+  await page.keyboard.press('End');
+  await passes(page, PAUSE_MS);
+}
+
+/**
+ * Opens a paused run whose logs have a few entries.
+ * @param {import('playwright-core').Browser} browser
+ * @param {string} url
+ * @param {Device} device
+ * @param {number} servers
+ * @param {string} faults
+ */
+export async function openRun(browser, url, { width, height, slower }, servers, faults) {
+  const text = `raft-scenario 1\nservers ${servers}\nat 0us timeout S1\nat 300ms put x 1\nat 600ms put y 2\n${faults}end 2s\n`;
+  const watched = await openPage(browser, `${url}#scenario/${encodeURIComponent(text)}`, { width, height, silence: 1_000 });
+  await watched.page.keyboard.press('End');
+  await (await watched.context.newCDPSession(watched.page)).send('Emulation.setCPUThrottlingRate', { rate: slower });
+  return watched;
+}
+
+/** @param {number[]} times */
+const median = (times) => Number(times.toSorted((a, b) => a - b)[times.length >> 1].toFixed(1));
+
+/**
+ * The median milliseconds of each interaction, for each device, cluster and build. The builds take turns.
+ * @param {import('playwright-core').Browser} browser
+ * @param {string[]} urls
+ */
+export async function interactions(browser, urls) {
+  const rows = [];
+  for (const [device, screen] of Object.entries(DEVICES)) {
+    for (const [cluster, faults] of Object.entries(CLUSTERS)) {
+      for (const servers of [5, 25]) {
+        if (!`${device} ${cluster} ${servers}`.match(process.env.ONLY ?? '')) continue;
+
+        const builds = [];
+        for (const url of urls) builds.push({ watched: await openRun(browser, url, screen, servers, faults), times: /** @type {Times} */ ({}) });
+        for (let round = 0; round < ROUNDS; round += 1) {
+          for (const { watched, times } of builds) await playRound(watched.page, times);
+        }
+
+        for (const [build, { watched, times }] of builds.entries()) {
+          await watched.close();
+          rows.push({ device, cluster, servers, build, ...Object.fromEntries(Object.entries(times).map(([name, all]) => [name, median(all)])) });
+        }
+      }
+    }
+  }
+  return rows;
+}
