@@ -62,14 +62,16 @@ pub(super) struct Acts<'a> {
     requests: Number,
 }
 
-/// The initial weight of a verb, while a server is down or the network is partitioned.
-fn initial_weight(number: u64, down: bool, is_partitioned: bool) -> u32 {
-    verb_with_number(number).map_or(1, |verb| {
+/// The initial model of the verb, while a server is down or the network is partitioned.
+fn verb_model(down: bool, is_partitioned: bool) -> Tree<64> {
+    let mut weights = [1; 64];
+    for verb in Act::verbs() {
         let Prior { weight, while_down, while_divided, .. } = verb.usual;
         let while_down = if down { while_down } else { None };
         let while_divided = if is_partitioned { while_divided } else { None };
-        while_down.or(while_divided).unwrap_or(weight)
-    })
+        weights[usize::from(verb.number)] = while_down.or(while_divided).unwrap_or(weight);
+    }
+    Tree::new(VERB_BITS, |number| weights[number as usize])
 }
 
 fn verb_with_number(number: u64) -> Option<&'static Verb> {
@@ -78,32 +80,30 @@ fn verb_with_number(number: u64) -> Option<&'static Verb> {
 
 impl<'a> Acts<'a> {
     pub(super) fn new(coder: &'a mut dyn Coder, unit: u64, servers: NodeSet) -> Self {
+        let small = Number::small();
         Self {
             coder,
             unit,
             servers,
             down: NodeSet::EMPTY,
             is_partitioned: false,
-            verb: [false, true].map(|down| {
-                [false, true].map(|is_partitioned| {
-                    Tree::new(VERB_BITS, |v| initial_weight(v, down, is_partitioned))
-                })
-            }),
+            verb: [false, true]
+                .map(|down| [false, true].map(|is_partitioned| verb_model(down, is_partitioned))),
             time_delta: Number::of_spans(),
-            after: Number::small(),
+            after: small.clone(),
             likely: Bit::weighing(1, 15),
-            group_count: Number::small(),
+            group_count: small.clone(),
             message: Number::of_messages(),
             to_server: Bit::NEW,
             is_number: Bit::NEW,
-            number_delta: Number::small(),
+            number_delta: small.clone(),
             last_number: 0,
             keys: Strings::new(),
             values: Strings::new(),
             letters: Letters::new(),
-            setting: Number::small(),
+            setting: small.clone(),
             amount: Number::any(),
-            requests: Number::small(),
+            requests: small,
         }
     }
 

@@ -211,7 +211,7 @@ impl Coder for Reader<'_> {
 }
 
 /// An adaptive model of the numbers below a power of two.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Tree<const SIZE: usize> {
     /// The node at 1 asks for the highest bit, those at 2 and 3 for the next, and so on.
     nodes: [Bit; SIZE],
@@ -249,7 +249,7 @@ impl<const SIZE: usize> Tree<SIZE> {
 }
 
 /// An adaptive model of any number, which learns the usual lengths.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Number {
     length: Tree<128>,
     /// The bit after the leading one, by the length.
