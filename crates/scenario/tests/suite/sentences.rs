@@ -257,6 +257,20 @@ fn every_language_has_the_parts_and_values_of_the_english_scene_and_exercise_tex
     }
 }
 
+#[test]
+fn korean_and_chinese_texts_have_only_their_own_script() {
+    let hangul = '\u{ac00}'..='\u{d7a3}';
+    let han = '\u{4e00}'..='\u{9fff}';
+    for (code, foreign) in [("zh", hangul), ("ko", han)] {
+        let folder = format!("{}/src/languages/{code}", env!("CARGO_MANIFEST_DIR"));
+        for file in ["lab", "scene", "exercise", "scenarios", "course"] {
+            let text = std::fs::read_to_string(format!("{folder}/{file}.txt")).unwrap();
+            let wrong = text.lines().find(|line| line.chars().any(|it| foreign.contains(&it)));
+            assert_eq!(wrong, None, "{code}");
+        }
+    }
+}
+
 /// The names of the values in a text.
 fn names(line: &str) -> BTreeSet<String> {
     let places = line.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
