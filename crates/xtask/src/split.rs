@@ -118,8 +118,9 @@ fn optimize(wasm_opt: &Path, file: &Path) -> Outcome<Vec<u8>> {
         "-Oz",
         "-lmu",
     ]);
-    // Repeated expressions compress better than the locals that would replace them.
-    command.arg("--skip-pass=local-cse");
+    // These passes remove repetitions that gzip would have compressed better.
+    let skipped = ["local-cse", "merge-blocks", "merge-similar-functions", "simplify-locals"];
+    command.args(skipped.map(|pass| format!("--skip-pass={pass}")));
     // Only tools read these sections, and each of the many files would repeat them.
     command.args(["--strip-producers", "--strip-target-features"]);
 

@@ -39,7 +39,7 @@ impl Plan {
     pub fn lines_without_effect(&self, trial: &Trial) -> Vec<(Time, String)> {
         let mut times: Vec<Time> =
             trial.without_effect.iter().map(|position| self.script.acts[*position].at).collect();
-        times.sort_unstable();
+        sim::ascend(&mut times, |time| *time);
         times.dedup();
 
         let mut lines = Vec::new();

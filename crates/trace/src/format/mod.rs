@@ -93,9 +93,18 @@ impl Formats {
     }
 
     pub(crate) fn of(patterns: impl Iterator<Item = Pattern>) -> Self {
-        let (around, mut sentences): (Vec<_>, Vec<_>) = patterns.partition(Pattern::is_around);
+        let (around, sentences): (Vec<_>, Vec<_>) = patterns.partition(Pattern::is_around);
+
         // A pattern that names the server or a symptom says more than one that fits the same words without it.
-        sentences.sort_by_key(|pattern| (!pattern.names_server(), !pattern.has_symptom()));
+        // They are grouped by hand, because the standard stable sort costs the page some kilobytes.
+        let mut ranks: [Vec<Pattern>; 4] = Default::default();
+        for pattern in sentences {
+            let rank =
+                2 * usize::from(!pattern.names_server()) + usize::from(!pattern.has_symptom());
+            ranks[rank].push(pattern);
+        }
+
+        let sentences = ranks.into_iter().flatten().collect();
         Self { sentences: Patterns::of(sentences), around: Patterns::of(around) }
     }
 
@@ -203,9 +212,12 @@ impl Anchor {
 
 impl Patterns {
     fn of(all: Vec<Pattern>) -> Self {
-        let mut anchors: Vec<Anchor> =
-            all.iter().zip(0..).map(|(pattern, index)| Anchor::of(pattern, index)).collect();
-        anchors.sort_unstable();
+        // Each type that the standard library sorts costs the page some kilobytes.
+        let mut anchors: Vec<Anchor> = Vec::new();
+        for (pattern, index) in all.iter().zip(0..) {
+            let anchor = Anchor::of(pattern, index);
+            anchors.insert(anchors.partition_point(|other| *other < anchor), anchor);
+        }
         Self { all, anchors }
     }
 

@@ -74,7 +74,10 @@ impl Store {
     fn reveal_overwrite(&mut self, position: usize) {
         let narrator = self.narrator();
         let rows = narrator.story.rows(PAGE_ROWS + self.story.earlier_rows);
-        let is_listed = narrator.story.row_of(position).is_some_and(|row| rows.contains(&row));
+        let is_listed = narrator
+            .story
+            .row_of(position)
+            .is_some_and(|row| rows.iter().any(|it| it.position == row.position));
         let text = narrator.overwrite(position);
 
         self.open_row(Some(position));
