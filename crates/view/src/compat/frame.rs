@@ -94,7 +94,7 @@ impl Frame {
             header: Rc::unwrap_or_clone(chrome.header),
             cluster: Rc::unwrap_or_clone(run.cluster).view,
             roles: Roles::of(&run.roles, &shown, store.language),
-            why: Rc::unwrap_or_clone(run.why.records),
+            why: crate::frame::Why::all(store),
             broken: run.why.violation.map(Rc::unwrap_or_clone),
             logs: Logs::window(store, &shown),
             lamps: Rc::unwrap_or_clone(run.logs).badges,

@@ -56,6 +56,15 @@ impl Why {
     /// The recent decisions. If the run has stopped exactly at a record, as after a step, that one comes first,
     /// even if it is only a heartbeat.
     pub(crate) fn all(store: &Store) -> Vec<Self> {
+        Self::recent(store, MAX)
+    }
+
+    /// The same without the earlier ones, where they are not listed.
+    pub(crate) fn newest(store: &Store) -> Vec<Self> {
+        Self::recent(store, 1)
+    }
+
+    fn recent(store: &Store, count: usize) -> Vec<Self> {
         if let Some(log) = store.play.log() {
             return of_log(log, store.language);
         }
@@ -69,7 +78,7 @@ impl Why {
         let current = if is_stepped_to && has_news { Some(current) } else { None };
         let is_earlier = |it: &&Record| current.is_none_or(|current| it.number < current.number);
         let records = current.into_iter().chain(listed(store).filter(is_earlier));
-        let mut all = records.take(MAX).map(|record| why(store, record)).collect();
+        let mut all = records.take(count).map(|record| why(store, record)).collect();
         add_console(&mut all, store.timeline().world());
         all
     }

@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub struct WhyPanel {
     /// The story, if it is shown and its code has arrived.
     pub story: Option<Rc<StoryView>>,
-    /// The last records with their reasons, the newest first.
+    /// The last records with their reasons, the newest first. Only that one is needed unless they are listed.
     pub records: Rc<Vec<Why>>,
     /// True if the records are listed instead of the story.
     pub shows_records: bool,
@@ -40,9 +40,11 @@ impl WhyPanel {
             violation = BrokenView::of(&store.play, store.language).map(Rc::new);
         }
 
+        let has_listing = tools.algorithm.as_ref().is_some_and(|it| !it.listings.is_empty());
+        let lists_records = store.shows_records() && !has_listing;
         Self {
             story: tools.story.take(),
-            records: Rc::new(Why::all(store)),
+            records: Rc::new(if lists_records { Why::all(store) } else { Why::newest(store) }),
             shows_records: store.shows_records(),
             shows_losses: has_losses.then_some(store.layout.shows_losses),
             algorithm: tools.algorithm.take(),

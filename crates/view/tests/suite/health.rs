@@ -395,9 +395,8 @@ fn a_timer_that_changed_nothing_is_no_event() {
     let mut store = open_at(&format!("{FIVE}at 400ms crash S2\nat 500ms pause S3\nend 2s"), 0);
     for record in 1..300 {
         store.dispatch(Msg::SeekRecord(record));
-        let page = Page::of(&mut store, false);
         assert!(
-            page.run.why.records.iter().all(|it| it.headline != "Nothing changed."),
+            view::frame::Frame::of(&store).why.iter().all(|it| it.headline != "Nothing changed."),
             "{record}"
         );
     }
@@ -525,7 +524,7 @@ fn lost_messages_do_not_push_decisions_out_of_why() {
         700,
     );
     let lost = |store: &mut Store| {
-        let whys = Page::of(store, false).run.why.records.clone();
+        let whys = view::frame::Frame::of(store).why;
         (whys.iter().filter(|it| it.headline.contains("lost")).count(), whys.len())
     };
     assert_eq!(lost(&mut store), (0, 12));
