@@ -4,7 +4,7 @@ use super::fault::{phrases, remedy_label};
 use super::health::list;
 use super::report::{MAX_BUTTONS, StateReport};
 use super::situation::Situation;
-use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES};
+use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES, Premises};
 use crate::health::{Condition, Health, removed_servers};
 use raft::{NodeSet, RequestId};
 use scenario::internal::Circumstances;
@@ -62,6 +62,46 @@ impl Forecast {
             // An untested action beside a tested one would pass for a remedy too.
             let others = health.repairs.iter().copied().filter(|it| it.acts().is_empty());
             report.repairs = others.take(MAX_BUTTONS - report.remedies.len()).collect();
+        }
+        report
+    }
+
+    /// The text while this forecast's successor is being computed. `earlier` is the health that it described last, and
+    /// `has_same_action` is true if only time lies between the two.
+    ///
+    /// Words that nothing has called into question stay, so that they do not flicker. The others give way to facts.
+    #[must_use]
+    pub fn interim_report(
+        &self,
+        earlier: &Health,
+        has_same_action: bool,
+        world: &World,
+        health: &Health,
+        language: Language,
+    ) -> StateReport {
+        let premises = Premises::of(world);
+
+        // The facts of an unstable cluster change all the time.
+        let stays_unstable = self.seen.outcome == Outcome::Unstable
+            && has_same_action
+            && health.violated() == earlier.violated();
+        if (health == earlier || stays_unstable) && premises == self.premises {
+            let mut report = self.report(world, health, language);
+            if !has_same_action {
+                report.fates.clear();
+            }
+            return report;
+        }
+
+        // A leader that has kept its majority can still commit.
+        let mut report = StateReport::of_facts(health, language);
+        if let Some(Condition::Leads { leader, term, .. }) = health.conditions.first()
+            && matches!(earlier.conditions.first(), Some(Condition::Leads { term: old, .. }) if old == term)
+            && self.seen.outcome == Outcome::Works
+            && premises.adds_only_stops_to(&self.premises)
+        {
+            report.sentence = say!(language, "forecast-works", leader = leader, term = term);
+            report.outcome = Some(Outcome::Works);
         }
         report
     }

@@ -30,6 +30,8 @@ pub struct Headline {
     pub is_violation: bool,
     /// True if the run has played on, and the next look ahead is still to come.
     pub is_outdated: bool,
+    /// True if its forecast is still being computed.
+    pub is_interim: bool,
 }
 
 impl Headline {
@@ -53,6 +55,7 @@ impl Headline {
         if let Some(held) = &store.held_health {
             return Self {
                 is_outdated: held.is_outdated,
+                is_interim: held.is_interim,
                 ..Self::new(store, &held.health, &held.report)
             };
         }
@@ -103,6 +106,7 @@ impl Headline {
             kind: (report.outcome, condition),
             is_violation: health.violated().is_some(),
             is_outdated: false,
+            is_interim: store.is_forecasting(),
         }
     }
 

@@ -16,6 +16,8 @@ pub(crate) struct HeldHealth {
     pub(crate) report: StateReport,
     /// True if the cluster has changed since.
     pub(crate) is_outdated: bool,
+    /// True if its forecast is still to come.
+    pub(crate) is_interim: bool,
     /// The real time for which it has been shown with these facts, in milliseconds.
     age: f64,
     /// The real time since the last review.
@@ -23,8 +25,8 @@ pub(crate) struct HeldHealth {
 }
 
 impl HeldHealth {
-    pub(crate) const fn new(health: Health, report: StateReport) -> Self {
-        Self { health, report, is_outdated: false, age: 0.0, unreviewed: 0.0 }
+    pub(crate) const fn new(health: Health, report: StateReport, is_interim: bool) -> Self {
+        Self { health, report, is_outdated: false, is_interim, age: 0.0, unreviewed: 0.0 }
     }
 
     /// Lets real time pass. Leaders come and go in an unstable cluster, as its sentence says.
@@ -37,18 +39,31 @@ impl HeldHealth {
 
     /// True if the current report is needed. A violation does not wait.
     pub(crate) fn needs_review(&self, current: &Health) -> bool {
-        self.unreviewed >= REVIEW_MS
+        self.is_interim
+            || self.unreviewed >= REVIEW_MS
             || self.is_outdated && self.age >= URGENT_REVIEW_MS
+            || current.violated() != self.health.violated()
+    }
+
+    /// True if facts must replace it, because the forecast for its review is not ready.
+    pub(crate) fn cannot_wait(&self, current: &Health) -> bool {
+        self.is_interim
+            || self.unreviewed >= 2.0 * REVIEW_MS
             || current.violated() != self.health.violated()
     }
 
     /// Shows the current report. The numbers of a forecast stay as long as its words do.
     pub(crate) fn review(&mut self, health: Health, mut report: StateReport) {
+        if self.is_interim {
+            *self = Self::new(health, report, false);
+            return;
+        }
+
         let has_same_words =
             report.sentence == self.report.sentence && report.other == self.report.other;
         if has_same_words && !self.is_outdated {
             report.figures = core::mem::take(&mut self.report.figures);
-            *self = Self { age: self.age, ..Self::new(health, report) };
+            *self = Self { age: self.age, ..Self::new(health, report, false) };
             return;
         }
 
@@ -62,6 +77,6 @@ impl HeldHealth {
             self.unreviewed = 0.0;
             return;
         }
-        *self = Self::new(health, report);
+        *self = Self::new(health, report, false);
     }
 }

@@ -28,13 +28,13 @@ use crate::tools::algorithm::state::AlgorithmState;
 use crate::tools::compare::state::CompareState;
 use crate::tools::find::question::state::Searches;
 use crate::tools::find::state::FindState;
-use crate::tools::forecast::state::LastForecast;
+use crate::tools::forecast::state::Forecasts;
 use crate::tools::import::state::ImportState;
 use crate::tools::scenario::state::ScenarioState;
 use crate::tools::settings::state::SettingsState;
 use crate::tools::share::state::ShareState;
 use crate::tools::story::state::StoryState;
-use crate::tools::table::state::Editor;
+use crate::tools::table::state::{Editor, TableAnswers};
 use playback::internal::StepFocus;
 use playback::internal::{Health, StateReport};
 use playback::{Done, Opening, Playback, Remark};
@@ -46,7 +46,6 @@ use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::{Act, MessageId, Script, Settings, Sites, Span, Time, Timeline};
 use std::cell::RefCell;
 use std::fmt::Debug;
-use std::rc::Rc;
 
 pub use crate::compat::{PAINTED, PAINTED_MS};
 pub use crate::state::effect::{Effect, Request};
@@ -69,7 +68,9 @@ pub struct Store {
     /// The columns that the log table of each shown branch had last.
     pub(crate) log_columns: RefCell<Vec<(sim::BranchId, Vec<LogColumn>)>>,
     /// A cache, which is filled only when a sentence is needed.
-    pub(crate) forecast: RefCell<Option<Rc<LastForecast>>>,
+    pub(crate) forecasts: RefCell<Forecasts>,
+    /// The same for the answers of the log editor.
+    pub(crate) table_answers: RefCell<TableAnswers>,
     pub(crate) window: Window,
     pub(crate) selected: Selected,
     /// The new value of the field that the card edits.
@@ -134,6 +135,9 @@ pub(crate) trait Handler: Debug {
         None
     }
 
+    /// Does a short part of the work that the page has put off.
+    fn resume_work(&self, _: &Store) {}
+
     /// The word of an address that restores the tool, if its state alone does not tell.
     fn save(&self, _: &Store) -> Option<String> {
         None
@@ -148,6 +152,8 @@ pub struct Toolbox {
     pub(crate) waiting: Vec<(ToolId, Intent)>,
     /// True if the user has cancelled a download. An edited table then waits unseen until its tool arrives.
     pub(crate) is_cancelled: bool,
+    /// True if the tools leave slow work to [`Store::resume_work`].
+    pub(crate) defers_work: bool,
 }
 
 impl Toolbox {
@@ -157,7 +163,7 @@ impl Toolbox {
 
     /// The same tools. Messages about the previous run are dropped.
     pub(crate) fn for_another_run(&self) -> Self {
-        Self { installed: self.installed.clone(), ..Self::default() }
+        Self { installed: self.installed.clone(), defers_work: self.defers_work, ..Self::default() }
     }
 }
 
@@ -195,7 +201,8 @@ impl Store {
             long_timeout,
             held_health: None,
             action_count: 0,
-            forecast: RefCell::default(),
+            forecasts: RefCell::default(),
+            table_answers: RefCell::default(),
             window: Window { from: Time::ZERO, length: Window::usual(long_timeout) },
             selected: Selected::default(),
             edited_value: String::new(),
@@ -449,6 +456,11 @@ impl Store {
         let forecast =
             self.toolbox.get(ToolId::Forecast).and_then(|tool| tool.report(self, health));
         forecast.unwrap_or_else(|| StateReport::of_facts(health, self.language))
+    }
+
+    /// True if the last report lacks a forecast that is still to come.
+    pub(crate) fn is_forecasting(&self) -> bool {
+        self.forecasts.borrow().is_wanted
     }
 
     /// True if the screen has the panel Why.

@@ -6,6 +6,10 @@
 //! The released constructors of `Store` install all tools. The page starts with none: a message for an absent tool
 //! waits, `Store::missing_tools` names the download, and `Store::install` returns the waiting messages.
 //!
+//! After `Store::defer_work`, a view model leaves out the forecast and the log editor's answers until
+//! `Store::resume_work` has computed them.
+//!
+//! Invariant: deferred work ends in the same page (`view/tests/suite/deferred.rs`).
 //! Invariant: a tool that arrives late gives the same page, and one that never arrives loses no work
 //! (`view/tests/suite/toolbox.rs`).
 

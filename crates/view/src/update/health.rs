@@ -18,13 +18,17 @@ impl Store {
                 held.pass(&health, elapsed_ms);
                 if held.needs_review(&health) {
                     let report = self.report(&health);
-                    held.review(health, report);
+                    if !self.is_forecasting() {
+                        held.review(health, report);
+                    } else if held.cannot_wait(&health) {
+                        held = HeldHealth::new(health, report, true);
+                    }
                 }
                 held
             }
             Some(_) | None => {
                 let report = self.report(&health);
-                HeldHealth::new(health, report)
+                HeldHealth::new(health, report, self.is_forecasting())
             }
         });
     }

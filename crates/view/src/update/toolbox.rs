@@ -40,6 +40,34 @@ impl Store {
         ready.into_iter().map(|(_, intent)| intent).collect()
     }
 
+    /// Makes the view model leave out what is slow to compute: the forecast, and the log editor's answers. The caller
+    /// paints the rest, and then calls [`Self::resume_work`]. A picture turns this off again in its copy.
+    #[doc(hidden)]
+    pub fn defer_work(&mut self, is_on: bool) {
+        self.toolbox.defers_work = is_on;
+        self.held_health.take_if(|held| held.is_interim);
+    }
+
+    /// True if the last view model has left something out.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_deferred_work(&self) -> bool {
+        let store = self.on_screen();
+        store.is_forecasting() || store.table_answers.borrow().is_wanted
+    }
+
+    /// Does a short part of that work.
+    #[doc(hidden)]
+    pub fn resume_work(&self) {
+        self.on_screen().resume_own_work();
+    }
+
+    pub(crate) fn resume_own_work(&self) {
+        for tool in &self.toolbox.installed {
+            tool.resume_work(self);
+        }
+    }
+
     /// The group of a tool that is open or has a waiting message, but is not installed.
     #[doc(hidden)]
     #[must_use]

@@ -3,6 +3,7 @@
 mod algorithm;
 mod card;
 mod causes;
+mod deferred;
 mod drafts;
 mod edits;
 mod figures;

@@ -3,9 +3,10 @@
 //! Probes act as heartbeats and release waiting reads. So the stability of the leader and the fate of
 //! pending requests are judged without them.
 
+use super::slices::pause;
 use crate::health::request::is_doomed;
 use raft::{NodeId, NodeSet, RequestId, Term};
-use sim::internal::story::{Sequel, Story, WriteState};
+use sim::internal::story::{Sequel, WriteState};
 use sim::internal::{back_off_left, wait_until};
 use sim::{
     CallerAct, ClientAct, ClientId, ClientOperation, Command, Event, RequestLife, RequestStatus,
@@ -29,6 +30,8 @@ const RECURRING: usize = 3;
 /// The maximum number of events in one copy, and in all copies of a forecast.
 const MAX_COPY_EVENTS: u32 = 40_000;
 const MAX_EVENTS: u32 = 80_000;
+/// The number of events after which a forecast gives way to other work.
+const SLICE_EVENTS: u32 = 250;
 
 /// The longest election timeout, and at least the default one: a shorter one leaves the network as slow.
 pub(super) fn time_unit(settings: &Settings) -> Span {
@@ -118,12 +121,14 @@ struct Future {
 }
 
 impl Experiments {
-    /// Plays both copies of the world to which this story has led. None if the budget is spent.
-    pub(super) fn observe(&mut self, world: &World, story: Story<'_>) -> Option<Observation> {
-        let probed = self.play_with_probes(world)?;
-        let has_pending = world.pending().next().is_some();
-        let sequel = if has_pending { Some(Sequel::new(story, world)) } else { None };
-        let mut idle = self.play_idle(world, sequel)?;
+    /// Plays both copies of a world. `sequel` follows its pending requests. None if the budget is spent.
+    pub(super) async fn observe(
+        &mut self,
+        world: &World,
+        sequel: Option<Sequel>,
+    ) -> Option<Observation> {
+        let probed = self.play_with_probes(world).await?;
+        let mut idle = self.play_idle(world, sequel).await?;
 
         let leaders = probed.wins.len().max(idle.wins.len());
         let candidates = idle.losing_candidates().and(probed.losing_candidates());
@@ -131,7 +136,7 @@ impl Experiments {
 
         let outcome = if !probed.has_commit {
             Outcome::Stuck
-        } else if probed.commits_steadily() && self.keeps_a_leader(&mut idle)? {
+        } else if probed.commits_steadily() && self.keeps_a_leader(&mut idle).await? {
             Outcome::Works
         } else {
             Outcome::Unstable
@@ -155,14 +160,14 @@ impl Experiments {
 
     /// True if the outcome is [`Outcome::Works`] without a new violation of safety, and the budget
     /// suffices to see that.
-    pub(super) fn works_safely(&mut self, repaired: &World, origin: &World) -> bool {
-        let Some(probed) = self.play_with_probes(repaired) else { return false };
+    pub(super) async fn works_safely(&mut self, repaired: &World, origin: &World) -> bool {
+        let Some(probed) = self.play_with_probes(repaired).await else { return false };
         if !probed.commits_steadily() || probed.violates_safety_since(origin) {
             return false;
         }
 
-        let Some(mut idle) = self.play_idle(repaired, None) else { return false };
-        self.keeps_a_leader(&mut idle) == Some(true) && !idle.violates_safety_since(origin)
+        let Some(mut idle) = self.play_idle(repaired, None).await else { return false };
+        self.keeps_a_leader(&mut idle).await == Some(true) && !idle.violates_safety_since(origin)
     }
 
     pub(super) const fn is_spent(&self) -> bool {
@@ -171,7 +176,7 @@ impl Experiments {
 
     /// True if an idle copy keeps its leader. Random loss deposes one only now and then, so a copy that
     /// has seen it is played on.
-    fn keeps_a_leader(&mut self, idle: &mut Future) -> Option<bool> {
+    async fn keeps_a_leader(&mut self, idle: &mut Future) -> Option<bool> {
         let leadership = idle.leadership();
         if leadership.is_none() || idle.has_late_win() {
             return Some(false);
@@ -179,38 +184,38 @@ impl Experiments {
 
         if idle.has_random_loss {
             let end = idle.start + Span(LOSSY_HORIZONS * idle.horizon.0);
-            self.play(idle, end)?;
+            self.play(idle, end).await?;
         }
         Some(idle.leadership() == leadership)
     }
 
-    fn play_idle(&mut self, world: &World, sequel: Option<Sequel>) -> Option<Future> {
+    async fn play_idle(&mut self, world: &World, sequel: Option<Sequel>) -> Option<Future> {
         let mut future = Future { sequel, ..Future::new(world) };
         let end = future.start + future.horizon;
-        self.play(&mut future, end)?;
+        self.play(&mut future, end).await?;
         Some(future)
     }
 
-    fn play_with_probes(&mut self, world: &World) -> Option<Future> {
+    async fn play_with_probes(&mut self, world: &World) -> Option<Future> {
         let client = ClientId::new(ClientId::MAX)?;
         let mut future = Future::new(world);
         for probe in 0..PROBES {
             let put = Command::Put { key: PROBE_KEY.to_owned(), value: probe.to_string() };
             future.world.step(CallerAct::As(client, ClientAct::ask(Target::Leader, put)));
             let next = future.time_of(probe + 1);
-            self.play(&mut future, next)?;
+            self.play(&mut future, next).await?;
         }
 
         if future.world.pending().any(|request| request.client == client) {
             let end = future.world.now() + grace(world);
-            self.play(&mut future, end)?;
+            self.play(&mut future, end).await?;
         }
         future.count_probes(world, client);
         Some(future)
     }
 
     /// Plays a copy up to a time. None if the budget is spent before.
-    fn play(&mut self, future: &mut Future, until: Time) -> Option<()> {
+    async fn play(&mut self, future: &mut Future, until: Time) -> Option<()> {
         while let Some((time, event)) = future.world.next()
             && time <= until
         {
@@ -219,6 +224,9 @@ impl Experiments {
             }
             self.events += 1;
             future.events += 1;
+            if self.events.is_multiple_of(SLICE_EVENTS) {
+                pause().await;
+            }
 
             if let Event::Lose(id) = event {
                 future.has_random_loss |= future.world.connects(id.from, id.to);

@@ -5,21 +5,28 @@
 mod experiment;
 mod fault;
 mod origin;
+mod premises;
 mod remedy;
+mod slices;
 
 pub use experiment::Outcome;
 pub(crate) use experiment::{Fate, Observation, PROBES};
 pub(crate) use fault::Fault;
 pub use origin::Origin;
+pub(crate) use premises::Premises;
 pub(crate) use remedy::Remedy;
+pub use slices::Sliced;
 
 use experiment::Experiments;
-use sim::{Timeline, TroubleAct};
+use sim::internal::story::Sequel;
+use sim::{Settings, Timeline, TroubleAct, World};
 
 /// The result of the experiments from one origin.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Forecast {
     pub(crate) seen: Observation,
+    /// The cluster's conditions at the origin.
+    pub(crate) premises: Premises,
     /// The fewest faults whose repair makes writes commit.
     pub(crate) repair: Option<Remedy>,
     /// The faults whose repair can take the place of one of those.
@@ -36,36 +43,56 @@ impl Forecast {
     /// The forecast from an origin of the current branch; none if the budget is spent without a result.
     #[must_use]
     pub fn at(timeline: &Timeline, origin: Origin) -> Option<Self> {
+        Self::start(timeline, origin).finish()
+    }
+
+    /// The same in slices. It has its own copy of the world, so the run may change meanwhile.
+    #[must_use]
+    pub fn start(timeline: &Timeline, origin: Origin) -> Sliced<Option<Self>> {
         let mut world = origin.world(timeline);
+        let premises = Premises::of(&world);
         let story = sim::internal::story(timeline.branch().history(), world.record().number);
         if world.trouble().0.is_some() {
             world.step(TroubleAct::Calm());
         }
 
+        let has_pending = world.pending().next().is_some();
+        let sequel = if has_pending { Some(Sequel::new(story, &world)) } else { None };
+        let initial = timeline.branch().script().settings;
+        Sliced::new(Self::compute(Box::new(world), premises, sequel, initial))
+    }
+
+    /// Runs the experiments. `initial` has the settings with which the run began.
+    async fn compute(
+        world: Box<World>,
+        premises: Premises,
+        sequel: Option<Sequel>,
+        initial: Settings,
+    ) -> Option<Self> {
         let mut experiments = Experiments::default();
-        let seen = experiments.observe(&world, story)?;
+        let seen = experiments.observe(&world, sequel).await?;
         let mut repair = None;
         let mut extension = None;
         if seen.outcome != Outcome::Works {
-            repair = remedy::smallest_repair(&world, &mut experiments);
-            extension = remedy::extension(&world, &mut experiments);
+            repair = remedy::smallest_repair(&world, &mut experiments).await;
+            extension = remedy::extension(&world, &mut experiments).await;
         }
 
         // These come last, so that they take no budget from the remedies.
         let alternatives = match &repair {
-            Some(repair) => remedy::alternatives(&world, repair, &mut experiments),
+            Some(repair) => remedy::alternatives(&world, repair, &mut experiments).await,
             None => Vec::new(),
         };
 
         let mut harmless_settings = Vec::new();
         if seen.outcome == Outcome::Works || repair.is_some() {
             let blamed = repair.as_ref().map_or(&[][..], |repair| &repair.faults);
-            let initial = &timeline.branch().script().settings;
             harmless_settings = Fault::all(&world);
-            harmless_settings.retain(|fault| fault.is_initial(initial) && !blamed.contains(fault));
+            harmless_settings.retain(|fault| fault.is_initial(&initial) && !blamed.contains(fault));
         }
         Some(Self {
             seen,
+            premises,
             repair,
             alternatives,
             harmless_settings,

@@ -41,6 +41,12 @@ impl Origin {
         Some(Self { branch: timeline.current(), action, later })
     }
 
+    /// True if both follow the same action.
+    #[must_use]
+    pub fn has_action_of(self, other: Self) -> bool {
+        self.branch == other.branch && self.action == other.action
+    }
+
     pub(super) fn world(self, timeline: &Timeline) -> World {
         match self.later {
             Some(time) => world_at(timeline, time),

@@ -26,87 +26,106 @@ pub(crate) struct Remedy {
 }
 
 /// The repair of the fewest faults. Of many faults, it is a set from which none can be left out.
-pub(super) fn smallest_repair(world: &World, experiments: &mut Experiments) -> Option<Remedy> {
+pub(super) async fn smallest_repair(
+    world: &World,
+    experiments: &mut Experiments,
+) -> Option<Remedy> {
     let mut faults = Fault::all(world);
     faults.retain(|fault| fault.repair(world).is_some());
 
-    for fault in &faults {
-        if let Some(remedy) = try_out(world, &[*fault], experiments) {
-            return Some(remedy);
-        }
+    let mut best = first_remedy(world, candidates(&faults), experiments).await?;
+    if faults.len() <= MAX_EXHAUSTIVE {
+        return Some(best);
     }
-    if faults.len() > MAX_EXHAUSTIVE {
-        return minimal_repair(world, &faults, experiments);
-    }
-
-    for size in 2..=faults.len() as u32 {
-        for bits in (0..1_u32 << faults.len()).filter(|bits| bits.count_ones() == size) {
-            let chosen = faults.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
-            let subset: Vec<Fault> = chosen.map(|(_, fault)| *fault).collect();
-            if let Some(remedy) = try_out(world, &subset, experiments) {
-                return Some(remedy);
-            }
-        }
-    }
-    None
-}
-
-/// Repairs more and more faults until that helps, and then leaves out those that are not needed.
-fn minimal_repair(
-    world: &World,
-    faults: &[Fault],
-    experiments: &mut Experiments,
-) -> Option<Remedy> {
-    let mut best =
-        (2..=faults.len()).find_map(|count| try_out(world, &faults[..count], experiments))?;
 
     for place in (0..best.faults.len() - 1).rev() {
         let mut fewer = best.faults.clone();
         fewer.remove(place);
-        if let Some(remedy) = try_out(world, &fewer, experiments) {
+        if let Some(remedy) = first_remedy(world, vec![fewer], experiments).await {
             best = remedy;
         }
     }
     Some(best)
 }
 
+/// The sets of faults to try: each alone, and then all larger subsets, or of many faults more and more.
+fn candidates(faults: &[Fault]) -> Vec<Vec<Fault>> {
+    let mut sets = Vec::new();
+    for fault in faults {
+        sets.push(vec![*fault]);
+    }
+
+    for size in 2..=faults.len() {
+        if faults.len() > MAX_EXHAUSTIVE {
+            sets.push(faults[..size].to_vec());
+            continue;
+        }
+        for bits in (0..1_u32 << faults.len()).filter(|bits| bits.count_ones() as usize == size) {
+            let chosen = faults.iter().enumerate().filter(|(place, _)| bits >> place & 1 == 1);
+            sets.push(chosen.map(|(_, fault)| *fault).collect());
+        }
+    }
+    sets
+}
+
 /// The other faults whose repair does as well as that of one in this remedy. They are causes no less.
-pub(super) fn alternatives(
+pub(super) async fn alternatives(
     world: &World,
     remedy: &Remedy,
     experiments: &mut Experiments,
 ) -> Vec<Fault> {
-    let mut others = Fault::all(world);
-    others.retain(|fault| {
-        !remedy.faults.contains(fault) && (fault.is_injected() || fault.is_of_timeout())
-    });
-    others.retain(|other| {
-        (0..remedy.faults.len()).any(|place| {
+    let mut alternatives = Vec::new();
+    for other in Fault::all(world) {
+        if remedy.faults.contains(&other) || !(other.is_injected() || other.is_of_timeout()) {
+            continue;
+        }
+
+        let mut sets = Vec::new();
+        for place in 0..remedy.faults.len() {
             let mut faults = remedy.faults.clone();
-            faults[place] = *other;
-            try_out(world, &faults, experiments).is_some()
-        })
-    });
-    others
+            faults[place] = other;
+            sets.push(faults);
+        }
+        if first_remedy(world, sets, experiments).await.is_some() {
+            alternatives.push(other);
+        }
+    }
+    alternatives
 }
 
 /// The first extensions with which writes commit although all faults stay.
-pub(super) fn extension(world: &World, experiments: &mut Experiments) -> Option<Remedy> {
-    EXTENSIONS.iter().find_map(|names| {
+pub(super) async fn extension(world: &World, experiments: &mut Experiments) -> Option<Remedy> {
+    let mut sets = Vec::new();
+    for names in EXTENSIONS {
         let settings = Setting::ALL.iter().filter(|setting| names.contains(&setting.name));
-        let off: Vec<Fault> =
-            settings.map(|it| Fault::Setting(it, Amount::Switch(false))).collect();
-        try_out(world, &off, experiments)
-    })
+        sets.push(settings.map(|it| Fault::Setting(it, Amount::Switch(false))).collect());
+    }
+    first_remedy(world, sets, experiments).await
 }
 
-/// Ends these faults in a copy. None if that is impossible, does not help, violates a safety property,
-/// or exceeds the budget.
-fn try_out(world: &World, faults: &[Fault], experiments: &mut Experiments) -> Option<Remedy> {
-    if experiments.is_spent() {
-        return None;
-    }
+/// The first set of faults whose repair helps, violates no safety property, and is seen to within the budget.
+async fn first_remedy(
+    world: &World,
+    sets: Vec<Vec<Fault>>,
+    experiments: &mut Experiments,
+) -> Option<Remedy> {
+    for faults in sets {
+        if experiments.is_spent() {
+            return None;
+        }
+        let Some((repaired, acts)) = repair(world, &faults) else { continue };
 
+        // Counting is cheaper than playing, and rejects most attempts at a lost quorum.
+        let has_majority = Survey::of(&repaired).has_connected_majority();
+        if has_majority && experiments.works_safely(&repaired, world).await {
+            return Some(Remedy { faults, acts });
+        }
+    }
+    None
+}
+
+/// A copy of the world in which these faults have ended, and the actions that did it. None if that is impossible.
+fn repair(world: &World, faults: &[Fault]) -> Option<(World, Vec<Act>)> {
     // A partition ends last, so that its repair does not restore links that the others reset.
     let partition = Fault::Network(NetworkFault::Partition);
     let others = faults.iter().filter(|fault| **fault != partition);
@@ -121,12 +140,5 @@ fn try_out(world: &World, faults: &[Fault], experiments: &mut Experiments) -> Op
             acts.push(act);
         }
     }
-
-    // Counting is cheaper than playing, and rejects most attempts at a lost quorum.
-    if !Survey::of(&repaired).has_connected_majority()
-        || !experiments.works_safely(&repaired, world)
-    {
-        return None;
-    }
-    Some(Remedy { faults: faults.to_vec(), acts })
+    Some((repaired, acts))
 }

@@ -105,7 +105,16 @@ impl Store {
 
     /// The steps up to the current moment.
     fn steps(&self) -> Vec<StoryStep> {
-        let report = self.report(&Health::of(self.timeline().world()));
+        // The last step is written once, so it waits for the forecast.
+        let health = Health::of(self.timeline().world());
+        let mut report = self.report(&health);
+        if self.is_forecasting() {
+            while self.is_forecasting() {
+                self.resume_own_work();
+            }
+            report = self.report(&health);
+        }
+
         let outcome = join([report.sentence, report.other]);
         let branch = self.timeline().branch();
         Narrator::of(&self.play, self.language).walkthrough(branch, self.play.now(), &outcome)

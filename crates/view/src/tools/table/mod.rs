@@ -1,5 +1,6 @@
 //! The log editor.
 
+mod analysis;
 pub(crate) mod state;
 mod update;
 pub(crate) mod view;
@@ -9,6 +10,7 @@ use crate::state::choice::{Place, Tool};
 use crate::state::intent::Intent;
 use crate::state::store::{Handler, Request, Store};
 use crate::state::tool_id::ToolId;
+use state::{Analysis, TableAnswers};
 use std::rc::Rc;
 use view::EditorView;
 
@@ -27,9 +29,22 @@ impl Handler for Table {
         update::edit(store, edit);
         (!was_open && store.entry.is_some()).then_some(Request::Focus(Place::Drawer))
     }
+
+    fn resume_work(&self, store: &Store) {
+        let mut answers = store.table_answers.borrow_mut();
+        if answers.is_wanted {
+            let analysis = store.editor.as_ref().and_then(|editor| Analysis::of(store, editor));
+            *answers = TableAnswers { last: analysis.map(Rc::new), is_wanted: false };
+        }
+    }
 }
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     views.editor = store.editor.as_ref().and_then(|it| EditorView::of(store, it).map(Rc::new));
+
+    // The next table must not start with the answers about this one.
+    if views.editor.is_none() {
+        store.table_answers.take();
+    }
 }

@@ -1,11 +1,13 @@
 //! The log editor: a table of terms, a cursor, and the keys that change them.
 
+use crate::tools::find::question::answers::Answers;
 use playback::Playback;
-use raft::NodeId;
+use raft::{NodeId, NodeSet};
 use scenario::internal::{Pasted, TableReading};
 use scenario::{Language, Scenario};
 use sim::internal::InitialRow;
 use sim::{InitialLogs, Time};
+use std::rc::Rc;
 
 /// A message to the log editor, or a question about an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,6 +106,37 @@ pub(crate) struct Editor {
     pub(crate) text: Option<String>,
     /// The readings of a text that needs a confirmation, or the reason why it has none.
     pub(crate) pasted: Option<Pasted>,
+}
+
+/// The answers that were computed last.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TableAnswers {
+    pub(super) last: Option<Rc<Analysis>>,
+    /// True if the editor waits for newer ones.
+    pub(crate) is_wanted: bool,
+}
+
+/// The answers about one table and its selection. `EditorView` explains the fields.
+#[derive(Debug)]
+pub(super) struct Analysis {
+    /// The table, the cursor and the language that they are for.
+    pub(super) subject: (InitialLogs, (NodeId, usize), Language),
+    pub(super) rows: Vec<RowAnswers>,
+    pub(super) is_possible: Option<bool>,
+    pub(super) verdict: String,
+    pub(super) marked: Vec<(NodeId, usize)>,
+    pub(super) ring: Option<(NodeId, NodeSet)>,
+    pub(super) answers: Answers,
+    pub(super) followers: Vec<String>,
+    pub(super) assumptions: String,
+}
+
+/// The answers about one server. `EditorRow` explains the fields.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct RowAnswers {
+    pub(super) safe: Option<usize>,
+    pub(super) voters: Option<NodeSet>,
+    pub(super) can_be_elected: Option<bool>,
 }
 
 /// The most changes that can be undone.

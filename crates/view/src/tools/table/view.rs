@@ -2,14 +2,12 @@
 
 use crate::state::store::Store;
 use crate::tools::find::question::answers::Answers;
-use crate::tools::table::state::Editor;
-use explore::internal::{Occurrence, Question};
+use crate::tools::table::state::{Analysis, Editor, RowAnswers};
 use playback::internal::paste;
-use playback::internal::table::{self, FailedElection};
 use raft::{NodeId, NodeSet};
 use scenario::internal::{Pasted, TableReading};
+use sim::InitialLogs;
 use sim::internal::InitialRow;
-use sim::{InitialLogs, Timeline};
 
 /// The log editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,6 +18,8 @@ pub struct EditorView {
     pub columns: usize,
     /// The selected server and index; 0 is its `currentTerm`.
     pub cursor: (NodeId, usize),
+    /// True if the answers are still those from before the last key.
+    pub is_interim: bool,
     /// True if the logs can occur; none if that is not known.
     pub is_possible: Option<bool>,
     /// The same as a sentence, with the reason.
@@ -66,56 +66,31 @@ const FEWEST_COLUMNS: usize = 8;
 
 impl EditorView {
     pub(crate) fn of(store: &Store, editor: &Editor) -> Option<Self> {
-        let timeline = Timeline::new(store.edited_script()?);
         let language = store.language;
-        let question = Question::of(&timeline).ok()?;
-        let occurrence = question.occurrence();
-        let logs = &question.logs;
-        let (is_possible, marked) = match &occurrence {
-            Occurrence::Possible(_) => (Some(true), Vec::new()),
-            Occurrence::Impossible(flaw) => (Some(false), logs.cells(*flaw)),
-            Occurrence::Unknown => (None, Vec::new()),
-        };
-        let safe = question.safe_lengths();
-        let knows_votes = question.knows_votes();
-        let voters = |id| {
-            if question.up.contains(id) { logs.voters(id, question.up) } else { NodeSet::EMPTY }
-        };
+        let analysis = Analysis::shown(store, editor)?;
+        let servers = store.edited_script()?.settings.all();
+
+        let mut rows = Vec::new();
+        for ((id, stated), answers) in servers.iter().zip(editor.rows()).zip(&analysis.rows) {
+            let RowAnswers { safe, voters, can_be_elected } = *answers;
+            let term = editor.start.current_term(id, servers);
+            rows.push(EditorRow { id, term, stated, safe, voters, can_be_elected });
+        }
+
+        let longest = rows.iter().map(|row| row.stated.entries.len()).max().unwrap_or(0);
         let reading = |it: &TableReading| (paste::rows(&it.rows), paste::doubts(it, language));
-        let row = |((place, id), stated): ((usize, NodeId), InitialRow)| EditorRow {
-            id,
-            term: editor.start.current_term(id, logs.servers()),
-            stated,
-            safe: safe.as_ref().map(|all| all[place]),
-            can_be_elected: question.can_be_elected(id),
-            voters: knows_votes.then(|| voters(id)),
-        };
-        let (ring, answers) = match table::failed_election(logs, &occurrence, language) {
-            Some(FailedElection { candidate, voters, sentence, votes }) => (
-                Some((candidate, voters)),
-                Answers { election: Some((sentence, false)), votes, ..Answers::default() },
-            ),
-            None if is_possible == Some(false) => (None, Answers::default()),
-            None => (
-                knows_votes.then(|| (editor.cursor.0, voters(editor.cursor.0))),
-                Answers {
-                    assumptions: Vec::new(),
-                    ..Answers::about(&question, editor.cursor, language)
-                },
-            ),
-        };
-        let longest = logs.0.iter().map(Vec::len).max().unwrap_or(0);
         Some(Self {
-            rows: logs.servers().iter().enumerate().zip(editor.rows()).map(row).collect(),
+            rows,
             columns: (longest + 1).clamp(FEWEST_COLUMNS, InitialLogs::MAX_ENTRIES),
             cursor: editor.cursor,
-            is_possible,
-            verdict: table::occurrence(&question, &occurrence, language),
-            marked,
-            ring,
-            answers,
-            followers: table::followers(&question, &occurrence, language),
-            assumptions: table::assumptions(&question, &occurrence, language),
+            is_interim: store.table_answers.borrow().is_wanted,
+            is_possible: analysis.is_possible,
+            verdict: analysis.verdict.clone(),
+            marked: analysis.marked.clone(),
+            ring: analysis.ring,
+            answers: analysis.answers.clone(),
+            followers: analysis.followers.clone(),
+            assumptions: analysis.assumptions.clone(),
             note: editor.note.clone(),
             text: editor.text.clone(),
             readings: editor.readings().iter().map(reading).collect(),
