@@ -1,10 +1,11 @@
 //! The page's address, and its entries in the browser's history.
 
 use super::document::{document, find, window};
+use js_sys::Reflect;
 use view::visit::Visit;
 use view::words::Language;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{HtmlElement, Url};
+use web_sys::{History, HtmlElement, Url};
 
 /// The page's address without its fragment, and the fragment without its `#`.
 pub(crate) fn address() -> (String, String) {
@@ -57,20 +58,12 @@ pub(crate) fn has_history_state() -> bool {
 /// Puts `visit` into this entry of the browser's history. True if it was kept: a sandboxed frame
 /// forbids it, and a browser that was asked too often ignores it without an error.
 pub(crate) fn replace_visit(visit: &Visit) -> bool {
-    let url = url_of(visit);
-    let replaced = serde_wasm_bindgen::to_value(visit)
-        .map_err(Into::into)
-        .and_then(|state| window().history()?.replace_state_with_url(&state, "", Some(&url)));
-    replaced.is_ok() && is_kept(visit)
+    keep_visit(visit, History::replace_state_with_url)
 }
 
 /// Adds an entry with `visit` to the browser's history. True if it was kept; see [`replace_visit`].
 pub(crate) fn push_visit(visit: &Visit) -> bool {
-    let url = url_of(visit);
-    let pushed = serde_wasm_bindgen::to_value(visit)
-        .map_err(Into::into)
-        .and_then(|state| window().history()?.push_state_with_url(&state, "", Some(&url)));
-    pushed.is_ok() && is_kept(visit)
+    keep_visit(visit, History::push_state_with_url)
 }
 
 /// Goes to the previous entry of the browser's history.
@@ -85,8 +78,19 @@ pub(crate) fn replace_fragment(fragment: &str) {
     }
 }
 
-fn is_kept(visit: &Visit) -> bool {
-    saved_visit().as_ref() == Some(visit)
+/// A method of the history that writes an entry.
+type WriteEntry = fn(&History, &JsValue, &str, Option<&str>) -> Result<(), JsValue>;
+
+fn keep_visit(visit: &Visit, write: WriteEntry) -> bool {
+    let Ok(history) = window().history() else { return false };
+    let Ok(state) = serde_wasm_bindgen::to_value(visit) else { return false };
+
+    // A random stamp tells whether the entry was written. To read the whole visit back takes much longer.
+    let key = JsValue::from_str("stamp");
+    let stamp = JsValue::from_f64(js_sys::Math::random());
+    drop(Reflect::set(&state, &key, &stamp));
+    drop(write(&history, &state, "", Some(&url_of(visit))));
+    history.state().and_then(|kept| Reflect::get(&kept, &key)).is_ok_and(|kept| kept == stamp)
 }
 
 fn url_of(visit: &Visit) -> String {
