@@ -1,6 +1,7 @@
 //! Translates the listings to HTML. `view/src/drawing/listing.rs` lays them out for pictures.
 //!
-//! A sentence is its own key: a browser that translates the page would keep a changed text.
+//! A sentence is its own key: a browser that translates the page would keep a changed text. The lines are not
+//! translated and have their rows as keys, so that the next handler reuses their elements.
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
@@ -57,7 +58,8 @@ impl Listings<'_> {
             let value = handler.map_or("", Handler::id);
             let text = handler.map_or(say!(self.language, "algorithm-event"), Handler::id);
             let selected = handler == browsed;
-            html! { <option key={format!("{value} {selected} {title}")} {value} {selected}>{ text }</option> }
+            let key = if selected { title } else { value };
+            html! { <option {key} {value} {selected}>{ text }</option> }
         };
 
         html! {
@@ -73,11 +75,9 @@ impl Listings<'_> {
     fn listing(self, position: usize, listing: &ListingView) -> Html {
         let browsed = if listing.has_values { None } else { Some(listing.handler) };
         let end = listing.lines.iter().rposition(|line| line.state.is_reached());
-        let lines = listing
-            .lines
-            .iter()
-            .enumerate()
-            .map(|(row, line)| self.line(line, position, listing.has_values, end == Some(row)));
+        let lines = listing.lines.iter().enumerate().map(|(row, line)| {
+            self.line(line, (position, row), listing.has_values, end == Some(row))
+        });
 
         html! {
             <div key={position} class={classes!("handler", listing.has_values.then_some("has-values"))}>
@@ -92,7 +92,14 @@ impl Listings<'_> {
         }
     }
 
-    fn line(self, line: &LineView, position: usize, has_values: bool, ends_path: bool) -> Html {
+    /// A line, by the position of its listing and its row there.
+    fn line(
+        self,
+        line: &LineView,
+        (position, row): (usize, usize),
+        has_values: bool,
+        ends_path: bool,
+    ) -> Html {
         let Self { language, dispatch, .. } = self;
         let name = line.id.to_string();
         let is_chosen = line.reason.is_some();
@@ -101,7 +108,7 @@ impl Listings<'_> {
         let pointed = Some((position, line.id));
 
         html! {
-            <li key={name.clone()} {class} data-line={name} data-depth={line.line.depth.to_string()}>
+            <li key={row} {class} data-line={name} data-depth={line.line.depth.to_string()}>
                 <button
                     class="handler-line"
                     translate="no"
