@@ -41,6 +41,7 @@ pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Pres
     let mut all = Layers::default();
     let mut is_crowned = false;
     let mut has_fallen = false;
+    let mut notes = Classes::new();
     for mark in marks(view, details) {
         match mark {
             StageMark::Lane(it, texts) => all.lanes.push(lane(view, it, texts)),
@@ -67,7 +68,10 @@ pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Pres
                 .cuts
                 .push(html! { <span class={classes!("front-border", "is-planned", at(cut))} /> }),
             StageMark::Indexes(rows) => all.indexes = indexes(&rows, notify),
-            StageMark::Server(actor, parts) => all.servers.push(column(view, actor, parts, notify)),
+            StageMark::Server(actor, parts) => {
+                notes.push(note_classes(stage.column_of(actor.id), &parts));
+                all.servers.push(column(view, actor, parts, notify));
+            }
             StageMark::LeaderPlaceholder(text, is_hint) => {
                 all.leader_placeholder = leader_placeholder(view, text, is_hint)
             }
@@ -86,6 +90,7 @@ pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Pres
     let scene_class = classes!(
         "scene",
         size,
+        notes,
         stage.first.map(|_| "has-indexes"),
         view.has_wide_entries().then_some("has-wide-entries"),
         stage.plan.has_joint.then_some("has-joint"),
@@ -325,6 +330,21 @@ fn column(
             <ol class="log" aria-hidden="true">{ for rows }</ol>
         </div>
     }
+}
+
+/// The classes by which labels give way to a note below a leader or a candidate in this column.
+fn note_classes(column: usize, parts: &[ServerMark<'_>]) -> Option<String> {
+    parts.iter().find(|part| matches!(part, ServerMark::Note(_)))?;
+    let role = parts.iter().find_map(|part| {
+        if matches!(part, ServerMark::Body(RoleKind::Leader)) {
+            Some("leader")
+        } else if matches!(part, ServerMark::Body(RoleKind::Candidate | RoleKind::PreCandidate)) {
+            Some("candidate")
+        } else {
+            None
+        }
+    })?;
+    Some(format!("note-on-{role} note-on-{role}-{column}"))
 }
 
 const fn role_class(standing: RoleKind) -> &'static str {

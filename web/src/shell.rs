@@ -51,9 +51,16 @@ impl Shell {
 
     /// Requests the next frame while something moves. The time while nothing moves does not count.
     pub(crate) fn animate(&mut self, is_moving: bool) {
-        if !is_moving {
+        if is_moving {
+            self.request_frame();
+        } else {
             self.last = None;
-        } else if self.handle.is_none() {
+        }
+    }
+
+    /// Requests the next frame, unless that is done.
+    pub(crate) fn request_frame(&mut self) {
+        if self.handle.is_none() {
             let callback = self.on_frame.as_ref().unchecked_ref();
             self.handle = ports::window().request_animation_frame(callback).ok();
         }

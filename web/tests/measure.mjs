@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { finding } from './support/finding.mjs';
 import { following } from './support/following.mjs';
-import { interactions } from './support/interactions.mjs';
+import { interactions, timeInput } from './support/interactions.mjs';
 import { puzzleClicks } from './support/puzzle-clicks.mjs';
 import { quantileOf, traceFrames } from './support/frames.mjs';
 import { loading } from './support/loading.mjs';
@@ -14,7 +14,7 @@ import { million } from './support/million.mjs';
 import { plotting } from './support/plotting.mjs';
 import { searching } from './support/searching.mjs';
 import { wrong } from './support/wrong.mjs';
-import { DIST, drawn, launch, openPage, serveDist, servePages } from './support/browser.mjs';
+import { DIST, launch, openPage, serveDist, servePages } from './support/browser.mjs';
 
 const root = new URL('../../', import.meta.url);
 const ROUNDS = 15;
@@ -163,31 +163,20 @@ async function engine(browser) {
   }
 }
 
-/** The CPU time of a keystroke in a table of 9 logs with up to 32 entries, including all answers and the redraw. */
-async function editing(browser, url) {
+/** The time until a key is painted in a table of 9 logs with up to 32 entries. */
+async function editing(browser, url, build) {
   const log = (row) => Array.from({ length: 32 - (row % 3) }, (_, place) => (place < 28 ? 1 + (place >> 2) : 8 + row));
   const logs = Array.from({ length: 9 }, (_, row) => `log S${row + 1} ${log(row).slice(0, row < 4 ? 28 : 32).join(' ')}`);
   const text = encodeURIComponent(['raft-scenario 1', 'servers 9', ...logs].join('\n'));
   const watched = await openPage(browser, `${url}#scenario/${text};edit.S7.30`, { ready: '.grid .is-last-safe' });
-  const { page, context } = watched;
-
-  // The redraw may come in a later task than the key, so the time is that of all tasks until it is drawn.
-  const session = await context.newCDPSession(page);
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const cpuTime = async () => {
-    await drawn(page);
-    const { metrics } = await session.send('Performance.getMetrics');
-    return 1_000 * metrics.find((it) => it.name === 'TaskDuration').value;
-  };
+  const { page } = watched;
 
   const spent = [];
-  for (let turn = 0; turn < 200; turn++) {
-    const before = await cpuTime();
-    await page.keyboard.press(turn % 2 ? 'ArrowLeft' : 'ArrowRight');
-    spent.push(await cpuTime() - before);
+  for (let turn = 0; turn < 60; turn++) {
+    spent.push(await timeInput(page, () => page.keyboard.press(['Delete', '9', 'ArrowLeft', 'ArrowRight'][turn % 4])));
   }
   await watched.close();
-  console.log(`a key in the log editor: median ${round(median(spent))} ms, p99 ${round(quantile(spent, 0.99))} ms`);
+  console.log(`build ${build}, a key in the log editor: median ${round(median(spent))} ms, p99 ${round(quantile(spent, 0.99))} ms`);
 }
 
 const browser = await launch();
@@ -203,7 +192,7 @@ try {
   if (isWanted('interactions')) console.table(await interactions(browser, hosts.map((host) => host.url)));
   if (isWanted('plotting')) console.table(await plotting(browser, dist.url));
   if (isWanted('puzzles')) console.table(await puzzleClicks(browser, dist.url));
-  if (isWanted('editing')) await editing(browser, dist.url);
+  if (isWanted('editing')) for (const [build, host] of hosts.entries()) await editing(browser, host.url, build);
   if (isWanted('others')) await others();
   if (isWanted('engine')) await engine(browser);
 } finally {

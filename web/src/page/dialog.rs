@@ -72,8 +72,14 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
     };
     let is_course = matches!(dialog, Some(Dialog::Lessons(_)));
     let is_menu = matches!(dialog, Some(Dialog::Menu));
-    let dialog_class =
-        classes!("dialog", is_course.then_some("is-course"), is_menu.then_some("is-menu"));
+    let has_fields =
+        matches!(dialog, Some(Dialog::Share { .. } | Dialog::Text(_) | Dialog::Branches));
+    let dialog_class = classes!(
+        "dialog",
+        is_course.then_some("is-course"),
+        is_menu.then_some("is-menu"),
+        has_fields.then_some("has-fields")
+    );
     html! {
         <dialog
             ref={element}

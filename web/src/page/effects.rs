@@ -78,7 +78,8 @@ impl App {
             return;
         }
 
-        self.stored.save_run(&self.store, false);
+        let is_undo = self.deferred.unsaved.take().unwrap_or_default();
+        self.stored.save_run(&self.store, is_undo);
         if !ports::replace_visit(&self.store.visit()) {
             self.schedule_address_update(ctx, ADDRESS_RETRY_MS);
         }

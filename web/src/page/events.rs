@@ -26,6 +26,8 @@ pub(crate) enum AppMsg {
     Intent(Intent),
     /// The browser draws a frame at this time.
     Frame(f64),
+    /// A frame has been painted, and the deferred work can go on.
+    Work,
     /// A panel has this size.
     Measured(Pane, Size),
     /// A key was pressed.
@@ -49,7 +51,7 @@ pub(crate) enum AppMsg {
 }
 
 /// The listeners of the document and the handler of its keys. Their events go to `sender`.
-pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<KeyboardEvent>) {
+pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<KeyboardEvent>) {
     // A control that was clicked with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
@@ -122,6 +124,8 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 6], Callback<K
         Listener::new(window.clone().into(), "paste", on_paste),
         Listener::new(window.clone().into(), "pagehide", on_leave),
         Listener::new(window.clone().into(), "popstate", on_pop),
+        Listener::new(window.clone().into(), "focusin", |_| ports::mark_focus_in_panel()),
+        Listener::new(window.clone().into(), "focusout", |_| ports::mark_focus_in_panel()),
         Listener::new(window.into(), "fullscreenchange", on_screen),
     ];
     (listeners, on_key.into())

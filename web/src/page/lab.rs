@@ -112,6 +112,7 @@ impl App {
         let is_writing = self.is_writing();
         let servers = run.cluster.view.servers.len();
         let has_wide_drawer = page.drawer.as_ref().is_some_and(|it| it.view.is_wide);
+        let is_asking = page.lesson.as_ref().is_some_and(|it| it.view.question.is_some());
         // The run without the difference stands at the left.
         let is_turned =
             page.compared.is_some() && run.pair.as_ref().is_some_and(|it| it.is_changed);
@@ -129,6 +130,8 @@ impl App {
             page.headline.is_some().then_some("has-headline"),
             run.pair.is_some().then_some("is-comparing"),
             page.lesson.is_some().then_some("has-lesson"),
+            is_asking.then_some("has-question"),
+            run.card.lists_recoveries.then_some("lists-recoveries"),
             page.compared.is_some().then_some("has-both"),
             is_turned.then_some("is-turned"),
             is_writing.then_some("is-writing"),

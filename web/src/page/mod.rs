@@ -8,6 +8,7 @@
 //! security policy forbids both.
 
 mod app;
+mod deferred;
 mod dialog;
 mod downloads;
 mod effects;

@@ -5,6 +5,7 @@ use crate::panel::cluster::{self, Drawn};
 use crate::panel::handle::{Handle, Handles};
 use crate::panel::{scrubber, shape, timeline};
 use crate::ports;
+use core::f64::consts::TAU;
 use sim::{MessageId, Sorted};
 use view::frame::Motion;
 use view::geometry::{Lanes, Point, Ring, Round, Scale, translate};
@@ -89,7 +90,12 @@ impl Mover {
 
     /// Each server's arc is as long as the share of its election timeout that is over.
     fn show_timers(&mut self, scene: &Scene) {
+        // The arcs of a crowded ring are small and many, so they move by whole pixels while the run plays.
+        let is_coarse = scene.is_playing && !scene.ring.has_labels();
+        let pixels = (TAU * scene.ring.radius) as f32;
+
         for &(id, share) in &scene.motion.timers {
+            let share = if is_coarse { (share * pixels).floor() / pixels } else { share };
             if let Some(arc) = self.handles.of(&shape::timer_name(id)) {
                 arc.set("stroke-dashoffset", timer_offset(scene.ring.radius, share));
             }

@@ -90,6 +90,13 @@ impl Drawing for Cluster {
 
         let card_legend = html! { if self.has_legend && !*is_log { { legend::menu(cluster, false, *language) } } };
         let is_even = cluster.servers.len().is_multiple_of(2);
+        let panel_class = classes!(
+            "panel",
+            "cluster",
+            (!panel.sites.settings.is_empty()).then_some("has-sites"),
+            (cluster.servers.len() >= 6).then_some("has-six"),
+            (cluster.servers.len() >= 8).then_some("has-eight")
+        );
         let panel_head_class =
             classes!("panel-head", is_even.then_some("is-even"), composing.map(|_| "is-composing"));
         let stage_class = classes!(
@@ -100,7 +107,7 @@ impl Drawing for Cluster {
 
         html! {
             <section
-                class="panel cluster"
+                class={panel_class}
                 aria-label={label(say!(language, "panel.cluster"), pair.as_deref())}
             >
                 <div class={panel_head_class}>

@@ -42,6 +42,7 @@ pub(crate) fn panel(
             data-name={HEADLINE}
             {class}
             hidden={headline.is_none()}
+            aria-busy={headline.as_ref().is_some_and(|it| it.is_interim).then_some("true")}
             tabindex="-1"
             aria-label={say!(language, "health-title")}
         >
@@ -67,15 +68,22 @@ struct Props {
 #[component]
 fn Contents(props: &Props) -> Html {
     let Props { headline, watch, dispatch } = props;
-    let announcement = use_memo(headline.kind, |_| headline.sentence.clone());
+
+    // A screen reader hears only the final words.
+    let announced = use_mut_ref(|| (headline.kind, headline.sentence.clone()));
+    if !headline.is_interim && announced.borrow().0 != headline.kind {
+        *announced.borrow_mut() = (headline.kind, headline.sentence.clone());
+    }
+    let announcement = announced.borrow().1.clone();
 
     // The buttons that were there when the pointer or the focus came. They stay until it leaves or presses one.
     let held = use_state_eq(|| None::<Vec<(String, Intent)>>);
     let hold = {
         let held = held.clone();
         let repairs = headline.repairs.clone();
+        let is_final = !headline.is_interim;
         Callback::from(move |()| {
-            if held.is_none() {
+            if held.is_none() && is_final {
                 held.set(Some(repairs.clone()));
             }
         })
@@ -128,7 +136,7 @@ fn Contents(props: &Props) -> Html {
                 { watch.clone() }
             </div>
             <p key="announcement" class="unseen" aria-live="polite">
-                <span key={announcement.to_string()}>{ announcement.as_str() }</span>
+                <span key={announcement.clone()}>{ announcement }</span>
             </p>
         </>
     }

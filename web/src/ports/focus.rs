@@ -23,6 +23,14 @@ pub(crate) fn focus_is_within(selector: &str) -> bool {
     focused.is_some_and(|element| element.closest(selector).ok().flatten().is_some())
 }
 
+/// Tells the stylesheets whether the keyboard's focus is in a panel, which a tablet's drawer could cover.
+pub(crate) fn mark_focus_in_panel() {
+    let is_in_panel = focus_is_within(".panel:not(.drawer) :focus-visible");
+    if let Some(root) = document().document_element() {
+        drop(root.toggle_attribute_with_force("data-focus-in-panel", is_in_panel));
+    }
+}
+
 /// The control that had the keyboard's focus at some moment.
 pub(crate) struct KeyboardFocus {
     control: Element,
@@ -71,7 +79,7 @@ pub(crate) enum Choosing {
 /// Removes the lines of Why that have no room from the order of focus. They are in a hidden column
 /// beside the list.
 pub(crate) fn untab_hidden_lines(playground: &Element) {
-    let Ok(Some(list)) = playground.query_selector(".why ol") else { return };
+    let Ok(Some(list)) = playground.query_selector(".why .records") else { return };
     let right = list.get_bounding_client_rect().right();
     let lines = list.children();
     for line in (0..lines.length()).filter_map(|place| lines.item(place)) {

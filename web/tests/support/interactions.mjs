@@ -23,11 +23,11 @@ function watchNextInput() {
       inputs.abort();
       const changes = new window.MutationObserver(() => {
         changes.disconnect();
-        // A message that is posted during a frame arrives right after its paint.
-        const { port1, port2 } = new window.MessageChannel();
-        port1.onmessage = () => resolve(performance.now() - event.timeStamp);
-        if (document.timeline.currentTime === frame) port2.postMessage(0);
-        else requestAnimationFrame(() => port2.postMessage(0));
+        // An urgent task that is posted during a frame runs right after its paint.
+        const finish = () => resolve(performance.now() - event.timeStamp);
+        const afterPaint = () => /** @type {any} */ (window).scheduler.postTask(finish, { priority: 'user-blocking' });
+        if (document.timeline.currentTime === frame) afterPaint();
+        else requestAnimationFrame(afterPaint);
       });
       changes.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
     };

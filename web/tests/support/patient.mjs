@@ -13,14 +13,14 @@ const LONGEST_MS = 5_000;
 const patched = new WeakSet();
 
 /**
- * Waits until Yew has handled what it was told, after any download that this needs.
+ * Waits until Yew has handled what it was told, after any download or forecast that this needs.
  * @param {Page | import('playwright-core').Frame} page
  */
 export function handled(page) {
   const timers = page.evaluate(async (count) => {
     for (let left = count; 0 < left; left -= 1) {
       await new Promise((then) => setTimeout(then, 0));
-      if (document.querySelector('.download.is-waiting')) left = count + 1;
+      if (document.querySelector('.download.is-waiting, [data-busy]')) left = count + 1;
     }
   }, TIMERS);
   // A press may close the page, or leave it.

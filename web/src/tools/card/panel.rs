@@ -1,7 +1,7 @@
 //! The card of a server, a message, a link or the cluster.
 
 use super::actions::{action, row};
-use super::edit::EditForm;
+use super::edit;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::drawing::Drawing;
@@ -59,8 +59,8 @@ impl Drawing for CardPanel {
                         { sign_button("plain icon", say!(language, "close"), "×", Msg::Deselect, dispatch) }
                     }
                 </header>
-                if let Some(editing) = card.editing.clone() {
-                    <EditForm {editing} language={*language} dispatch={dispatch.clone()} />
+                if let Some(editing) = &card.editing {
+                    { edit::form(editing, *language, dispatch) }
                 } else {
                     { self.contents() }
                 }
@@ -108,13 +108,7 @@ impl CardPanel {
                     }
                     { for card.sections.iter().map(|(section, label)| self.section(*section, label)) }
                     if card.shows_values.is_some() {
-                        <button
-                            class="plain card-values"
-                            aria-expanded={(!is_folded && !has_rows).to_string()}
-                            onclick={on_click(dispatch, Intent::ToggleCardValues)}
-                        >
-                            <span>{ say!(language, "card-values") }</span>
-                        </button>
+                        { self.toggle("plain card-values", say!(language, "card-values"), !is_folded && !has_rows, Intent::ToggleCardValues) }
                     }
                 </div>
             </>
@@ -161,12 +155,14 @@ impl CardPanel {
     }
 
     fn section(&self, section: CardSection, label: &str) -> Html {
+        let is_open = self.card.open == Some(section);
+        self.toggle("plain", label, is_open, Intent::ToggleCardSection(section))
+    }
+
+    /// A button that opens or closes a part of the card.
+    fn toggle(&self, class: &'static str, label: &str, is_open: bool, intent: Intent) -> Html {
         html! {
-            <button
-                class="plain"
-                aria-expanded={(self.card.open == Some(section)).to_string()}
-                onclick={on_click(&self.dispatch, Intent::ToggleCardSection(section))}
-            >
+            <button {class} aria-expanded={is_open.to_string()} onclick={on_click(&self.dispatch, intent)}>
                 <span key={label.to_owned()}>{ label }</span>
             </button>
         }

@@ -54,7 +54,7 @@ impl Drawing for LogEditor {
         let has_entries = view.rows.iter().any(|it| !it.stated.entries.is_empty());
         let show_how = Intent::EditTable(Edit::Show(Claim::Occurs));
         html! {
-            <main class="log-editor">
+            <main class={classes!("log-editor", view.text.is_some().then_some("is-pasting"))} aria-busy={view.is_interim.then_some("true")}>
                 <section class="panel sheet" aria-label={say!(language, "table-edit")}>
                     <div class="panel-head">
                         <h2>{ say!(language, "table-edit") }</h2>
