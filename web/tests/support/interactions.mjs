@@ -14,36 +14,50 @@ const ROUNDS = Number(process.env.ROUNDS ?? 5);
 /** The pause after an input, in which the page finishes what it has put off. */
 const PAUSE_MS = 100;
 
-/** Resolves with the milliseconds from the next input to the end of the first frame that differs. Runs in the page. */
+/** Resolves with the milliseconds from the next input to the end of the frame that shows its render. Runs in the page. */
 function watchNextInput() {
+  const { requestAnimationFrame: request, setTimeout: later } = window;
+  let isInFrame = false;
+  window.requestAnimationFrame = (then) => request((now) => {
+    isInFrame = true;
+    later(() => { isInFrame = false; });
+    then(now);
+  });
+
+  // After 16 ms Yew goes on from a timer, and a frame before that shows only part of the render.
+  let continuations = 0;
+  const countingTimer = (/** @type {() => void} */ then, ms = 0) => {
+    if (ms > 0 || isInFrame) return later(then, ms);
+    continuations += 1;
+    return later(() => {
+      continuations -= 1;
+      then();
+    });
+  };
+
   const painted = new Promise((resolve, reject) => {
-    setTimeout(() => reject(new Error('the input changed nothing')), 10_000);
+    later(() => reject(new Error('the input changed nothing')), 10_000);
     const inputs = new window.AbortController();
     const onInput = (/** @type {Event} */ event) => {
       inputs.abort();
+      isInFrame = false;
+      Object.assign(window, { setTimeout: countingTimer });
+
+      // An urgent task that is posted during a frame runs right after its paint.
+      const finish = () => resolve(performance.now() - event.timeStamp);
+      const onFrame = () => {
+        if (continuations > 0) request(onFrame);
+        else /** @type {any} */ (window).scheduler.postTask(finish, { priority: 'user-blocking' });
+      };
       const changes = new window.MutationObserver(() => {
         changes.disconnect();
-        // An urgent task that is posted during a frame runs right after its paint.
-        const finish = () => resolve(performance.now() - event.timeStamp);
-        const afterPaint = () => /** @type {any} */ (window).scheduler.postTask(finish, { priority: 'user-blocking' });
-        if (document.timeline.currentTime === frame) afterPaint();
-        else requestAnimationFrame(afterPaint);
+        request(onFrame);
       });
       changes.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
     };
     for (const type of ['keydown', 'click', 'pointermove']) window.addEventListener(type, onInput, { capture: true, signal: inputs.signal });
   });
-
-  // A page that draws inside an animation frame is painted at the end of that one.
-  /** @type {CSSNumberish | null | undefined} */
-  let frame;
-  const request = window.requestAnimationFrame.bind(window);
-  window.requestAnimationFrame = (then) => request((now) => {
-    frame = document.timeline.currentTime;
-    then(now);
-    setTimeout(() => { frame = undefined; });
-  });
-  return { painted: painted.finally(() => { window.requestAnimationFrame = request; }) };
+  return { painted: painted.finally(() => Object.assign(window, { requestAnimationFrame: request, setTimeout: later })) };
 }
 
 /**
