@@ -158,9 +158,10 @@ pub mod internal {
     pub use crate::tools::compare::trials::state::TrialsMsg;
     pub use crate::tools::compare::trials::view::{StudyView, TrialProgress, TrialsView};
     pub use crate::tools::compare::trials::worker::{TrialBatch, TrialTask};
-    pub use crate::tools::find::question::answers::Answers;
+    pub use crate::tools::find::question::model::Answers;
+    pub use crate::tools::find::question::model::{Offer, SearchView};
     pub use crate::tools::find::question::state::SearchMsg;
-    pub use crate::tools::find::question::view::{Offer, SearchView, figure_8_title};
+    pub use crate::tools::find::question::view::figure_8_title;
     pub use crate::tools::find::question::worker::{SearchProgress, SearchTask};
     pub use crate::tools::import::state::Load;
     pub use crate::tools::import::view::{ImportView, LogReport};

@@ -17,22 +17,6 @@ const MAX_WAIT_MS: u32 = 200;
 /// The attribute by which tests and scripts can wait for that work.
 const BUSY: &str = "data-busy";
 
-/// The state of that work.
-#[derive(Default)]
-pub(super) struct Deferred {
-    /// True if the last render has not been painted yet.
-    pub(super) is_unpainted: bool,
-    /// True if the store has moved on since that render.
-    pub(super) is_stale: bool,
-    /// True if the coming render is part of a frame.
-    is_in_frame: bool,
-    /// True if the story's open row or the algorithm's line must be scrolled into view.
-    pub(super) reveals_row: bool,
-    /// The change of the run that is not among the recent runs yet: true for an Undo.
-    pub(super) unsaved: Option<bool>,
-    timer: Option<Timeout>,
-}
-
 impl App {
     /// Handles an animation frame. True if the page must be redrawn.
     pub(super) fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {

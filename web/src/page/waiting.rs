@@ -1,4 +1,4 @@
-//! The lab's running downloads, and what waits for them.
+//! The lab's running downloads, and what waits for them or for a frame.
 
 use super::events::AppMsg;
 use crate::downloads::Request;
@@ -22,4 +22,20 @@ pub(super) struct Downloads {
 pub(super) struct Waiting {
     pub(super) messages: Vec<AppMsg>,
     pub(super) request: Option<Request>,
+}
+
+/// The work that waits for a frame; see `deferred.rs`.
+#[derive(Default)]
+pub(super) struct Deferred {
+    /// True if the last render has not been painted yet.
+    pub(super) is_unpainted: bool,
+    /// True if the store has moved on since that render.
+    pub(super) is_stale: bool,
+    /// True if the coming render is part of a frame.
+    pub(super) is_in_frame: bool,
+    /// True if the story's open row or the algorithm's line must be scrolled into view.
+    pub(super) reveals_row: bool,
+    /// The change of the run that is not among the recent runs yet: true for an Undo.
+    pub(super) unsaved: Option<bool>,
+    pub(super) timer: Option<Timeout>,
 }

@@ -5,7 +5,7 @@ use crate::state::choice::Tool;
 use crate::state::store::Store;
 use crate::state::user_code;
 use crate::tools::compare::trials::view::TrialsView;
-use crate::tools::find::question::answers::Answers;
+use crate::tools::find::question::model::Answers;
 use crate::tools::import::view::ImportView;
 use crate::tools::scenario::view::DraftView;
 use crate::tools::settings::sites::SitesView;

@@ -7,7 +7,7 @@ use super::algorithm::view::AlgorithmView;
 use super::card::inspector::Inspector;
 use super::card::view::CardView;
 use super::compare::trials::view::TrialsView;
-use super::find::question::answers::Answers;
+use super::find::question::model::Answers;
 use super::import::view::ImportView;
 use super::scenario::view::DraftView;
 use super::settings::sites::SitesView;

@@ -32,7 +32,7 @@ fn deferring(lines: &str) -> Store {
 }
 
 fn crash(number: u8) -> Msg {
-    Msg::Act(ServerAct::Crash(NodeId::new(number).unwrap()).into())
+    Msg::Act(ServerAct::Crash(NodeId::new(number).expect("a server")).into())
 }
 
 #[test]

@@ -14,7 +14,7 @@ use crate::state::intent::Intent;
 use crate::state::msg::{Copied, DrawerMsg, Msg};
 use crate::state::store::{Effect, Handler, Request, Store};
 use crate::state::tool_id::ToolId;
-use question::answers::Answers;
+use question::model::Answers;
 use std::rc::Rc;
 use view::FindView;
 

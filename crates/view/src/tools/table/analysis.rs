@@ -2,7 +2,7 @@
 
 use super::state::{Analysis, Editor, RowAnswers};
 use crate::state::store::Store;
-use crate::tools::find::question::answers::Answers;
+use crate::tools::find::question::model::Answers;
 use explore::internal::{Occurrence, Question};
 use playback::internal::table::{self, FailedElection};
 use raft::NodeSet;

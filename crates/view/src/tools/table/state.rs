@@ -1,6 +1,6 @@
 //! The log editor: a table of terms, a cursor, and the keys that change them.
 
-use crate::tools::find::question::answers::Answers;
+use crate::tools::find::question::model::Answers;
 use playback::Playback;
 use raft::{NodeId, NodeSet};
 use scenario::internal::{Pasted, TableReading};

@@ -1,7 +1,7 @@
 //! The view model of the log editor.
 
 use crate::state::store::Store;
-use crate::tools::find::question::answers::Answers;
+use crate::tools::find::question::model::Answers;
 use crate::tools::table::state::{Analysis, Editor, RowAnswers};
 use playback::internal::paste;
 use raft::{NodeId, NodeSet};

@@ -1,38 +1,13 @@
 //! The answers that the logs give about a server and an entry, and the questions that they leave to the searches.
 
 use crate::state::store::Store;
-use crate::tools::find::question::view::SearchView;
+use crate::tools::find::question::model::{Answers, SearchView};
 use explore::internal::{Fate, Goal, Question, Unsupported, is_safely_committed};
 use playback::internal::{search, table};
 use playback::messages::entry;
 use raft::{Index, LogPosition, NodeId};
 use scenario::{Language, key, say};
 use sim::Timeline;
-
-/// The answers about a server and one of its entries.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Answers {
-    /// The answer to whether the entry can be lost, and true if a run shows it.
-    pub fate: Option<(String, bool)>,
-    /// In a run: that question, and `Yes.` or `No.` if the logs decide it.
-    pub heading: Option<(String, &'static str)>,
-    /// The whole command of the entry, which its cell may shorten.
-    pub command: Option<String>,
-    /// True if the logs do not decide whether the entry can be lost.
-    pub is_open: bool,
-    /// True if they show that it can be lost, or is.
-    pub is_lost: bool,
-    /// The answer to whether the server can be elected, and true if a run shows it.
-    pub election: Option<(String, bool)>,
-    /// The other servers' votes, by reason: true if granted, the servers, and the reason.
-    pub votes: Vec<(bool, String, &'static str)>,
-    /// The reason why an answer is missing, or an assumption that does not hold yet.
-    pub unsupported: Option<&'static str>,
-    /// The assumptions about servers that stay down, and about unknown logs.
-    pub assumptions: Vec<String>,
-    /// The questions for the searches: those that the logs leave open, and the one about safety.
-    pub searches: Vec<SearchView>,
-}
 
 fn selected_command(store: &Store) -> Option<String> {
     let (id, index) = store.entry?;

@@ -4,7 +4,7 @@ use crate::state::choice::{Place, Tool};
 use crate::state::notice::Notice;
 use crate::state::staging::Screen;
 use crate::state::store::{Effect, Request, Store};
-use crate::tools::find::question::answers::Answers;
+use crate::tools::find::question::model::Answers;
 use crate::tools::find::question::state::{FIGURE_8, Search, SearchMsg};
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::view::{figure_8_title, texts};

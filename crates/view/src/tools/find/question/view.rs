@@ -1,6 +1,7 @@
 //! The answer of the searches to one question.
 
 use crate::state::store::Store;
+use crate::tools::find::question::model::{Offer, SearchView};
 use crate::tools::find::question::story::Story;
 use explore::internal::{Answer, Goal, Obstacle, Report, obstacle, refusal};
 use playback::internal::{search, table};
@@ -10,40 +11,6 @@ use sim::Timeline;
 
 /// The most steps that are listed.
 const MAX_STEPS: usize = 5;
-
-/// A question for the searches, with its answer so far.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SearchView {
-    /// The subject.
-    pub goal: Goal,
-    /// The question.
-    pub question: String,
-    /// `Yes.`, `No.` or `Not found in 900 random runs.`, and the sentence after it.
-    pub verdict: Option<(String, String)>,
-    /// The steps that matter.
-    pub steps: Vec<String>,
-    /// The sentences below: the result, hints, or the reason why a search is missing.
-    pub sentences: Vec<String>,
-    /// The work so far, while the search runs.
-    pub progress: Option<String>,
-    /// The bounds and the assumptions, which the page folds away.
-    pub details: Vec<String>,
-    /// The button.
-    pub offer: Option<Offer>,
-}
-
-/// The next thing that the reader can do.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Offer {
-    /// Start the search.
-    Start,
-    /// Stop it.
-    Stop,
-    /// Continue it.
-    Further,
-    /// Play the run that was found.
-    Play,
-}
 
 /// The title of a found run, its first note and its last.
 pub(crate) fn texts(
