@@ -93,8 +93,11 @@ impl Forecast {
             return report;
         }
 
-        // A leader that has kept its majority can still commit.
+        // No action has been tested yet.
         let mut report = StateReport::of_facts(health, language);
+        report.repairs.clear();
+
+        // A leader that has kept its majority can still commit.
         if let Some(Condition::Leads { leader, term, .. }) = health.conditions.first()
             && matches!(earlier.conditions.first(), Some(Condition::Leads { term: old, .. }) if old == term)
             && self.seen.outcome == Outcome::Works

@@ -73,6 +73,10 @@ fn the_facts_come_before_the_forecast_and_offer_no_earlier_remedy() {
     assert_eq!(headline(&mut store).sentence, WORKS);
     store.dispatch(crash(1));
     assert!(headline(&mut store).sentence.starts_with("No server leads."));
+
+    store.dispatch(crash(2));
+    store.dispatch(crash(3));
+    assert_eq!(headline(&mut store).repairs, []);
 }
 
 #[test]
