@@ -128,6 +128,13 @@ const ANYWHERE = [
   ['a branch', press('Home', '5', 'c', 'Escape')],
   ['the cluster menu', (page) => page.locator('[data-name=cluster-menu]').click()],
   ['a selection', press('1')],
+  ['an edit', async (page) => {
+    if (await page.locator('.card-values').isVisible()) await click(page, 'Values');
+    await page.locator('.lab-card .editable').first().click();
+    await page.locator('.card-edit input').fill('9');
+    await press('Enter')(page);
+  }],
+  ['an Undo', press('u')],
   ['manual mode', async (page) => {
     await press('Escape', 'k')(page);
     // Where panels share one place, manual mode turns to the pending messages.
