@@ -16,23 +16,29 @@ const PAUSE_MS = 100;
 
 /** Resolves with the milliseconds from the next input to the end of the frame that shows its render. Runs in the page. */
 function watchNextInput() {
-  const { requestAnimationFrame: request, setTimeout: later } = window;
-  let isInFrame = false;
+  const { requestAnimationFrame: request, setTimeout: later, clearTimeout: cancel } = window;
+  // The page requests a frame at the end of its render. Later timers belong to the work that it has put off.
+  let isRendered = false;
   window.requestAnimationFrame = (then) => request((now) => {
-    isInFrame = true;
-    later(() => { isInFrame = false; });
+    isRendered = true;
     then(now);
   });
 
   // After 16 ms Yew goes on from a timer, and a frame before that shows only part of the render.
-  let continuations = 0;
-  const countingTimer = (/** @type {() => void} */ then, ms = 0) => {
-    if (ms > 0 || isInFrame) return later(then, ms);
-    continuations += 1;
-    return later(() => {
-      continuations -= 1;
-      then();
-    });
+  const continuations = new Set();
+  const countingTimers = {
+    setTimeout(/** @type {() => void} */ then, ms = 0) {
+      const id = later(() => {
+        continuations.delete(id);
+        then();
+      }, ms);
+      if (ms === 0 && !isRendered) continuations.add(id);
+      return id;
+    },
+    clearTimeout(/** @type {number} */ id) {
+      continuations.delete(id);
+      cancel(id);
+    },
   };
 
   const painted = new Promise((resolve, reject) => {
@@ -40,13 +46,13 @@ function watchNextInput() {
     const inputs = new window.AbortController();
     const onInput = (/** @type {Event} */ event) => {
       inputs.abort();
-      isInFrame = false;
-      Object.assign(window, { setTimeout: countingTimer });
+      isRendered = false;
+      Object.assign(window, countingTimers);
 
       // An urgent task that is posted during a frame runs right after its paint.
       const finish = () => resolve(performance.now() - event.timeStamp);
       const onFrame = () => {
-        if (continuations > 0) request(onFrame);
+        if (continuations.size > 0) request(onFrame);
         else /** @type {any} */ (window).scheduler.postTask(finish, { priority: 'user-blocking' });
       };
       const changes = new window.MutationObserver(() => {
@@ -57,7 +63,7 @@ function watchNextInput() {
     };
     for (const type of ['keydown', 'click', 'pointermove']) window.addEventListener(type, onInput, { capture: true, signal: inputs.signal });
   });
-  return { painted: painted.finally(() => Object.assign(window, { requestAnimationFrame: request, setTimeout: later })) };
+  return { painted: painted.finally(() => Object.assign(window, { requestAnimationFrame: request, setTimeout: later, clearTimeout: cancel })) };
 }
 
 /**
