@@ -82,6 +82,8 @@ test('a site’s card starts the trials, and Cancel ends their workers', async (
 test('on a phone, a tap on the curve opens a run', async (t) => {
   const phone = { width: 390, height: 664, hasTouch: true };
   const { watched, page, button } = await open(t, `${SITES};compare;seeds.40;with.tikv-real`, phone);
+  // The run plays behind the drawer, and its messages pass over the ring's labels.
+  await page.keyboard.press('Home');
   await results(page);
   assert.deepEqual(await page.evaluate(illegibleText), []);
   await page.getByRole('slider', { name: /^Runs on the plot/ }).tap();
