@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becomes, passes, servePages, together } from './support/browser.mjs';
+import { becomes, openPage, passes, servePages, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { choose, listLessons } from './support/lab.mjs';
 
@@ -200,4 +200,18 @@ test('a host that names another type for the files does no harm', async (t) => {
   const { page, answer } = await open(t, '#lab;rules', /\.(wasm|txt|json)$/, { locale: 'ko-KR' });
   answer(async (route) => route.fulfill({ response: await route.fetch(), contentType: 'application/octet-stream' }));
   await page.locator('.drawer').getByText('리더 선출').first().waitFor();
+});
+
+test('a step just before leaving the lab does not call back a screen that is still downloading', async (t) => {
+  const watched = await openPage(here.browser, `${here.dist.url}#servers=5&seed=7&at=1s`, { ready: '.lab-card' });
+  t.after(() => watched.close());
+  const { page } = watched;
+
+  // The lab writes its address a quarter of a second after a step.
+  await page.route(/_puzzles\.wasm$/, (route) => setTimeout(() => route.continue(), 1_000));
+  await page.evaluate(() => {
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    setTimeout(() => { location.hash = 'puzzle'; }, 100);
+  });
+  await page.locator('.puzzle-board').waitFor();
 });

@@ -80,7 +80,7 @@ impl App {
 
         let is_undo = self.deferred.unsaved.take().unwrap_or_default();
         self.stored.save_run(&self.store, is_undo);
-        if !ports::replace_visit(&self.store.visit()) {
+        if !self.is_leaving && !ports::replace_visit(&self.store.visit()) {
             self.schedule_address_update(ctx, ADDRESS_RETRY_MS);
         }
     }

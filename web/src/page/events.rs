@@ -36,6 +36,8 @@ pub(crate) enum AppMsg {
     Focus(String, u8),
     /// Updates the address, because the run has paused or the page is left.
     UpdateAddress,
+    /// The address has changed: true if it names another screen, which may still have to be downloaded.
+    Leaving(bool),
     /// Opens the exercise of a user server, with the run up to this moment.
     BackToCode,
     /// The page around this one says something.
@@ -99,7 +101,9 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
     // Back and Forward bring what was kept; an address that the user typed has nothing with it.
     let on_pop = move |_: Event| {
         // The root shows the first screen or an exercise then.
-        if shell::route() != Route::Lab {
+        let is_leaving = shell::route() != Route::Lab;
+        popped.emit(AppMsg::Leaving(is_leaving));
+        if is_leaving {
             return;
         }
         let (_, fragment) = ports::address();
