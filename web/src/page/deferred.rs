@@ -14,7 +14,7 @@ const SLICE_MS: f64 = 5.0;
 /// The longest wait for a frame, in milliseconds. A hidden tab or embed has none.
 const MAX_WAIT_MS: u32 = 200;
 
-/// The attribute by which tests and scripts can wait for that work.
+/// The attribute by which tests and scripts can wait for the deferred work.
 const BUSY: &str = "data-busy";
 
 impl App {
@@ -81,7 +81,7 @@ impl App {
         }
     }
 
-    /// Does one slice of the deferred work. True if the page must be redrawn.
+    /// Runs one slice of the deferred work. True if the page must be redrawn.
     pub(super) fn work(&mut self, ctx: &Context<Self>) -> bool {
         let has_other_header = self.save_change();
         let mut needs_refresh = self.deferred.is_stale;

@@ -96,7 +96,7 @@ impl Formats {
         let (around, sentences): (Vec<_>, Vec<_>) = patterns.partition(Pattern::is_around);
 
         // A pattern that names the server or a symptom says more than one that fits the same words without it.
-        // They are grouped by hand, because the standard stable sort costs the page some kilobytes.
+        // The patterns are grouped by hand, because the standard stable sort costs the page some kilobytes.
         let mut ranks: [Vec<Pattern>; 4] = Default::default();
         for pattern in sentences {
             let rank =

@@ -135,7 +135,7 @@ pub(crate) trait Handler: Debug {
         None
     }
 
-    /// Does a short part of the work that the page has put off.
+    /// Runs one slice of the deferred work.
     fn resume_work(&self, _: &Store) {}
 
     /// The word of an address that restores the tool, if its state alone does not tell.

@@ -194,7 +194,7 @@ impl Store {
         self.foreign = old.foreign;
         self.drawer = old.drawer;
         self.find = old.find;
-        // Its words may still hold, as after an Undo.
+        // The last forecast's words may still hold, as after an Undo.
         self.forecasts = old.forecasts;
         self.compare.trials = old.compare.trials.for_another_run();
         self.searches = old.searches.for_another_run();

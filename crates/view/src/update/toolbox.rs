@@ -56,7 +56,7 @@ impl Store {
         store.is_forecasting() || store.table_answers.borrow().is_wanted
     }
 
-    /// Does a short part of that work.
+    /// Runs one slice of the deferred work.
     #[doc(hidden)]
     pub fn resume_work(&self) {
         self.on_screen().resume_own_work();

@@ -74,7 +74,7 @@ pub struct CardView {
     pub offers_failover: bool,
     /// True if the run plays. A phone's card covers Play, and so has its own.
     pub is_playing: bool,
-    /// The offer of Write, and the selected leader. A phone's card hides the other Write.
+    /// The offer of Write, and the selected leader. A phone has no room for a second Write elsewhere.
     pub next_write: Option<(NextWrite, NodeId)>,
 }
 
