@@ -192,12 +192,6 @@ impl Plan {
         round > Settings::default().broadcast_time() && round >= limit
     }
 
-    /// True if an action of time 0 changes a setting.
-    pub(super) fn changes_initial_setting(&self) -> bool {
-        let mut initial = self.script.acts.iter().take_while(|timed| timed.at == Time::ZERO);
-        initial.any(|timed| changed_setting(&timed.act).is_some())
-    }
-
     /// True for a setting that is changed just before a fault, as the page does when it stands at that fault. A
     /// write that follows the setting would still be in flight, and blame it for the fault's outage.
     fn prepares_step(&self, timed: &TimedAction) -> bool {
@@ -241,7 +235,7 @@ impl Plan {
 }
 
 /// The setting that an action changes, for the cluster or for some links.
-pub(super) fn changed_setting(act: &Act) -> Option<&(&'static Setting, Amount)> {
+fn changed_setting(act: &Act) -> Option<&(&'static Setting, Amount)> {
     if let ActKind::Link(LinkAct::Turn(_, change)) | ActKind::Setting(SettingAct::Set(change)) =
         ActKind::of(act)
     {

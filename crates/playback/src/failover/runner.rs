@@ -314,10 +314,6 @@ impl<'a> Runner<'a> {
 
     /// The planned time of the last step that came at most `within` before this time.
     fn step_before(&self, time: Time, within: Span) -> Option<u64> {
-        if time == Time::ZERO && self.plan.changes_initial_setting() {
-            return Some(0);
-        }
-
         let performed_at = |step: Time| if step == Time::ZERO { step } else { step + self.phase };
         let steps = &self.progress.steps;
         let step = *steps[..steps.partition_point(|step| performed_at(*step) <= time)].last()?;

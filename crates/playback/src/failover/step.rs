@@ -1,6 +1,6 @@
 //! The steps of a plan in the words of a scenario. A step is all actions of one moment, except client requests.
 
-use super::plan::{Plan, changed_setting};
+use super::plan::Plan;
 use super::trial::Trial;
 use core::ops::Range;
 use raft::NodeSet;
@@ -82,13 +82,7 @@ impl Plan {
     pub fn step_text(&self, time: Time, max_lines: usize) -> String {
         let mut lines = self.lines_at(time);
         if time == Time::ZERO {
-            // Without a fault among them, only the changed settings can have delayed the first write.
-            let first_of = |actions: &Range<usize>| &self.script.acts[actions.start];
-            if lines.iter().any(|(_, actions)| self.is_step(first_of(actions))) {
-                lines.retain(|(_, actions)| self.is_step(first_of(actions)));
-            } else {
-                lines.retain(|(_, actions)| changed_setting(&first_of(actions).act).is_some());
-            }
+            lines.retain(|(_, actions)| self.is_step(&self.script.acts[actions.start]));
         }
 
         let mut lines: Vec<String> = lines.into_iter().map(|(text, _)| text).collect();
