@@ -3,7 +3,7 @@
 use crate::{Outcome, offline, project, run, setup};
 use std::fs;
 
-/// The scripts that are not modules, so that their top-level names must stay.
+/// The scripts that are not modules.
 const CLASSIC: [&str; 3] = ["embed.js", "embed-task.js", "gallery.js"];
 
 /// Minifies the scripts of a build. Those of a development build stay as they are written.
@@ -17,8 +17,10 @@ pub(crate) fn write() -> Outcome {
         let path = entry.map_err(describe_error)?.path();
         if path.extension().is_some_and(|it| it == "js") {
             let is_classic = CLASSIC.iter().any(|name| path.ends_with(name));
-            // A classic script is read in the encoding of its page, which may be another site's.
-            let format: &[&str] = if is_classic { &["--charset=ascii"] } else { &["--format=esm"] };
+            // A classic script is read in the encoding of its page, which may be another site's. As a bundle it has a
+            // scope of its own, in which esbuild shortens more.
+            let format: &[&str] =
+                if is_classic { &["--charset=ascii", "--bundle"] } else { &["--format=esm"] };
             let text = fs::read_to_string(&path).map_err(describe_error)?;
             fs::write(&path, minified(&text, "js", format)?).map_err(describe_error)?;
         }
