@@ -61,7 +61,7 @@ pub struct Responsive<'a> {
     pub theme: Theme,
     /// The URL to which the picture links.
     pub href: Option<&'a str>,
-    /// A fixed height, at which the drawing is cut off like the player.
+    /// A fixed height, at which the screen cuts the drawing off like the player.
     pub height: Option<u32>,
     /// The run outside an embed, and the part of it that the picture plays.
     pub animation: Option<(&'a Store, Passage)>,
@@ -119,6 +119,9 @@ pub(crate) fn framed(
 
     // Pictures on one page share their styles, so a rule with heights needs a class of its own.
     let mut size = format!("raft-{wide_height}-{narrow_height}");
+    if height.is_some() {
+        size += &format!("-of-{}-{}", wide.height, narrow.height);
+    }
     let (colours, mut style) = match theme {
         Theme::System => ("is-adaptive", adaptive_colours(&content, "is-adaptive")),
         Theme::Light | Theme::Dark => (palette.name, String::new()),
@@ -133,6 +136,7 @@ pub(crate) fn framed(
             "{button}{{top:{wide_top}px}}@container raft (max-width:{BREAKPOINT}px){{{button}{{top:{narrow_top}px}}}}"
         );
     }
+    style += &print_style(&size, wide.height, narrow.height);
 
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"raft-picture {FIGURE_CLASS} {colours} {size}\" width=\"100%\" \
@@ -147,6 +151,20 @@ pub(crate) fn framed(
          @container raft (max-width:{BREAKPOINT}px){{svg.{size}{{height:{narrow_height}px!important}}\
          .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
         chrome.language.code(),
+    )
+}
+
+/// The rules that print the whole layout on one sheet, even if the screen cuts it off at a fixed height.
+///
+/// The tangent is the ratio of the two heights, which not every browser can divide. The sheet has a least height,
+/// because a browser may not resolve `vh` against the paper.
+fn print_style(class: &str, wide_height: u32, narrow_height: u32) -> String {
+    format!(
+        "@media print{{svg.{class}{{--sheet:max(98vh,400px);--whole:{wide_height}px;\
+         height:min(var(--sheet),var(--whole))!important}}\
+         @container raft (max-width:{BREAKPOINT}px){{svg.{class}{{--whole:{narrow_height}px}}}}\
+         .{class} :is(.raft-wide,.raft-narrow){{scale:min(1,tan(atan2(var(--sheet),var(--whole))));\
+         transform-origin:50% 0}}}}"
     )
 }
 
