@@ -24,7 +24,7 @@
   // The languages of the player, each with the label of the Play button. The build adds the others.
   const PLAY = { en: 'Play' };
   // The code blocks of documentation tools. `crates/figure/src/scan.rs` finds the same ones.
-  const BLOCKS = 'div.highlight-raft, div.language-raft, pre.raft, pre.language-raft, pre[data-language=raft], pre > code:is(.raft, .language-raft, [data-language=raft])';
+  const BLOCKS = 'div.highlight-raft, div.language-raft, :is(pre, pre > code):is(.raft, .language-raft, [data-language=raft])';
   // The build fills in `embed.css`.
   const STYLE = '';
   const sheet = new CSSStyleSheet();
@@ -48,8 +48,12 @@
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', looks);
   // The click that moved the focus into a player must end before the player grows.
   addEventListener('blur', () => setTimeout(() => watching.forEach((it) => it.fit()), 400));
-  // A player is not laid out again for the paper, so it keeps the width that it has on the screen. A hidden one has none.
-  addEventListener('beforeprint', () => watching.forEach((it) => it.style.setProperty('--raft-width', it.clientWidth ? `${it.clientWidth}px` : '')));
+  addEventListener('beforeprint', () => watching.forEach((it) => {
+    // A player is not laid out again for the paper, so it keeps the width that it has on the screen. A hidden one has none.
+    it.style.setProperty('--raft-width', it.clientWidth ? `${it.clientWidth}px` : '');
+    // Chromium loads only the first lazy frame for printing. The others follow while it waits for that one.
+    setTimeout(() => it.shadowRoot.querySelector('[name=lazy]')?.removeAttribute('loading'));
+  }));
   const viewport = new IntersectionObserver((entries) => entries.forEach((it) => it.target.intersects(it.isIntersecting)));
 
   /** The promise of `show` in `embed-task.js`, which only a page with a task downloads. */
@@ -119,12 +123,16 @@
       watching.delete(this);
       viewport.unobserve(this);
       this.#isInViewport = this.#isVisible = false;
+      this.#removeFrame();
+      this.#waiting = [];
+      this.#lose('The playground was removed from the document.');
+    }
+
+    #removeFrame() {
       removeEventListener('message', this.#greet);
       this.#frame?.remove();
       this.#port?.close();
       this.#frame = this.#port = undefined;
-      this.#waiting = [];
-      this.#lose('The playground was removed from the document.');
     }
 
     #break(says) {
@@ -158,10 +166,7 @@
 
     /** Shows an error in place of the run. */
     #refuse(says) {
-      this.#frame?.remove();
-      this.#port?.close();
-      removeEventListener('message', this.#greet);
-      this.#frame = this.#port = undefined;
+      this.#removeFrame();
       this.#alert.className = '';
       this.#alert.textContent = `Raft Playground: ${says}`;
       this.shadowRoot.append(this.#alert);
@@ -331,17 +336,18 @@
       if (!this.#hasFile()) return;
       const url = this.#address();
       const problem = this.dataset.error
-        ?? (!url && 'Expected the address of a playground in src, such as "https://HOST/#lab", because embed.js was imported by another script.'
-        || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP, as with "python3 -m http.server".'
-        || this.#isMangled() && 'This scenario is incomplete: it lacks its first line, or Markdown moved a part of it. Use a raft code block, or src="FILE.raft".');
+        ?? (!url && 'Expected the address of a playground in src, because embed.js was imported by another script.'
+        || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP.'
+        || this.#isMangled() && 'This scenario lacks its first line, or Markdown moved a part of it. Use a raft code block, or src="FILE.raft".');
       if (problem) {
         this.#refuse(problem);
         return;
       }
       // Without a picture, only the player can be printed, so it does not wait until it is seen.
-      const isLazy = !this.#waiting.length && (slot.className || load);
+      // The name tells `loader.js` of a lazy frame without a picture, because an older player would refuse a new option.
+      const loading = !this.#waiting.length && (slot.className || load) ? 'lazy' : 'eager';
       if (PUZZLE.test(url.hash)) this.#height = this.clientWidth > NARROW ? PUZZLE_HEIGHT : NARROW_PUZZLE_HEIGHT;
-      const frame = create('iframe', { part: 'player', title: this.title || 'Raft Playground', loading: isLazy ? 'lazy' : 'eager', allow: 'clipboard-write', src: url });
+      const frame = create('iframe', { part: 'player', title: this.title || 'Raft Playground', allow: 'clipboard-write', loading, name: slot.className || loading, src: url });
       frame.onload = () => this.#inspect(frame);
       frame.height = this.getAttribute('height') ?? (this.#figureHeight() || this.#height);
       if (url.origin !== location.origin) {
@@ -454,7 +460,7 @@
         return;
       }
       if (data.raftPlayground !== VERSION) {
-        this.#fail(`This page's embed.js speaks version ${VERSION}, the playground ${data.raftPlayground}.`);
+        this.#fail(`Expected version ${VERSION} of the playground, found ${data.raftPlayground}.`);
         return;
       }
       if (data.failed) {
@@ -467,7 +473,7 @@
       this.#alert.remove();
       const { port1, port2 } = new MessageChannel();
       this.#port?.close();
-      this.#lose('The iframe was reloaded.');
+      this.#lose('The playground was reloaded.');
       this.#port = port1;
       port1.onmessage = (message) => this.#hear(message.data);
       source.postMessage({ raftPlayground: VERSION }, origin === 'null' ? '*' : origin, [port2]);
@@ -495,6 +501,7 @@
       if (event === 'link' && !this.#hasTask) this.#link = detail.link;
       if (event === 'resize') {
         this.#height = detail.height;
+        this.#frame.style.setProperty('--raft-height', `${this.#height}px`);
         this.#isCapped ??= this.#figureHeight() < detail.height;
         this.fit();
       }
@@ -540,7 +547,7 @@
   async function download(src) {
     const response = await fetch(src).catch(() => {
       const fix = location.protocol === 'file:' ? 'Serve this site over HTTP.' : 'Check the network, and that this page may fetch it.';
-      throw new Error(`Cannot load ${src}. ${fix}`);
+      throw new Error(`${src} did not load. ${fix}`);
     });
     const bytes = new Uint8Array(await response.arrayBuffer());
     const text = new TextDecoder({ 255: 'utf-16le', 254: 'utf-16be' }[bytes[0]]).decode(bytes);
@@ -578,7 +585,7 @@
     }
     if (text.replace(line, '').trim()) {
       if (element.hasAttribute('src')) element.dataset.error = 'Expected src or a scenario, found both.';
-      if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line of this code block.';
+      if (!HEADER.test(text)) element.dataset.error = 'Expected "raft-scenario 1" as the first line.';
       element.setAttribute('src', `scenario/${encodeURIComponent(text)}`);
     }
     return element;

@@ -39,6 +39,23 @@ function keepVisitThroughReload() {
   }
 }
 
+/** The milliseconds for which Chromium waits for lazy frames before it prints their page. */
+const PRINT_WAIT_MS = 2000;
+
+/**
+ * Delays the page's `load` event. Chromium loads lazy frames before it prints, and takes that event to mean that they are
+ * drawn, although the program has not started then.
+ */
+function delayLoadEvent() {
+  // A page has not loaded while the document of one of its frames is open for writing.
+  const frame = document.head.appendChild(document.createElement('iframe'));
+  frame.contentDocument?.open();
+  window.setTimeout(() => {
+    frame.contentDocument?.close();
+    frame.remove();
+  }, PRINT_WAIT_MS);
+}
+
 const isFramed = window.parent !== window;
 if (!isFramed) keepVisitThroughReload();
 
@@ -54,6 +71,8 @@ const query = new URLSearchParams(location.search);
 if (query.has('embed')) root.dataset.embed = '';
 // From another origin, `embed.js` cannot otherwise tell a slow player from a host's error page.
 if (isFramed) window.parent.postMessage({ raftPlaygroundLoading: true }, '*');
+// `embed.js` names a frame so if it is lazy and has no picture to print. An eager one would delay the page around it.
+if (isFramed && window.name === 'lazy') delayLoadEvent();
 // A presenter's keys must change slides again after a click in the player. Only a host of the same origin can be seen.
 const element = /** @type {ShadowRoot | undefined} */ (window.frameElement?.getRootNode())?.host;
 if (element?.closest('.reveal, [data-marpit-svg]')) {

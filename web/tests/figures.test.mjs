@@ -1,42 +1,16 @@
 // Figures that `raft-lab render` has drawn: the picture, loading on a click, and pausing out of sight.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { cp, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { readFile, readdir } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
-import { DIST, becomes, drawn, openPage, passes, serveDist, together } from './support/browser.mjs';
+import { becomes, drawn, openPage, passes, together } from './support/browser.mjs';
+import { LESSON, PUZZLE, WRITES, block, build, element, hiddenHeight, sites } from './support/figures.mjs';
 import { sample } from './support/sample.mjs';
 
 const here = together();
-const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
-const LESSON = 'src=lesson/cut-off-leader start=1.1s';
-const block = (options) => `<pre><code class="language-raft"># embed: ${options}</code></pre>`;
-
-/** A site with the player in `raft/` and this body. */
-async function build(t, body, { renders = true, head = '' } = {}) {
-  const folder = await mkdtemp(join(tmpdir(), 'raft-figures-'));
-  t.after(() => rm(folder, { recursive: true }));
-  // The published player has no course, whose figures `render` would draw again.
-  await cp(DIST, join(folder, 'raft'), { recursive: true, filter: (path) => ![join(DIST, 'course'), join(DIST, 'manual')].includes(path) });
-  await writeFile(join(folder, 'a.raft'), 'raft-scenario 1\nservers 3\n');
-  const script = renders ? '' : '<script defer src="raft/embed.js"></script>';
-  await writeFile(join(folder, 'index.html'), `<!doctype html><html lang="en"><head><meta charset="utf-8"><link rel="icon" href="data:,">${head || script}</head>
-    <body style="max-width: 720px; margin: 16px">${body}`);
-  if (renders) execFileSync(LAB, ['render', folder, '--playground', 'raft']);
-  return folder;
-}
-
-async function site(t, body, { renders, head, ...options } = {}) {
-  const host = await serveDist(await build(t, body, { renders, head }));
-  const watched = await openPage(here.browser, host.url, { width: 1280, height: 800, ...options });
-  t.after(() => watched.close().then(host.close));
-  const embeds = watched.page.locator('raft-playground');
-  return { watched, page: watched.page, embeds, state: (place = 0) => embeds.nth(place).evaluate((it) => it.state()) };
-}
+const site = sites(here);
 
 const downloads = (page) => page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name.split('/').pop()));
 
@@ -258,15 +232,6 @@ test('the player is found on a host that drops the trailing slash and the query'
   await embed.frameLocator('iframe').locator('.embed > .logs').waitFor();
 });
 
-const WRITES = 'raft-scenario 1\nservers 3\nat 0us timeout S1\nat 300ms put lock alice\nend 1s';
-const PUZZLE = await readFile(new URL('../../crates/scenario/puzzles/late-message.raft', import.meta.url), 'utf8');
-const element = (text, attributes = '') => `<raft-playground ${attributes}><pre>${text}</pre></raft-playground>`;
-/** The pixels of a player that its frame cuts off. */
-const hiddenHeight = (embed) => embed.frameLocator('iframe').locator('html').evaluate((root) => {
-  const scrollers = [root, ...root.querySelectorAll('.puzzle')];
-  return Math.max(...scrollers.map((it) => it.scrollHeight - it.clientHeight));
-});
-
 test("a default figure shows its scenario's writes, unless its height is fixed", async (t) => {
   const plain = await site(t, element(WRITES) + element(WRITES, 'height="420"'), { renders: false });
   await plain.embeds.first().frameLocator('iframe').locator('.logs', { hasText: 'alice' }).waitFor();
@@ -334,59 +299,6 @@ test("a server's five moves keep their row when a label grows", async (t) => {
   await buttons.filter({ hasText: 'Isolate' }).click();
   await buttons.filter({ hasText: 'Reconnect' }).waitFor();
   assert.deepEqual(await lefts(), before);
-});
-
-test('figures of another origin that were never scrolled to have their whole height, for printing', async (t) => {
-  const figures = [element(WRITES), element(PUZZLE), element(WRITES, 'panels="cluster,logs,why" style="width: 280px"')];
-  const head = `<script defer src="${here.dist.url}embed.js"></script>`;
-  const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${figures.join('')}`, { renders: false, head });
-
-  for (const position of figures.keys()) {
-    await embeds.nth(position).locator('iframe.ready').waitFor({ state: 'attached' });
-    await becomes(() => hiddenHeight(embeds.nth(position)), (hidden) => hidden === 0);
-  }
-  assert.equal(await page.evaluate(() => window.scrollY), 0);
-});
-
-test('a figure without a picture prints at the width of the screen, or smaller if the paper is narrower', async (t) => {
-  for (const [width, printed] of [[358, 358], [1200, 720]]) {
-    const body = `<style>@media screen { raft-playground { width: ${width}px } }</style>${element(WRITES)}`;
-    const { page, embeds } = await site(t, body, { renders: false });
-    const frame = embeds.locator('iframe.ready');
-    await frame.waitFor();
-
-    await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
-    await page.emulateMedia({ media: 'print' });
-    const widths = await frame.evaluate((it) => [it.clientWidth, Math.round(it.getBoundingClientRect().width)]);
-    assert.deepEqual(widths, [width, printed]);
-  }
-});
-
-test('a figure prints in a table cell, in a flex container, and if only the screen hides it', async (t) => {
-  for (const renders of [true, false]) {
-    const figure = renders ? block(LESSON) : element(WRITES);
-    const body = `<table><tr><td>${figure}</table><div style="display: flex">${figure}</div>
-      <style>@media screen { aside { display: none } }</style><aside>${figure}</aside>`;
-    const { page, embeds } = await site(t, body, { renders });
-    if (!renders) await becomes(() => embeds.locator('iframe.ready').count(), (count) => count === 3);
-
-    await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
-    await page.emulateMedia({ media: 'print' });
-    const widths = await embeds.locator(renders ? '> svg' : 'iframe').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().width));
-    assert.ok(widths.length === 3 && widths.every((width) => width >= 280), `${widths}`);
-  }
-});
-
-test('a distant figure without a picture loads with the page, and prints its text if its author forbids that', async (t) => {
-  const figures = ['', 'load="visible"', 'load="click"'].map((attributes) => element(WRITES, attributes));
-  const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${figures.join('')}`, { renders: false });
-  assert.equal(await embeds.first().locator('iframe').getAttribute('loading'), 'eager');
-  await embeds.first().locator('iframe.ready').waitFor();
-
-  const shownTexts = () => embeds.evaluateAll((all) => all.map((it) => it.querySelector('pre').checkVisibility()));
-  assert.deepEqual(await shownTexts(), [false, false, false]);
-  await page.emulateMedia({ media: 'print' });
-  assert.deepEqual(await shownTexts(), [false, true, true]);
 });
 
 test('a puzzle without a picture has its height before it loads, on both sides of the breakpoint', async (t) => {

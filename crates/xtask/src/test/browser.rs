@@ -7,6 +7,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// What a test file contains if it runs `raft-lab`: the program's path, or the module that renders figures with it.
+const CLI_MARKS: [&str; 2] = ["debug/raft-lab", "support/figures.mjs"];
+
 /// The time limit for the tests of one file, in milliseconds: a test that hangs must not hide the
 /// others.
 const LIMIT: &str = "--test-timeout=900000";
@@ -37,7 +40,8 @@ pub(super) fn prepare(files: &[PathBuf], profile: Profile) -> Outcome<Command> {
     if profile == Profile::Development {
         page::build(profile)?;
     }
-    let runs_cli = |file| fs::read_to_string(file).is_ok_and(|it| it.contains("debug/raft-lab"));
+    let names_cli = |text: String| CLI_MARKS.iter().any(|mark| text.contains(mark));
+    let runs_cli = |file| fs::read_to_string(file).is_ok_and(names_cli);
     if files.iter().any(runs_cli) {
         workspace::build_program("raft-lab")?;
     }

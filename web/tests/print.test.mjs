@@ -1,0 +1,113 @@
+// Figures on paper: the picture, or else the player, or else the scenario's text.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { becomes, together } from './support/browser.mjs';
+import { LESSON, PUZZLE, WRITES, block, element, hiddenHeight, sites } from './support/figures.mjs';
+
+const here = together();
+const site = sites(here);
+
+test('figures of another origin that were never scrolled to have their whole height, for printing', async (t) => {
+  const figures = [element(WRITES), element(PUZZLE), element(WRITES, 'panels="cluster,logs,why" style="width: 280px"')];
+  const head = `<script defer src="${here.dist.url}embed.js"></script>`;
+  const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${figures.join('')}`, { renders: false, head });
+
+  for (const position of figures.keys()) {
+    await embeds.nth(position).locator('iframe.ready').waitFor({ state: 'attached' });
+    await becomes(() => hiddenHeight(embeds.nth(position)), (hidden) => hidden === 0);
+  }
+  assert.equal(await page.evaluate(() => window.scrollY), 0);
+});
+
+test('a figure without a picture prints at the width of the screen, or smaller if the paper is narrower', async (t) => {
+  for (const [width, printed] of [[358, 358], [1200, 720]]) {
+    const body = `<style>@media screen { raft-playground { width: ${width}px } }</style>${element(WRITES)}`;
+    const { page, embeds } = await site(t, body, { renders: false });
+    const frame = embeds.locator('iframe.ready');
+    await frame.waitFor();
+
+    await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
+    await page.emulateMedia({ media: 'print' });
+    const widths = await frame.evaluate((it) => [it.clientWidth, Math.round(it.getBoundingClientRect().width)]);
+    assert.deepEqual(widths, [width, printed]);
+  }
+});
+
+test('a figure prints in a table cell, in a flex container, and if only the screen hides it', async (t) => {
+  for (const renders of [true, false]) {
+    const figure = renders ? block(LESSON) : element(WRITES);
+    const body = `<table><tr><td>${figure}</table><div style="display: flex">${figure}</div>
+      <style>@media screen { aside { display: none } }</style><aside>${figure}</aside>`;
+    const { page, embeds } = await site(t, body, { renders });
+    if (!renders) await becomes(() => embeds.locator('iframe.ready').count(), (count) => count === 3);
+
+    await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
+    await page.emulateMedia({ media: 'print' });
+    const widths = await embeds.locator(renders ? '> svg' : 'iframe').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().width));
+    assert.ok(widths.length === 3 && widths.every((width) => width >= 280), `${widths}`);
+  }
+});
+
+test('a distant figure without a picture loads with the page, and prints its text if its author forbids that', async (t) => {
+  const figures = ['', 'load="visible"', 'load="click"'].map((attributes) => element(WRITES, attributes));
+  const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${figures.join('')}`, { renders: false });
+  assert.equal(await embeds.first().locator('iframe').getAttribute('loading'), 'eager');
+  await embeds.first().locator('iframe.ready').waitFor();
+
+  const shownTexts = () => embeds.evaluateAll((all) => all.map((it) => it.querySelector('pre').checkVisibility()));
+  assert.deepEqual(await shownTexts(), [false, false, false]);
+  await page.emulateMedia({ media: 'print' });
+  assert.deepEqual(await shownTexts(), [false, true, true]);
+});
+
+/** The number of sheets that a page needs. */
+const sheetCount = async (page) => String(await page.pdf({ format: 'A5' })).match(/\/Type \/Page\b/g).length;
+
+for (const renders of [true, false]) {
+  const kind = renders ? 'picture' : 'player';
+
+  test(`a ${kind} that is taller than the paper shrinks to one sheet`, async (t) => {
+    const body = `<style>body { margin: 0 !important } raft-playground { margin: 0 !important }</style>`;
+    const { page, embeds } = await site(t, body + block(`${LESSON} panels=cluster,logs,why,roles,timeline`), { renders, width: 500 });
+    if (!renders) await embeds.locator('iframe.ready').waitFor();
+    await becomes(() => embeds.boundingBox(), ({ height }) => height > 900);
+    assert.equal(await sheetCount(page), 1);
+
+    // On paper, the viewport is the sheet.
+    await page.setViewportSize({ width: 500, height: 600 });
+    await page.emulateMedia({ media: 'print' });
+    const { y, height } = await embeds.locator(renders ? '.raft-narrow' : 'iframe').boundingBox();
+    assert.ok(height > 500 && y + height <= 600, `${height} from ${y}`);
+  });
+
+  test(`a ${kind} with a fixed height prints what the screen cuts off`, async (t) => {
+    const figures = ['height=200', ''].map((height) => block(`${LESSON} panels=cluster,logs ${height}`));
+    const { page, embeds } = await site(t, figures.join(''), { renders, height: 2000 });
+    const shown = embeds.locator(renders ? '> svg' : 'iframe.ready');
+    const heights = () => shown.evaluateAll((all) => all.map((it) => it.clientHeight));
+    await becomes(heights, ([fixed, free]) => fixed === 200 && free > 500);
+
+    await page.emulateMedia({ media: 'print' });
+    await becomes(heights, ([fixed, free]) => fixed === free && free > 500);
+  });
+}
+
+test('a figure that waits for a click prints its title if it has no picture', async (t) => {
+  const { page, embeds } = await site(t, '<raft-playground src="lesson/snapshots" load="click" title="Snapshots"></raft-playground>', { renders: false });
+  await page.emulateMedia({ media: 'print' });
+  assert.ok(await embeds.getByText('Play: Snapshots').isVisible());
+});
+
+test('printing loads the distant figures without a picture, and waits for their players', async (t) => {
+  const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${element(WRITES, 'load="visible"').repeat(2)}`, { renders: false });
+  assert.equal(await embeds.locator('iframe.ready').count(), 0);
+
+  // Chromium waits for the frame's `load` event, which must not come before the program can have started.
+  await page.pdf();
+  await becomes(() => embeds.locator('iframe.ready').count(), (count) => count === 2);
+  const [frame] = page.mainFrame().childFrames();
+  const loadedAt = () => frame.evaluate(() => performance.getEntriesByType('navigation')[0].loadEventStart);
+  assert.ok(await becomes(loadedAt, (it) => it > 0) >= 2000);
+  assert.equal(await frame.locator('iframe').count(), 0);
+});
