@@ -232,7 +232,7 @@
       const paragraph = this.closest('p');
       const isCut = paragraph && !this.nextSibling;
       const next = (isCut ? paragraph : this).nextElementSibling;
-      return Boolean(next?.matches(isCut ? 'p, script, h1, pre' : 'script')) && SCENARIO_LINE.test(next.matches('h1') ? next.nextElementSibling?.textContent : next.textContent);
+      return next?.matches(isCut ? 'p, script, h1, pre' : 'script') && SCENARIO_LINE.test(next.matches('h1') ? next.nextElementSibling?.textContent : next.textContent);
     }
 
     #set = (name, value) => this.#ask('set', `${name}=${value}`, false);
@@ -336,9 +336,9 @@
       if (!this.#hasFile()) return;
       const url = this.#address();
       const problem = this.dataset.error
-        ?? (!url && 'Expected the address of a playground in src, because embed.js was imported by another script.'
+        ?? (!url && 'Expected the address of a playground in src, because another script imported embed.js.'
         || url.protocol === 'file:' && 'The player cannot run from disk. Serve this site over HTTP.'
-        || this.#isMangled() && 'This scenario lacks its first line, or Markdown moved a part of it. Use a raft code block, or src="FILE.raft".');
+        || this.#isMangled() && 'This scenario lacks its first line, or Markdown moved a part of it. Use a raft code block, or a file in src.');
       if (problem) {
         this.#refuse(problem);
         return;
@@ -460,7 +460,7 @@
         return;
       }
       if (data.raftPlayground !== VERSION) {
-        this.#fail(`Expected version ${VERSION} of the playground, found ${data.raftPlayground}.`);
+        this.#fail(`Expected version ${VERSION} of the player, found ${data.raftPlayground}.`);
         return;
       }
       if (data.failed) {
@@ -501,10 +501,11 @@
       if (event === 'link' && !this.#hasTask) this.#link = detail.link;
       if (event === 'resize') {
         this.#height = detail.height;
-        this.#frame.style.setProperty('--raft-height', `${this.#height}px`);
         this.#isCapped ??= this.#figureHeight() < detail.height;
         this.fit();
       }
+      // A hidden player reports no height, but the paper may show it.
+      if (event === 'resize' || !this.clientWidth) this.#frame.style.setProperty('--raft-height', `${this.#height}px`);
       this.#tell(event, detail);
     }
 

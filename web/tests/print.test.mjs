@@ -24,13 +24,15 @@ test('a figure without a picture prints at the width of the screen, or smaller i
   for (const [width, printed] of [[358, 358], [1200, 720]]) {
     const body = `<style>@media screen { raft-playground { width: ${width}px } }</style>${element(WRITES)}`;
     const { page, embeds } = await site(t, body, { renders: false });
-    const frame = embeds.locator('iframe.ready');
+    const frame = embeds.locator('iframe[style]');
     await frame.waitFor();
 
     await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
     await page.emulateMedia({ media: 'print' });
     const widths = await frame.evaluate((it) => [it.clientWidth, Math.round(it.getBoundingClientRect().width)]);
     assert.deepEqual(widths, [width, printed]);
+    const gap = (await embeds.boundingBox()).height - (await frame.boundingBox()).height;
+    assert.ok(Math.abs(gap) < 1, `${gap}`);
   }
 });
 
@@ -40,7 +42,7 @@ test('a figure prints in a table cell, in a flex container, and if only the scre
     const body = `<table><tr><td>${figure}</table><div style="display: flex">${figure}</div>
       <style>@media screen { aside { display: none } }</style><aside>${figure}</aside>`;
     const { page, embeds } = await site(t, body, { renders });
-    if (!renders) await becomes(() => embeds.locator('iframe.ready').count(), (count) => count === 3);
+    if (!renders) await becomes(() => embeds.locator('iframe[style]').count(), (count) => count === 3);
 
     await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
     await page.emulateMedia({ media: 'print' });
@@ -53,7 +55,7 @@ test('a distant figure without a picture loads with the page, and prints its tex
   const figures = ['', 'load="visible"', 'load="click"'].map((attributes) => element(WRITES, attributes));
   const { page, embeds } = await site(t, `<p style="height: 9000px"></p>${figures.join('')}`, { renders: false });
   assert.equal(await embeds.first().locator('iframe').getAttribute('loading'), 'eager');
-  await embeds.first().locator('iframe.ready').waitFor();
+  await embeds.first().locator('iframe[style]').waitFor();
 
   const shownTexts = () => embeds.evaluateAll((all) => all.map((it) => it.querySelector('pre').checkVisibility()));
   assert.deepEqual(await shownTexts(), [false, false, false]);
@@ -110,4 +112,18 @@ test('printing loads the distant figures without a picture, and waits for their 
   const loadedAt = () => frame.evaluate(() => performance.getEntriesByType('navigation')[0].loadEventStart);
   assert.ok(await becomes(loadedAt, (it) => it > 0) >= 2000);
   assert.equal(await frame.locator('iframe').count(), 0);
+});
+
+test("a player that has yet to report its height prints its scenario's text, not a strip of itself", async (t) => {
+  const { page, embeds } = await site(t, element(WRITES, 'load="click"'), { renders: false });
+  const body = `<html data-run><script>
+    onmessage = ({ ports: [port] }) => port.postMessage({ event: 'ready' });
+    parent.postMessage({ raftPlayground: 1 }, '*');
+  </script>`;
+  await page.route((url) => url.searchParams.has('embed'), (route) => route.fulfill({ contentType: 'text/html', body }));
+  await embeds.getByRole('button').click();
+  await embeds.locator('iframe.ready').waitFor();
+
+  await page.emulateMedia({ media: 'print' });
+  assert.deepEqual([await embeds.locator('pre').isVisible(), await embeds.locator('iframe').isVisible()], [true, false]);
 });
