@@ -191,12 +191,13 @@
         this.#show();
       } else if (name === 'load') {
         if (this.#button.isConnected) this.#begin();
-      } else if (!this.#frame) return;
-      else if (name === 'height') this.#frame.height = value ?? this.#height;
-      else if (name === 'theme' && this.#auto()) {
-        this.#theme = undefined;
-        this.follow();
-      } else if ((value ?? OPTIONS[name]) !== null) this.#set(name, value ?? OPTIONS[name]).catch(this.#fails);
+      } else if (this.#frame) {
+        if (name === 'height') this.#frame.height = value ?? this.#height;
+        else if (name === 'theme' && this.#auto()) {
+          this.#theme = undefined;
+          this.follow();
+        } else if ((value ?? OPTIONS[name]) !== null) this.#set(name, value ?? OPTIONS[name]).catch(this.#fails);
+      }
     }
 
     #show() {
@@ -413,7 +414,7 @@
       const script = this.querySelector('script');
       if (script) return script.textContent;
       const inside = create('div');
-      for (const node of this.childNodes) inside.append(node.cloneNode(true));
+      this.childNodes.forEach((it) => inside.append(it.cloneNode(true)));
       inside.querySelectorAll('svg, style, .raft-task').forEach((it) => it.remove());
       inside.querySelectorAll('h1, h2, h3').forEach((it) => it.prepend('# '));
       const text = inside.textContent;
@@ -525,9 +526,9 @@
       this.dispatchEvent(new CustomEvent(event, { detail }));
     }
 
-    #ask(ask, what = '', isUrgent = true) {
+    async #ask(ask, what = '', isUrgent = true) {
       const why = this.isConnected ? this.#broken : 'The playground is not in the document.';
-      if (why) return Promise.reject(new Error(why));
+      if (why) throw new Error(why);
       const id = (this.#number += 1);
       const call = { id, ask, with: `${what}` };
       // Who asks does not want to wait until somebody scrolls there; who changes its looks does.

@@ -127,3 +127,16 @@ test("a player that has yet to report its height prints its scenario's text, not
   await page.emulateMedia({ media: 'print' });
   assert.deepEqual([await embeds.locator('pre').isVisible(), await embeds.locator('iframe').isVisible()], [true, false]);
 });
+
+test("a scenario's text prints every character of a long line, also from a phone, and if the page lets a pre scroll", async (t) => {
+  const text = `${WRITES}\nat 400ms put dns/shop.example.com 203.0.113.24\nat 500ms put checksum ${'9f86d081'.repeat(8)}`;
+  for (const style of ['', '<style>pre { overflow: auto }</style>']) {
+    const { page, embeds } = await site(t, style + element(text, 'load="click"'), { renders: false, width: 390 });
+    await embeds.getByRole('button').waitFor();
+
+    await page.evaluate(() => window.dispatchEvent(new window.Event('beforeprint')));
+    await page.emulateMedia({ media: 'print' });
+    const [visible, whole] = await embeds.locator('pre').evaluate((it) => [it.clientWidth, it.scrollWidth]);
+    assert.ok(visible > 0 && visible === whole, `${visible} of ${whole} pixels`);
+  }
+});
