@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// What a test file contains if it runs `raft-lab`: the program's path, or the module that renders figures with it.
+/// Paths that show that a test file runs `raft-lab`: the program, and the module that renders figures with it.
 const CLI_MARKS: [&str; 2] = ["debug/raft-lab", "support/figures.mjs"];
 
 /// The time limit for the tests of one file, in milliseconds: a test that hangs must not hide the
