@@ -125,7 +125,7 @@ test('the last five runs are kept, and each opens from the menu', async (t) => {
 
 for (const [release, key, file] of [['eb15225b', 'run', 'last-run-1.json'], ['67024a0c', 'runs', 'recent-runs-1.json']]) {
   test(`the run that release ${release} stored opens whole, also after a newer one`, async (t) => {
-    const { stored, digest } = JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
+    const { stored, digest } = JSON.parse(readFileSync(new URL(`stored/${file}`, import.meta.url), 'utf8'));
     const open = await browser(t);
     const tab = await open(ELECTED);
     await tab.evaluate((item) => window.localStorage.setItem(...item), [`raft-playground.${key}`, JSON.stringify(stored)]);

@@ -43,7 +43,7 @@ fn sealed(bytes: &[u8]) -> String {
     bits.chunks(6).map(letter).collect()
 }
 
-fn opened(text: &str) -> Vec<u8> {
+pub(crate) fn opened(text: &str) -> Vec<u8> {
     let value = |letter| LETTERS.iter().position(|other| *other == letter).unwrap();
     let bits =
         text.bytes().flat_map(|letter| (0..6).map(move |bit| value(letter) >> (5 - bit) & 1));
@@ -323,47 +323,6 @@ fn a_link_shows_the_run_that_was_shared_or_says_that_it_cannot() {
             assert_eq!(shared.replay(), Replay::Differs { engine: ENGINE_VERSION });
         }
     }
-}
-
-/// A line: a link, the digest at its moment, how many actions it has. Lines are only ever added; a
-/// link of an engine that is gone must still be read. `UPDATE=1` makes those of this engine anew,
-/// which nobody may do once an engine of this version is out.
-#[test]
-fn every_link_that_was_ever_made_is_read() {
-    let name = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links.txt");
-    let corpus = std::fs::read_to_string(name).unwrap();
-    let (mut lines, mut still_the_same) = (Vec::new(), 0);
-    for line in corpus.lines() {
-        let words: Vec<&str> = line.split(' ').collect();
-        let [text, digest, count] = words.as_slice() else { panic!("three words: {line}") };
-        let mut link = link::decode(text).unwrap_or_else(|error| panic!("{error}: {text}"));
-        if std::env::var_os("UPDATE").is_some() && link.engine == ENGINE_VERSION {
-            link = played(link.script, link.moment.time);
-            lines.push(corpus_line(&link));
-            continue;
-        }
-        lines.push(line.into());
-        assert_eq!(format!("{:08x}", link.digest), *digest, "{text}");
-        assert_eq!(link.script.acts.len().to_string(), *count, "{text}");
-        if link.engine == ENGINE_VERSION {
-            assert_eq!(link.replay(), Replay::Same, "the engine changed and its version did not");
-        } else {
-            match link.replay() {
-                Replay::Same => still_the_same += 1,
-                Replay::Differs { engine } => assert_eq!(engine, link.engine),
-            }
-        }
-    }
-    assert!(10 <= lines.len());
-    assert_eq!(still_the_same, 21, "nothing of older engines' links was decided otherwise since");
-    if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(name, lines.join("\n") + "\n").unwrap();
-    }
-}
-
-fn corpus_line(link: &ShareLink) -> String {
-    let text = link::encode(link).unwrap();
-    format!("{text} {:08x} {}", link.digest, link.script.acts.len())
 }
 
 /// The example that `docs/link-encoding.md` works out.

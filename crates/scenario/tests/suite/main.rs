@@ -20,6 +20,7 @@ mod open;
 mod revision;
 mod sentences;
 mod spellings;
+mod stored_links;
 mod sums;
 mod text;
 mod timing;
