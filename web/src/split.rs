@@ -20,8 +20,9 @@
 //! fetches them. It also inlines the CSS of the first paint (`xtask/src/first.rs`).
 //!
 //! Invariants: every file that must match its build has a versioned name (`xtask/src/versions.rs`,
-//! `upgrade.test.mjs`). Each route stays within its size in `web/budget.json` (`size.test.mjs`). A click during a
-//! download is handled when it ends; a failure offers Retry, or Reload for a replaced build (`downloads.test.mjs`).
+//! `upgrade.test.mjs`). The first screen and the embed stay within their sizes in `web/budget.json`
+//! (`size.test.mjs`). A click during a download is handled when it ends; a failure offers Retry, or Reload for a
+//! replaced build (`downloads.test.mjs`).
 
 /// Defines an async function whose body, with everything that only it uses, is in a download of its own. Without the
 /// feature `split`, the program is one file.

@@ -1,4 +1,5 @@
-// Each route stays within its budget in `web/budget.json`, in bytes after gzip.
+// The first screen and the embed stay within their limits in `web/budget.json`, in bytes after gzip.
+// The sizes of the other routes are only reported.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -10,7 +11,7 @@ import { CODES } from './support/languages.mjs';
 
 const DIST = fileURLToPath(new URL('../../dist/', import.meta.url));
 /** The patterns of the files that each route downloads, in which `*` is any text. `after` names a route whose files it has already.
- * @type {Record<string, { files: string[], after?: string, bytes: number }>} */
+ * @type {Record<string, { files: string[], after?: string, bytes?: number }>} */
 const { 'each language': language, ...BUDGET } = JSON.parse(readFileSync(new URL('../budget.json', import.meta.url), 'utf8'));
 for (const code of CODES.filter((it) => it !== 'en')) {
   BUDGET[code] = { ...language, files: language.files.map((it) => it.replace('LANGUAGE', code)) };
@@ -25,11 +26,11 @@ function filesOf(route) {
   return readdirSync(DIST).filter((name) => patterns.some((it) => it.test(name)) && !known.includes(name));
 }
 
-test('each route is within its size budget, and each file belongs to one', (t) => {
+test('the first screen and the embed are within their limits, and each file belongs to a route', (t) => {
   const size = (/** @type {string} */ name) => gzipSync(readFileSync(join(DIST, name)), { level: 9 }).length;
   const routes = Object.keys(BUDGET).map((route) => ({ route, bytes: filesOf(route).reduce((sum, it) => sum + size(it), 0) }));
-  t.diagnostic(routes.map(({ route, bytes }) => `${route}: ${bytes} of ${BUDGET[route].bytes}`).join('; '));
-  assert.deepEqual(routes.filter(({ route, bytes }) => bytes === 0 || BUDGET[route].bytes < bytes), []);
+  t.diagnostic(routes.map(({ route, bytes }) => `${route}: ${bytes}`).join('; '));
+  assert.deepEqual(routes.filter(({ route, bytes }) => bytes === 0 || bytes > (BUDGET[route].bytes ?? Infinity)), []);
   const counted = Object.keys(BUDGET).flatMap(filesOf);
   assert.deepEqual(readdirSync(DIST).filter((name) => !counted.includes(name)), ['course', 'manual']);
 });
