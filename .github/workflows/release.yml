@@ -18,9 +18,6 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v5
-        with:
-          # The compatibility check needs the previous release.
-          fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: cargo xtask check-tag "$GITHUB_REF_NAME"
       - uses: ./.github/actions/tools

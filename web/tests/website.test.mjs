@@ -272,7 +272,7 @@ test('no static page has a dead link', () => {
 test('the released address of a moved section leads to its text', async (t) => {
   const { page } = await open(t, 'manual/');
   for (const [old, heading] of [
-    ['link-format.html#bytes', 'Bytes'], ['compatibility.html#how-it-is-checked', 'How it is checked'],
+    ['link-format.html#bytes', 'Bytes'],
     ['glossary.html#translations', 'Translations'], ['glossary.html#playground-terms', 'Playground terms'],
   ]) {
     await page.goto(`${here.dist.url}manual/${old}`, { waitUntil: 'commit' });

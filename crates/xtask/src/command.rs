@@ -9,9 +9,6 @@ use crate::{public_url, site};
 /// The default port of the page.
 const DEFAULT_PORT: u16 = 8080;
 
-/// The answer to the task `words`, which scripts may still name.
-pub(crate) const WORDS_REMOVED: &str = "the check of doc comments has been removed";
-
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Command {
     /// Prints the help.
@@ -38,8 +35,6 @@ pub(crate) enum Command {
     Offline,
     /// Lists the imports that form a cycle.
     Cycles,
-    /// A removed check, whose released task name is still accepted.
-    Words,
     /// Builds the page, serves it, and builds it again whenever a source changes.
     Serve { port: u16, profile: Profile, url: Option<String> },
     /// Runs checks.
@@ -69,8 +64,7 @@ impl Command {
             "screenshots" => screenshots(&rest).map(Command::Screenshots),
             "styles" => nothing_more("styles", &rest).map(|()| Command::Styles),
             "offline" => nothing_more("offline", &rest).map(|()| Command::Offline),
-            "cycles" | "circles" => nothing_more(&word, &rest).map(|()| Command::Cycles),
-            "words" => nothing_more("words", &rest).map(|()| Command::Words),
+            "cycles" => nothing_more(&word, &rest).map(|()| Command::Cycles),
             "serve" => serve(&rest),
             "test" => Request::parse(&rest).map(Command::Test),
             "measure" => named(&rest, "a part", Part::ALL, Part::name).map(Command::Measure),
@@ -239,11 +233,6 @@ mod tests {
         let expected = Command::Serve { port: 81, profile: Profile::Development, url };
         assert_eq!(parse("serve --url https://a.example/r --port=81"), Ok(expected));
         assert!(parse("serve --url").unwrap_err().starts_with("--url: expected the address"));
-    }
-
-    #[test]
-    fn the_task_names_of_earlier_releases_are_accepted() {
-        assert_eq!(parse("circles"), Ok(Command::Cycles));
     }
 
     #[test]

@@ -96,7 +96,6 @@ fn run_command(command: Command) -> Outcome<ExitCode> {
         Command::Sites => test::sites()?,
         Command::Screenshots(purpose) => screenshots::run(purpose)?,
         Command::Cycles => cycles::check()?,
-        Command::Words => report::note(command::WORDS_REMOVED),
         Command::Serve { port, profile, url } => {
             serve::serve(port, profile, public_url::or_default(url)?.as_deref())?;
         }

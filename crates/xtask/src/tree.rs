@@ -45,22 +45,6 @@ impl Tree {
         self.0.retain(|place, _| wanted(place));
     }
 
-    /// Empties the Rust files that contain this text, and returns their places.
-    pub(crate) fn empty_sources_with(&mut self, text: &str) -> Vec<PathBuf> {
-        let sources = self.0.iter_mut().filter(|it| it.0.extension().is_some_and(|it| it == "rs"));
-        let found = sources.filter(|(_, bytes)| String::from_utf8_lossy(bytes).contains(text));
-        let empty = |(place, bytes): (&PathBuf, &mut Vec<u8>)| {
-            *bytes = b"//! Left out.\n".to_vec();
-            place.clone()
-        };
-        found.map(empty).collect()
-    }
-
-    /// Adds the files of another tree, which replace those at the same places.
-    pub(crate) fn take_over(&mut self, other: Tree) {
-        self.0.extend(other.0);
-    }
-
     /// Changes the text of the file at a place.
     pub(crate) fn edit(
         &mut self,

@@ -4,8 +4,7 @@ use crate::article::Article;
 use maud::{Markup, html};
 
 /// Each file that has lost sections, with the file that has them under the same headings.
-pub(super) const MOVED: [(&str, &str); 4] = [
-    ("compatibility.md", "api-rules.md"),
+pub(super) const MOVED: [(&str, &str); 3] = [
     ("glossary.md", "languages.md"),
     ("link-format.md", "link-encoding.md"),
     ("playground.md", "playground-reference.md"),

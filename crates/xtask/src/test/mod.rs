@@ -8,7 +8,6 @@ mod count;
 mod native;
 mod plan;
 mod planted;
-mod released;
 mod request;
 mod smoke;
 mod step;
@@ -95,7 +94,6 @@ fn run(
         Step::Smoke => smoke::run(counts)?,
         Step::Tools => setup::for_release()?,
         Step::ToolLints => build::clippy_of_tools()?,
-        Step::Released => return released::check(),
         Step::Deny => return build::deny(),
         Step::NoStd => build::no_std()?,
         Step::Parity => native::parity(counts)?,

@@ -116,7 +116,7 @@ mod tests {
     #[test]
     fn the_quick_tier_says_what_it_left_out_and_a_strict_run_of_all_leaves_out_nothing() {
         let quick = Plan { scale: 20, has_slow_tests: false, ..plan("") }.left_out().join("\n");
-        for part in ["slow tests", "80% of the work", "the release page", "released", "browsers"] {
+        for part in ["slow tests", "80% of the work", "the release page", "published", "browsers"] {
             assert!(quick.contains(part), "{quick}");
         }
         assert!(plan("release").left_out().concat().contains("--strict`: reproducible"));

@@ -46,8 +46,7 @@ impl Request {
     fn add_named(&mut self, words: &[&str]) -> Outcome {
         let all = Step::all();
         for &word in words {
-            let Some(name) = current_name(word) else { continue };
-            if let Some(&step) = all.iter().find(|step| step.name() == name) {
+            if let Some(&step) = all.iter().find(|step| step.name() == word) {
                 self.steps.push(step);
             } else if self.steps.last() == Some(&Step::Native) {
                 self.crates.push(word.into());
@@ -69,16 +68,6 @@ fn release_tier(is_strict: bool) -> Vec<Step> {
         steps.extend(Step::STRICT);
     }
     steps
-}
-
-/// The current name of a step that an earlier release named so; none if the step has been removed.
-fn current_name(name: &str) -> Option<&str> {
-    match name {
-        "words" => None,
-        "circles" => Some("cycles"),
-        "again" => Some("reproducible"),
-        _ => Some(name),
-    }
 }
 
 #[cfg(test)]
@@ -123,12 +112,6 @@ mod tests {
         assert_eq!(request.steps, [Step::Format, Step::Native, Step::Browser]);
         assert_eq!(request.crates, ["view", "sim"]);
         assert_eq!(request.files, ["drawer", "page.test.mjs"]);
-    }
-
-    #[test]
-    fn the_step_names_of_earlier_releases_are_accepted() {
-        assert_eq!(steps("again words circles"), [Step::Cycles, Step::Reproducible]);
-        assert_eq!(steps("words"), []);
     }
 
     #[test]

@@ -16,8 +16,6 @@ pub(crate) enum Step {
     Clippy,
     /// A few browser tests, on the development page.
     Smoke,
-    /// Programs written against the last release still compile.
-    Released,
     /// The page is built for publication.
     Page,
     /// The tests of the page, in a browser.
@@ -61,7 +59,6 @@ impl Step {
         Step::Lint,
         Step::Clippy,
         Step::ToolLints,
-        Step::Released,
         Step::Deny,
         Step::NoStd,
         Step::Parity,
@@ -110,7 +107,6 @@ impl Step {
             Step::Page => "page",
             Step::Browser => "browser",
             Step::Tools => "tools",
-            Step::Released => "released",
             Step::Deny => "deny",
             Step::NoStd => "no-std",
             Step::Parity => "parity",
@@ -138,7 +134,6 @@ impl Step {
             Step::Page => "builds the release page and the course into dist/",
             Step::Browser => "the tests of the page in Chromium",
             Step::Tools => "fetches what the release tier needs",
-            Step::Released => "programs written against the last release compile",
             Step::Deny => "licences and sources of dependencies, if cargo-deny is there",
             Step::NoStd => "the engine builds where there is no std",
             Step::Parity => "the same digests in release; builds the engine as wasm",
@@ -159,7 +154,7 @@ impl Step {
             Step::Browser | Step::Reproducible | Step::Package | Step::Browsers => Some(Step::Page),
             Step::Published | Step::Sites => Some(Step::Package),
             Step::Setup | Step::Format | Step::Cycles | Step::Native => None,
-            Step::Lint | Step::Clippy | Step::Page | Step::Tools | Step::Released => None,
+            Step::Lint | Step::Clippy | Step::Page | Step::Tools => None,
             Step::Deny | Step::NoStd | Step::Parity | Step::Others | Step::Peers => None,
             Step::Planted | Step::Smoke | Step::ToolLints => None,
         }
