@@ -8,8 +8,6 @@ on:
 
 permissions:
   contents: read
-  pages: write
-  id-token: write
 
 # A later push waits for the one that is being published, and takes the place of one that waits.
 concurrency:
@@ -17,27 +15,35 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  # Fails at once if Pages is off in the repository's settings, and not after all tests.
+  # Fails at once, and not after all tests, if Pages is off or publishes a branch.
   configure:
+    permissions:
+      pages: read
     runs-on: ubuntu-latest
     outputs:
       url: ${{ steps.pages.outputs.base_url }}
     steps:
       - id: pages
         uses: actions/configure-pages@v6
+      - run: |
+          if [ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type)" != workflow ]; then
+            echo "::error::In Settings > Pages, set the source to GitHub Actions."
+            exit 1
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
 
   test:
     needs: configure
     uses: ./.github/workflows/test.yml
 
-  publish:
+  build:
     needs: [configure, test]
     runs-on: ubuntu-latest
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - uses: actions/setup-node@v5
         with:
           node-version: 24
@@ -47,5 +53,17 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
+
+  # Only this job may publish, and it runs none of our dependencies.
+  publish:
+    needs: build
+    permissions:
+      pages: write
+      id-token: write
+    runs-on: ubuntu-latest
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
       - id: deployment
         uses: actions/deploy-pages@v5

@@ -6,7 +6,7 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
   build:
@@ -18,6 +18,8 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: cargo xtask check-tag "$GITHUB_REF_NAME"
       - uses: ./.github/actions/tools
@@ -42,6 +44,8 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - run: rustup toolchain install
       - run: cargo install --locked --path crates/lab --target-dir target
       - run: |
@@ -58,6 +62,8 @@ jobs:
   release:
     needs: [build, other-systems]
     if: ${{ !cancelled() && needs.build.result == 'success' }}
+    permissions:
+      contents: write
     runs-on: ubuntu-latest
     steps:
       - uses: actions/download-artifact@v7

@@ -18,6 +18,8 @@ jobs:
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: ./.github/actions/tools
       - run: .ci/run --strict

@@ -49,6 +49,14 @@ fn temporary_folder(name: &str) -> PathBuf {
 }
 
 fn run(folder: &Path, is_shell: bool) -> io::Result<()> {
+    // The demonstration would overwrite `x` and `y`.
+    let is_used = fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some());
+    if is_used && !is_shell {
+        let fix = "add --shell to continue with its cluster";
+        let folder = folder.display();
+        return Err(io::Error::other(format!("{folder}: expected a new or empty folder; {fix}")));
+    }
+
     let mut cluster = Cluster::open(folder, &[])?;
     let outcome = if is_shell { shell(&mut cluster) } else { failover(&mut cluster).map(drop) };
     outcome.and(cluster.kill_all())

@@ -122,3 +122,11 @@ fn a_server_refuses_to_start_twice_or_with_a_flipped_byte_or_without_its_file() 
     assert_everywhere(&cluster, &["x".into()]);
     close(&folder, cluster);
 }
+
+#[test]
+fn the_demonstration_refuses_the_folder_of_a_cluster() {
+    let (folder, cluster) = open("used");
+    let error = run(&folder, false).unwrap_err().to_string();
+    assert!(error.contains("add --shell"), "{error}");
+    close(&folder, cluster);
+}

@@ -1,10 +1,48 @@
-//! Packages of a Debian-like system, where we may install them.
+//! Packages of a Debian-like system.
+//!
+//! Invariant: the system is changed only with the user's [`Consent`], and no package is ever removed.
 
 use super::{may_fetch, path};
 use crate::{Outcome, run};
-use std::fs;
+use std::io::{IsTerminal, Write, stdin, stdout};
 use std::path::Path;
 use std::process::Command;
+use std::sync::Mutex;
+use std::{env, fs};
+
+const INSTALL: [&str; 4] = ["install", "-y", "--no-install-recommends", "--no-remove"];
+
+/// The commands that the user has declined. Several steps may need the same package.
+static DECLINED: Mutex<Vec<String>> = Mutex::new(Vec::new());
+
+/// The user's permission to change the system.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Consent {
+    /// The user is at a terminal, and decides each time.
+    Ask,
+    /// The machine is there to be set up: a container, or a CI runner.
+    Implied,
+    /// Nobody can be asked.
+    Missing,
+}
+
+impl Consent {
+    const fn of(has_terminal: bool, is_root: bool, is_ci: bool) -> Self {
+        if has_terminal {
+            Self::Ask
+        } else if is_root || is_ci {
+            Self::Implied
+        } else {
+            Self::Missing
+        }
+    }
+
+    fn current() -> Self {
+        let has_terminal = stdin().is_terminal() && stdout().is_terminal();
+        let is_ci = env::var("CI").is_ok_and(|value| !matches!(&*value, "" | "0" | "false"));
+        Self::of(has_terminal, is_root(), is_ci)
+    }
+}
 
 /// Installs these packages, which make up `what`.
 pub(super) fn install(what: &str, packages: &[&str]) -> Outcome {
@@ -17,21 +55,20 @@ pub(super) fn install_if(
     packages: &[&str],
     check: impl FnOnce() -> Outcome,
 ) -> Outcome {
-    if path::find_any(&["apt-get"]).is_none() {
-        return Err(format!("{what} was not installed: there is no apt-get here"));
-    }
-    if !is_available() {
-        return Err(format!(
-            "{what} was not installed: apt-get needs root or a sudo that asks not"
-        ));
-    }
-    may_fetch(what, &format!("apt-get install {}", packages.join(" ")))?;
+    let arguments = [&INSTALL, packages].concat();
+    require_consent(what, &arguments)?;
+
     // A list that is out of date names packages that are no longer there.
-    run::answer(apt_get().args(["-qq", "update"]))?;
+    run::answer(apt_get().arg("update"))?;
     check()?;
-    run::answer(
-        apt_get().args(["-qq", "install", "-y", "--no-install-recommends"]).args(packages),
-    )?;
+    run::answer(apt_get().args(arguments))?;
+    Ok(())
+}
+
+/// Updates the package lists, in order to find `what`.
+pub(super) fn update(what: &str) -> Outcome {
+    require_consent(what, &["update"])?;
+    run::answer(apt_get().arg("update"))?;
     Ok(())
 }
 
@@ -47,7 +84,7 @@ pub(super) fn unpack(what: &str, package: &str, into: &Path) -> Outcome {
     // A list that is missing or out of date names no package that can be had; to renew it takes more
     // rights than to read it.
     if download().is_err() {
-        run::answer(apt_get().args(["-qq", "update"]))?;
+        update(what)?;
         download()?;
     }
     let archive = fs::read_dir(into).map_err(|why| format!("{}: {why}", into.display()))?;
@@ -57,25 +94,72 @@ pub(super) fn unpack(what: &str, package: &str, into: &Path) -> Outcome {
     fs::remove_file(&archive).map_err(|why| format!("{}: {why}", archive.display()))
 }
 
-/// True if packages can be installed without a password.
-pub(super) fn is_available() -> bool {
-    path::find_any(&["apt-get"]).is_some()
-        && (is_root() || run::answer(run::program("sudo").args(["-n", "true"])).is_ok())
+/// Checks that `apt-get` may run with these arguments. The error has the command for the user to run.
+fn require_consent(what: &str, arguments: &[&str]) -> Outcome {
+    if path::find_any(&["apt-get"]).is_none() {
+        return Err(format!("{what} was not installed: there is no apt-get here"));
+    }
+    let sudo = if is_root() { "" } else { "sudo " };
+    let command = format!("{sudo}apt-get {}", arguments.join(" "));
+    may_fetch(what, &command)?;
+
+    let is_allowed = match Consent::current() {
+        Consent::Ask => ask(&command),
+        Consent::Implied => true,
+        Consent::Missing => false,
+    };
+    if is_allowed { Ok(()) } else { Err(format!("{what} was not installed; run `{command}`")) }
+}
+
+/// Asks whether the command that was just shown may run. Anything but yes declines.
+fn ask(command: &str) -> bool {
+    let mut declined = DECLINED.lock().expect("no question panics");
+    if declined.iter().any(|known| known == command) {
+        return false;
+    }
+
+    print!("   Run this command? [y/N] ");
+    let mut answer = String::new();
+    let is_read = stdout().flush().and_then(|()| stdin().read_line(&mut answer)).is_ok();
+    let is_allowed = is_read && matches!(&*answer.trim().to_lowercase(), "y" | "yes");
+    if !is_allowed {
+        declined.push(command.to_owned());
+    }
+    is_allowed
 }
 
 fn apt_get() -> Command {
-    let setting = "DEBIAN_FRONTEND=noninteractive";
-    let mut command = if is_root() {
-        run::program("env")
-    } else {
-        let mut sudo = run::program("sudo");
-        sudo.args(["-n", "env"]);
-        sudo
-    };
-    command.args([setting, "apt-get"]);
+    let mut command = run::program(if is_root() { "env" } else { "sudo" });
+    if !is_root() {
+        // Only a user at a terminal can type a password.
+        if Consent::current() != Consent::Ask {
+            command.arg("-n");
+        }
+        command.arg("env");
+    }
+    command.args(["DEBIAN_FRONTEND=noninteractive", "apt-get", "-qq"]);
     command
 }
 
 fn is_root() -> bool {
     run::answer(run::program("id").arg("-u")).is_ok_and(|id| id.trim() == "0")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_terminal_is_always_asked() {
+        for (is_root, is_ci) in [(false, false), (true, false), (false, true)] {
+            assert_eq!(Consent::of(true, is_root, is_ci), Consent::Ask);
+        }
+    }
+
+    #[test]
+    fn without_a_terminal_only_root_and_ci_install() {
+        assert_eq!(Consent::of(false, true, false), Consent::Implied);
+        assert_eq!(Consent::of(false, false, true), Consent::Implied);
+        assert_eq!(Consent::of(false, false, false), Consent::Missing);
+    }
 }

@@ -5,6 +5,7 @@ use crate::{Outcome, project, report, run};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 const NAMES: [&str; 5] =
     ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
@@ -86,15 +87,42 @@ fn cjk_font() {
 fn fetch_by_playwright() -> Outcome<PathBuf> {
     node::test_packages()?;
     may_fetch("Chromium", "playwright-core install chromium")?;
-    let mut install = run::program("node");
-    install.arg(playwright().join("cli.js")).args(["install", "chromium"]);
-    // The download has none of the system libraries that it links.
-    install.args(apt::is_available().then_some("--with-deps"));
-    run::succeed(&mut install)?;
+    run::succeed(&mut playwright_command(&["install", "chromium"]))?;
+    if fetched_by_playwright().is_none() {
+        install_libraries()?;
+    }
+
     cjk_font();
     fetched_by_playwright().ok_or_else(|| {
         "Playwright's Chromium does not start; run `npx playwright-core install-deps chromium` in web/tests".into()
     })
+}
+
+/// Installs the system libraries that Playwright's Chromium links. Its own `--with-deps` would not ask, and may
+/// remove packages.
+fn install_libraries() -> Outcome {
+    const WHAT: &str = "a library of Chromium";
+    let mut packages = missing_libraries();
+    if packages.is_empty() {
+        // A new system has no package lists, from which Playwright could name them.
+        apt::update(WHAT)?;
+        packages = missing_libraries();
+    }
+    apt::install(WHAT, &packages.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+/// The packages that Playwright lists as missing, each on an indented line. It fails if there are any.
+fn missing_libraries() -> Vec<String> {
+    let output = playwright_command(&["install-deps", "--dry-run", "chromium"]).output();
+    let list = output.map(|output| output.stdout).unwrap_or_default();
+    let list = String::from_utf8_lossy(&list);
+    list.lines().filter_map(|line| line.strip_prefix("  ")).map(str::to_owned).collect()
+}
+
+fn playwright_command(arguments: &[&str]) -> Command {
+    let mut command = run::program("node");
+    command.arg(playwright().join("cli.js")).args(arguments);
+    command
 }
 
 fn fetched_by_playwright() -> Option<PathBuf> {
