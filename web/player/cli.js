@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The `raft-playground` command: serves the built page, copies it into a site, or adds pictures to a site.
 
-import { cpSync, existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,8 +16,8 @@ const USAGE = `Usage:
   raft-playground render SITE [--playground URL] [--strict]
                                      adds a picture to each raft code block and embed of a built site;
                                      pages that lack the player at URL get its script; --strict fails on warnings`;
-/** The files whose names change with each build. */
-const HASHED = /^(raft-playground|page|loader|gallery|quickjs|own(-[a-z]+)?)-[0-9a-f]{8,}[._]/;
+/** The list of the files that `copy` has installed in a folder, one on each line. */
+const INSTALLED = '.raft-playground-files';
 
 /** @param {string} message @returns {never} */
 function fail(message) {
@@ -42,7 +42,20 @@ function copy(folder) {
   if (present.length && !isEarlierCopy) {
     fail(`${folder}: expected a new or empty folder, found other files; use a subfolder such as ${join(folder, 'raft')}`);
   }
-  for (const name of present.filter((it) => HASHED.test(it))) rmSync(join(folder, name));
+
+  const files = readdirSync(PAGE);
+  const list = join(folder, INSTALLED);
+  // A copy without a list owns the names of this one.
+  const installed = existsSync(list) ? readFileSync(list, 'utf8').split(/\r?\n/) : files;
+  const foreign = present.find((name) => files.includes(name) && !installed.includes(name));
+  if (foreign) fail(`${join(folder, foreign)}: the playground needs this name, but did not install this file; move it away`);
+
+  const outdated = present.filter((name) => installed.includes(name) && !files.includes(name));
+  for (const name of outdated) rmSync(join(folder, name));
+
+  // With the list written first, an interrupted upgrade can be repeated.
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(list, files.join('\n'));
   cpSync(PAGE, folder, { recursive: true });
   console.log(`Copied the playground to ${folder}. Next, run "raft-playground render" on the built site, or add its embed.js to the site's scripts.`);
 }

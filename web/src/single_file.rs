@@ -51,17 +51,29 @@ async fn compose(run: &str, home: &str) -> Result<String, JsValue> {
     for file in view::portable::files(&page) {
         contents.push((file.to_owned(), data_address(file).await?));
     }
-    Ok(view::portable::page(&page, &contents, run, home))
+    let page = view::portable::page(&page, &contents, run, home);
+
+    // A page that is one file already has its licences.
+    if contents.is_empty() {
+        return Ok(page);
+    }
+    let mut licenses = String::new();
+    for file in view::portable::LICENSES {
+        let text = JsFuture::from(fetch(file).await?.text()?).await?;
+        licenses += &text.as_string().unwrap_or_default();
+    }
+    Ok(view::portable::with_licenses(&page, &licenses))
+}
+
+async fn fetch(file: &str) -> Result<Response, JsValue> {
+    let response = JsFuture::from(ports::window().fetch_with_str(&ports::beside(file))).await?;
+    let response: Response = response.dyn_into()?;
+    if response.ok() { Ok(response) } else { Err(response.into()) }
 }
 
 /// The address that has all of a file in it.
 async fn data_address(file: &str) -> Result<String, JsValue> {
-    let response = JsFuture::from(ports::window().fetch_with_str(&ports::beside(file))).await?;
-    let response: Response = response.dyn_into()?;
-    if !response.ok() {
-        return Err(response.into());
-    }
-    let blob: Blob = JsFuture::from(response.blob()?).await?.dyn_into()?;
+    let blob: Blob = JsFuture::from(fetch(file).await?.blob()?).await?.dyn_into()?;
     let reader = FileReader::new()?;
     let read = js_sys::Promise::new(&mut |done, failed| {
         reader.set_onload(Some(&done));

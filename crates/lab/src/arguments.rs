@@ -35,7 +35,7 @@ const EXIT_CODES: &str = "\
 Exit codes:
   0  success
   1  a scenario failed, a search or a log has a violation, or a figure or a format is wrong
-  2  an argument, a file or a run cannot be read";
+  2  an argument, a file or a run cannot be read, or an output cannot be written";
 
 /// Run, test and search Raft scenarios in a terminal or in CI.
 #[derive(Debug, Parser)]

@@ -5,9 +5,11 @@ use crate::input::Source;
 use crate::judge::{Checked, examine};
 use crate::own::Server;
 use crate::parallel::Workers;
-use crate::{Context, FAILED, Result, UNREADABLE, junit, own, print, processors};
+use crate::{FAILED, Result, UNREADABLE, junit, own, print, processors};
+use output::{File, Replaces};
 use scenario::Language;
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::process::ExitCode;
 use std::time::Instant;
 
@@ -66,8 +68,12 @@ pub(crate) fn check(args: &Check) -> Result<ExitCode> {
 
 /// Writes the report that `--junit` asks for.
 fn write_junit(args: &Check, checked: &[Checked], start: Instant) -> Result<()> {
-    let Some(file) = &args.junit else { return Ok(()) };
-    std::fs::write(file, junit::report(checked, start.elapsed())).context(file.display())
+    let Some(path) = &args.junit else { return Ok(()) };
+    let report = File::new(path, junit::report(checked, start.elapsed()), Replaces::SameType);
+
+    let mut inputs: Vec<&Path> = checked.iter().map(|case| Path::new(&case.name)).collect();
+    inputs.extend(args.server.as_deref());
+    output::write(&[report], &inputs)
 }
 
 /// The line with the numbers of passed and failed scenarios.

@@ -3,8 +3,8 @@
 use crate::arguments::Fmt;
 use crate::input::Source;
 use crate::{Context, FAILED, Result, print};
+use output::{File, Replaces};
 use scenario::Language;
-use std::fs;
 use std::process::ExitCode;
 
 pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
@@ -31,7 +31,7 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
             }
         } else if let Some(file) = &source.file {
             if !is_formatted {
-                fs::write(file, formatted).context(&source.name)?;
+                output::write(&[File::new(file, formatted, Replaces::EarlierVersion)], &[])?;
             }
         } else {
             print(&formatted)?;

@@ -2,27 +2,37 @@
 
 use crate::arguments::Arguments;
 use crate::{Context, Result};
-use clap::{CommandFactory, ValueEnum};
-use clap_complete::Shell;
-use std::fs;
+use clap::{Command, CommandFactory, ValueEnum};
+use clap_complete::{Generator, Shell};
+use clap_mangen::Man;
+use output::{File, Replaces};
 use std::path::Path;
 use std::process::ExitCode;
 
 pub(crate) fn generate(folder: &Path) -> Result<ExitCode> {
-    write_files(folder).context(folder.display())?;
+    let mut command = Arguments::command().disable_help_subcommand(true);
+    command.build();
+    let subcommands = command.get_subcommands().filter(|subcommand| !subcommand.is_hide_set());
+
+    let mut files = Vec::new();
+    for command in subcommands.chain([&command]) {
+        files.push(man_page(command, &folder.join("man/man1"))?);
+    }
+    for shell in Shell::value_variants() {
+        let mut script = Vec::new();
+        clap_complete::generate(*shell, &mut Arguments::command(), "raft-lab", &mut script);
+        let path = folder.join("completions").join(shell.file_name("raft-lab"));
+        files.push(File::new(path, script, Replaces::EarlierVersion));
+    }
+
+    output::write(&files, &[])?;
     Ok(ExitCode::SUCCESS)
 }
 
-fn write_files(folder: &Path) -> std::io::Result<()> {
-    let man = folder.join("man/man1");
-    let completions = folder.join("completions");
-    fs::create_dir_all(&man)?;
-    fs::create_dir_all(&completions)?;
-
-    clap_mangen::generate_to(Arguments::command(), &man)?;
-    for shell in Shell::value_variants() {
-        let mut command = Arguments::command();
-        clap_complete::generate_to(*shell, &mut command, "raft-lab", &completions)?;
-    }
-    Ok(())
+fn man_page(command: &Command, folder: &Path) -> Result<File> {
+    let man = Man::new(command.clone());
+    let path = folder.join(man.get_filename());
+    let mut page = Vec::new();
+    man.render(&mut page).context(path.display())?;
+    Ok(File::new(path, page, Replaces::EarlierVersion))
 }

@@ -1,11 +1,9 @@
 //! `raft-lab new`: a scenario or a server to start from.
 
 use crate::arguments::New;
-use crate::{Context, Result, print};
+use crate::{Result, print};
+use output::{File, Replaces};
 use own::internal::COURSE;
-use std::fs::OpenOptions;
-use std::io::{ErrorKind, Write};
-use std::path::Path;
 use std::process::ExitCode;
 
 pub(crate) fn new(args: &New) -> Result<ExitCode> {
@@ -30,23 +28,24 @@ pub(crate) fn new(args: &New) -> Result<ExitCode> {
         ));
     }
 
-    create(file, &text)?;
-    let name = file.display();
-    let Some(exercise) = exercise else {
-        print(&format!("{name}: written; `raft-lab check {name}` checks it\n"))?;
-        return Ok(ExitCode::SUCCESS);
-    };
-    print(&format!("{name}: written\n"))?;
-
+    let mut files = vec![File::new(file, text, Replaces::Nothing)];
     let mut tests = Vec::new();
-    for (text, number) in exercise.tests.iter().zip(1..) {
+    for (text, number) in exercise.iter().flat_map(|exercise| exercise.tests).zip(1..) {
         let stem = file.with_extension("").display().to_string();
         let test =
             if number == 1 { format!("{stem}.raft") } else { format!("{stem}-{number}.raft") };
-        create(Path::new(&test), text)?;
+        files.push(File::new(&test, *text, Replaces::Nothing));
         tests.push(test);
     }
+    output::write(&files, &[])?;
 
+    let name = file.display();
+    if exercise.is_none() {
+        print(&format!("{name}: written; `raft-lab check {name}` checks it\n"))?;
+        return Ok(ExitCode::SUCCESS);
+    }
+
+    print(&format!("{name}: written\n"))?;
     if !tests.is_empty() {
         let tests = tests.join(" ");
         print(&format!("{tests}: written; to run these tests:\n"))?;
@@ -54,15 +53,4 @@ pub(crate) fn new(args: &New) -> Result<ExitCode> {
     }
     print(&format!("To search for a failing run:\n  raft-lab find --server {name}\n"))?;
     Ok(ExitCode::SUCCESS)
-}
-
-/// Writes a new file, and refuses to overwrite one.
-fn create(file: &Path, text: &str) -> Result<()> {
-    match OpenOptions::new().write(true).create_new(true).open(file) {
-        Ok(mut created) => created.write_all(text.as_bytes()).context(file.display()),
-        Err(why) if why.kind() == ErrorKind::AlreadyExists => {
-            Err(format!("{}: already exists; choose another name", file.display()))
-        }
-        Err(why) => Err(why).context(file.display()),
-    }
 }

@@ -4,6 +4,7 @@ use crate::arguments::{Page, PageOption};
 use crate::{Context, Result, built, link, print};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use output::{File, Replaces};
 use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
@@ -12,7 +13,9 @@ pub(crate) fn page(args: &Page) -> Result<ExitCode> {
     let run = link::fragment(&args.run)?;
     let page = single_file(&args.page, &run, args.host.playground_url()?)?;
     match &args.output {
-        Some(file) => write(file, &page)?,
+        Some(path) => {
+            output::write(&[File::new(path, page, Replaces::SameType)], &[Path::new(&args.run)])?
+        }
         None => print(&page)?,
     }
     Ok(ExitCode::SUCCESS)
@@ -30,11 +33,13 @@ pub(crate) fn single_file(built: &PageOption, run: &str, home: &str) -> Result<S
         let data_url = format!("data:{};base64,{bytes}", view::portable::kind(file));
         contents.push((file.to_owned(), data_url));
     }
-    Ok(view::portable::page(&index, &contents, run, home))
-}
 
-pub(crate) fn write(file: &Path, text: &str) -> Result<()> {
-    fs::write(file, text).context(file.display())
+    let mut licenses = String::new();
+    for file in view::portable::LICENSES {
+        licenses += &String::from_utf8_lossy(&read(&folder.join(file))?);
+    }
+    let page = view::portable::page(&index, &contents, run, home);
+    Ok(view::portable::with_licenses(&page, &licenses))
 }
 
 fn read(file: &Path) -> Result<Vec<u8>> {

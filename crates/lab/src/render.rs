@@ -3,6 +3,7 @@
 use crate::arguments::Render;
 use crate::{Context, FAILED, Result, print};
 use figure::internal::render_page;
+use output::{File, Replaces};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -44,7 +45,7 @@ pub(crate) fn render(args: &Render) -> Result<ExitCode> {
                     }
                 }
                 if rendered.html != html {
-                    changed.push((file, rendered.html));
+                    changed.push(File::new(file, rendered.html, Replaces::EarlierVersion));
                 }
             }
             Err(found) => errors.extend(found),
@@ -56,9 +57,7 @@ pub(crate) fn render(args: &Render) -> Result<ExitCode> {
         return Ok(ExitCode::from(FAILED));
     }
 
-    for (file, html) in &changed {
-        replace_atomically(file, html).context(file.display())?;
-    }
+    output::write(&changed, &[])?;
     print(&format!("figures: {figures}; pages changed: {} of {}\n", changed.len(), pages.len()))?;
     Ok(ExitCode::SUCCESS)
 }
@@ -81,17 +80,4 @@ fn html_files(root: &Path, folder: &Path) -> Result<Vec<PathBuf>> {
     }
     found.sort();
     Ok(found)
-}
-
-/// Replaces a file at once, so that an interruption leaves no half of it.
-fn replace_atomically(file: &Path, bytes: &[u8]) -> std::io::Result<()> {
-    let temporary = file.with_added_extension("raft-tmp");
-    let result = fs::write(&temporary, bytes)
-        .and_then(|()| fs::set_permissions(&temporary, fs::metadata(file)?.permissions()))
-        .and_then(|()| fs::rename(&temporary, file));
-    if result.is_err() {
-        // The first error is the one to report.
-        let _ = fs::remove_file(&temporary);
-    }
-    result
 }

@@ -2,6 +2,7 @@
 
 use crate::{Passage, Picture, mermaid, palette};
 use clap::{CommandFactory, FromArgMatches, Parser};
+use output::{File, Replaces};
 use scenario::{OpenError, OpenedRun, Run};
 use sim::Time;
 use std::fs;
@@ -107,7 +108,7 @@ impl Panels {
 }
 
 /// Runs the command with these arguments, under the `name` by which its help calls it. It fails with 2 if
-/// it cannot read them or the run, and with 1 if it cannot write.
+/// it cannot read them or the run, or cannot write.
 #[must_use]
 pub fn command(name: &str, words: &[String]) -> ExitCode {
     let words = [name].into_iter().chain(words.iter().map(String::as_str));
@@ -121,14 +122,8 @@ pub fn command(name: &str, words: &[String]) -> ExitCode {
                 return ExitCode::from(why.exit_code() as u8);
             }
         };
-    match render(&args) {
-        Ok(bytes) => match write(&bytes, args.output.as_deref()) {
-            Ok(()) => ExitCode::SUCCESS,
-            Err(why) => {
-                eprintln!("{why}");
-                ExitCode::FAILURE
-            }
-        },
+    match render(&args).and_then(|bytes| write(bytes, &args)) {
+        Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
             eprintln!("{why}");
             ExitCode::from(2)
@@ -136,10 +131,12 @@ pub fn command(name: &str, words: &[String]) -> ExitCode {
     }
 }
 
-fn write(bytes: &[u8], output: Option<&Path>) -> Result<(), String> {
-    match output {
-        Some(file) => fs::write(file, bytes).map_err(|why| format!("{}: {why}", file.display())),
-        None => stdout().write_all(bytes).map_err(|why| why.to_string()),
+fn write(bytes: Vec<u8>, args: &Arguments) -> Result<(), String> {
+    match &args.output {
+        Some(path) => {
+            output::write(&[File::new(path, bytes, Replaces::SameType)], &[Path::new(&args.run)])
+        }
+        None => stdout().write_all(&bytes).map_err(|why| why.to_string()),
     }
 }
 

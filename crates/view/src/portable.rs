@@ -19,6 +19,9 @@ const COURSE: [(&str, &str); 2] = [
 /// The mark of a page that does not begin with the first screen.
 const WAITS: &str = "<html data-waits=\"\" ";
 
+/// The files with the licences of the typeface and the crates, which each copy must carry.
+pub const LICENSES: [&str; 2] = ["./licenses.txt", "./inter.txt"];
+
 /// The files that a built page names: none, if it is one file already.
 #[must_use]
 pub fn files(page: &str) -> Vec<&str> {
@@ -63,6 +66,13 @@ pub fn page(page: &str, contents: &[(String, String)], run: &str, home: &str) ->
     } else {
         page.replacen("<html ", WAITS, 1)
     }
+}
+
+/// The same with the texts of [`LICENSES`], for whoever reads its source.
+#[must_use]
+pub fn with_licenses(page: &str, texts: &str) -> String {
+    let texts = texts.replace("</", "<\\/").replace("<!--", "<\\!--");
+    page.replacen("</head>", &format!("<script type=\"text/plain\">\n{texts}</script>\n</head>"), 1)
 }
 
 /// The same with the log of another cluster, which it shows at once.

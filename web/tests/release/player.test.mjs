@@ -17,8 +17,11 @@ test('the command serves the page, and copies it without overwriting other files
   await writeFile(join(folder, 'docs/index.html'), 'mine');
   await assert.rejects(shell('npx raft-playground copy docs', folder), /expected a new or empty folder/);
   assert.equal(await readFile(join(folder, 'docs/index.html'), 'utf8'), 'mine');
-  await shell('npx raft-playground copy raft && touch raft/page-0123456789ab.css raft/mine.raft && npx raft-playground copy raft', folder);
-  assert.deepEqual((await readdir(join(folder, 'raft'))).sort(), [...await readdir(path('dist')), 'mine.raft'].filter((name) => !['course', 'manual'].includes(name)).sort());
+  const mine = ['gallery-20260101.png', 'page-20260101.html', 'mine.raft'];
+  await shell(`npx raft-playground copy raft && cd raft && touch ${mine.join(' ')} page-0123456789ab.css`, folder);
+  await shell('printf "\\npage-0123456789ab.css" >> raft/.raft-playground-files && npx raft-playground copy raft', folder);
+  const expected = [...await readdir(path('dist')), ...mine, '.raft-playground-files'].filter((name) => !['course', 'manual'].includes(name));
+  assert.deepEqual((await readdir(join(folder, 'raft'))).sort(), expected.sort());
   assert.doesNotMatch(await readFile(join(folder, 'raft/index.html'), 'utf8'), /course\//);
 
   const server = spawn('node', ['node_modules/.bin/raft-playground', 'serve', '--port', '0'], { cwd: folder });

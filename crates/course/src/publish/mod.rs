@@ -1,5 +1,7 @@
 //! A teacher's own lesson as a folder for any static host.
 
+mod earlier;
+
 use crate::Outcome;
 use crate::article::{Article, decoded};
 use crate::files::{self, checked_scenario, read_text};
@@ -7,9 +9,12 @@ use crate::lesson::Lesson;
 use crate::render::document::{self, Head};
 use crate::render::{self, Context};
 use crate::texts::Texts;
+use earlier::EarlierArticle;
 use maud::html;
+use output::{File, Replaces};
 use scenario::{Language, Scenario};
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Component, Path};
 
@@ -36,51 +41,33 @@ pub struct Publication<'a> {
 struct Page {
     html: String,
     /// The contents of the local files that it links to, by their paths.
-    attachments: Vec<(String, Vec<u8>)>,
+    attachments: BTreeMap<String, Vec<u8>>,
     warnings: Vec<String>,
 }
 
 /// Writes `index.html`, the files that it links to, and a copy of the player. Returns the warnings.
 ///
 /// # Errors
-/// The mistakes in the sources, each with its file and line. Nothing is written then.
+/// The mistakes in the sources, each with its file and line, or the file that is in the way. Nothing is written then.
 pub fn publish(publication: Publication<'_>) -> Outcome<Vec<String>> {
     let Publication { lesson, text, language, player, output } = publication;
-    let Page { html, attachments, mut warnings } = page(lesson, text, language)?;
-    check_is_ours(&output.join("index.html"), " data-playground=\"")?;
-    check_is_ours(&output.join(HOME).join("index.html"), " data-run=\"\"")?;
-    warnings.extend(replaced_lesson(&output.join("index.html"), &html));
+    let Page { html, attachments, warnings } = page(lesson, text, language)?;
+    let index = output.join("index.html");
+    let earlier = EarlierArticle::at(&index, &html)?;
 
-    copy_player(player, &output.join(HOME))?;
+    let mut files = player_files(player, &output.join(HOME))?;
     for (path, contents) in attachments {
-        files::write(output, &path, &contents)?;
+        let replaces =
+            if earlier.links_to(&path) { Replaces::EarlierVersion } else { Replaces::Nothing };
+        files.push(File::new(output.join(path), contents, replaces));
     }
-    files::write(output, "index.html", html.as_bytes())?;
+    files.push(File::new(index, html, Replaces::EarlierVersion));
+
+    // A file that is there already needs no permission. It may be the teacher's own, if the folder has the sources.
+    files.retain(|file| !fs::read(&file.path).is_ok_and(|old| old == file.contents));
+    let inputs: Vec<&Path> = text.into_iter().chain([lesson]).collect();
+    output::write(&files, &inputs)?;
     Ok(warnings)
-}
-
-/// A warning if this file has an article with another title, or from another lesson file.
-fn replaced_lesson(file: &Path, new: &str) -> Option<String> {
-    let old = fs::read_to_string(file).ok()?;
-    let is_other = [("<h1>", '<'), ("name=\"raft-lesson\" content=\"", '"')].into_iter().any(
-        |(start, end)| {
-            between(&old, start, end).is_some_and(|it| Some(it) != between(new, start, end))
-        },
-    );
-    if !is_other {
-        return None;
-    }
-
-    let mut title = between(&old, "<h1>", '<')?.to_owned();
-    for (entity, sign) in [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")] {
-        title = title.replace(entity, sign);
-    }
-    let fix = "to keep both, give each lesson its own folder with -o";
-    Some(format!("{}: warning: replaced the article “{title}”; {fix}", file.display()))
-}
-
-fn between<'a>(page: &'a str, start: &str, end: char) -> Option<&'a str> {
-    page.split_once(start)?.1.split(end).next()
 }
 
 fn page(file: &Path, text: Option<&Path>, language: Option<Language>) -> Outcome<Page> {
@@ -101,7 +88,7 @@ fn page(file: &Path, text: Option<&Path>, language: Option<Language>) -> Outcome
     let title = titles.into_iter().find(|it| !it.is_empty()).unwrap_or_default().to_owned();
     article.title = title;
 
-    let attachments = RefCell::new(Vec::new());
+    let attachments = RefCell::new(BTreeMap::new());
     let warnings = RefCell::new(Vec::new());
     let context = Context {
         article: &article,
@@ -123,7 +110,7 @@ fn page(file: &Path, text: Option<&Path>, language: Option<Language>) -> Outcome
         language,
         home: HOME,
         prefetched: &[],
-        extra: html! { meta name="raft-lesson" content=(file_name); },
+        extra: earlier::identity(file),
     };
     let html = document::page(&head, &body);
     Ok(Page { html, attachments: attachments.take(), warnings: warnings.take() })
@@ -152,7 +139,7 @@ fn attachment(link: &str, article: &Article) -> Outcome<Option<(String, Vec<u8>)
         return Ok(None);
     }
 
-    let file = link.split(['#', '?']).next().unwrap_or_default().trim_start_matches("./");
+    let file = earlier::file_of(link);
     let path = decoded(file);
     let lowercase = path.to_lowercase();
     let is_inside = Path::new(&path).components().all(|it| matches!(it, Component::Normal(_)));
@@ -168,26 +155,24 @@ fn attachment(link: &str, article: &Article) -> Outcome<Option<(String, Vec<u8>)
     Ok(Some((path, files::read(&article.beside(file))?)))
 }
 
-/// Refuses to replace a page that lacks the mark of ours.
-fn check_is_ours(file: &Path, mark: &str) -> Outcome {
-    let is_foreign = fs::read(file).is_ok_and(|it| !String::from_utf8_lossy(&it).contains(mark));
-    if is_foreign {
-        return Err(format!("{} is another page; choose a new folder with -o", file.display()));
-    }
-    Ok(())
-}
+/// The files of the playground without the course. They replace those of an earlier copy.
+fn player_files(from: &Path, to: &Path) -> Outcome<Vec<File>> {
+    let index = to.join("index.html");
+    let has_copy = fs::read_to_string(&index).is_ok_and(|page| page.contains(" data-run=\"\""));
+    let replaces = if has_copy { Replaces::EarlierVersion } else { Replaces::Nothing };
 
-/// Copies the playground without the course.
-fn copy_player(from: &Path, to: &Path) -> Outcome {
+    // The course links itself into `index.html`, and leaves this copy as it was.
+    let mut copies = vec![File::new(index, files::read(&from.join("index.htm"))?, replaces)];
     let entries = fs::read_dir(from).map_err(|why| format!("{}: {why}", from.display()))?;
     for entry in entries.flatten() {
         let file = entry.path();
-        if file.is_file() && file.extension().is_none_or(|it| it != "br" && it != "xml") {
-            files::write(to, &entry.file_name().to_string_lossy(), &files::read(&file)?)?;
+        let is_of_website = entry.file_name() == "index.html"
+            || file.extension().is_some_and(|extension| extension == "br" || extension == "xml");
+        if file.is_file() && !is_of_website {
+            copies.push(File::new(to.join(entry.file_name()), files::read(&file)?, replaces));
         }
     }
-    // The course links itself into `index.html`, and leaves this copy as it was.
-    files::write(to, "index.html", &files::read(&from.join("index.htm"))?)
+    Ok(copies)
 }
 
 #[cfg(test)]

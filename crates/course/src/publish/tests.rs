@@ -32,11 +32,11 @@ impl Drop for Folder {
 
 fn written(text: impl AsRef<[u8]>) -> Outcome<String> {
     let folder = Folder::with(&[
-        ("a.raft", LESSON.as_bytes()),
-        ("a.md", text.as_ref()),
-        ("failing.raft", FAILING.as_bytes()),
+        ("week/a.raft", LESSON.as_bytes()),
+        ("week/a.md", text.as_ref()),
+        ("week/failing.raft", FAILING.as_bytes()),
     ]);
-    page(&folder.0.join("a.raft"), Some(&folder.0.join("a.md")), None).map(|it| it.html)
+    page(&folder.0.join("week/a.raft"), Some(&folder.0.join("week/a.md")), None).map(|it| it.html)
 }
 
 fn from_notes(lesson: &str) -> Outcome<String> {
@@ -189,7 +189,7 @@ fn every_word_is_published_and_every_comment_is_hidden() {
 }
 
 #[test]
-fn linked_files_are_copied_and_a_doubtful_block_or_a_replaced_lesson_gets_a_warning() {
+fn linked_files_are_copied_and_a_doubtful_block_gets_a_warning() {
     let text = TEXT.to_owned()
         + "![a](%EA%B7%B8%EB%A6%BC.png) [b](week/slides.pdf#page=2)\n\n```raft\nraft-scenario 1\nat 1s put x=1 y=2\n```";
     let folder = Folder::with(&[
@@ -212,9 +212,6 @@ fn linked_files_are_copied_and_a_doubtful_block_or_a_replaced_lesson_gets_a_warn
     let warnings = publish(publication).unwrap().concat();
     assert!(warnings.contains("a.md:13:1: warning: "), "{warnings}");
     assert_eq!(fs::read(output.join("week/slides.pdf")).unwrap(), b"slides");
-
-    let warnings = publish(Publication { text: None, ..publication }).unwrap().concat();
-    assert!(warnings.contains("warning: replaced the article “A title”"), "{warnings}");
 }
 
 #[test]

@@ -10,10 +10,12 @@ pub(crate) use follow::follow;
 
 use crate::arguments::Show;
 use crate::{Context, FAILED, Result, browser, page, print};
+use output::{File, Replaces};
 use playback::OpenLog;
 use playback::internal::{Reading, refusal};
 use playback::messages::broken_pattern;
 use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use trace::internal::{Assumption, Options, file_pattern};
 use trace::{Pattern, Unit};
@@ -50,9 +52,14 @@ fn write_page(args: &Show, log: &OpenLog) -> Result<()> {
     let page = page::single_file(&args.page, "", args.host.playground_url()?)?;
     let page = view::portable::with_log(page, &log.name, log.trace.text());
 
-    let name = format!("{}.html", if log.name.is_empty() { "raft-log" } else { &log.name });
-    let file = args.output.clone().unwrap_or_else(|| std::env::temp_dir().join(name));
-    page::write(&file, &page)?;
+    // The browser reads the file after this command has ended, so it cannot be removed here.
+    let file = match &args.output {
+        Some(file) => file.clone(),
+        None => output::private_file("raft-log-", ".html").context("the temporary folder")?,
+    };
+    let mut inputs: Vec<&Path> = args.log.iter().map(Path::new).collect();
+    inputs.extend(args.patterns.iter().map(PathBuf::as_path));
+    output::write(&[File::new(&file, page, Replaces::SameType)], &inputs)?;
 
     if args.open {
         // As a path: in an address, a # in its name would end it.

@@ -291,6 +291,9 @@ fn the_page_and_a_run_are_written_into_one_file() {
     assert_eq!((code, errors.contains("another site's index.html")), (2, true), "{errors}");
     let index = r#"<html data-run="" data-home=""><script src="./a.js"></script>"#;
     fs::write(folder.join("index.html"), index).expect("written");
+    for licenses in view::portable::LICENSES {
+        fs::write(folder.join(licenses), "").expect("written");
+    }
     let (code, _, errors) = lab(&["page", "-", "--page", place], GOOD);
     assert_eq!((code, errors.contains("a.js")), (2, true), "{errors}");
     fs::write(folder.join("a.js"), "go()").expect("written");

@@ -19,6 +19,7 @@ mod grep;
 mod hashicorp;
 mod journal;
 mod outages;
+mod outputs;
 mod own;
 mod prints;
 mod procedures;
