@@ -447,7 +447,7 @@ pub(crate) struct Show {
     /// Print one JSON object.
     #[arg(long)]
     pub(crate) json: bool,
-    /// Export the playground and this log as one offline HTML file.
+    /// Export the playground and the parsed lines as one offline HTML file.
     #[arg(long, short, value_name = "FILE")]
     pub(crate) output: Option<PathBuf>,
     /// Open the log in the playground.

@@ -38,6 +38,29 @@ pub(crate) struct File {
     pub(crate) has_terms: bool,
     pub(crate) notes: Vec<Note>,
     pub(crate) limit: Option<Limit>,
+    /// The whole log, if this one is its export.
+    pub(crate) original: Option<Original>,
+}
+
+/// The counts of a log before it was exported.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Original {
+    /// The lines that were read.
+    pub(crate) read: usize,
+    /// All lines that are not empty.
+    pub(crate) lines: usize,
+    pub(crate) inputs: usize,
+    pub(crate) sources: usize,
+}
+
+/// The text of a [`Span`] that has a source.
+pub(crate) struct Passage<'a> {
+    pub(crate) source: usize,
+    /// The number of the first line in its input, from 1.
+    pub(crate) number: u32,
+    pub(crate) text: &'a str,
+    /// True if the source was truncated before it.
+    pub(crate) follows_reset: bool,
 }
 
 /// Consecutive lines of one source.
@@ -193,9 +216,24 @@ impl File {
             return (None, line + 1);
         };
         let input = span.source.map(|source| &self.inputs[self.sources[source as usize].input]);
-        let path =
-            if self.inputs.len() > 1 { input.map(|input| input.path.as_str()) } else { None };
+        let inputs = self.original.map_or(self.inputs.len(), |original| original.inputs);
+        let path = if inputs > 1 { input.map(|input| input.path.as_str()) } else { None };
         (path, span.number + (line - span.first))
+    }
+
+    /// The text in the order of its arrival, without the headings that were added between sources.
+    pub(crate) fn passages(&self) -> impl Iterator<Item = Passage<'_>> {
+        let mut rest = self.text.as_str();
+        self.spans.iter().enumerate().filter_map(move |(position, span)| {
+            let end = self.spans.get(position + 1).map_or(self.count, |next| next.first);
+            let lines = rest.split_inclusive('\n').take((end - span.first) as usize);
+            let (text, after) = rest.split_at(lines.map(str::len).sum());
+            rest = after;
+
+            let source = span.source? as usize;
+            let follows_reset = self.sources[source].resets.contains(&span.first);
+            Some(Passage { source, number: span.number, text, follows_reset })
+        })
     }
 
     /// Records once that a file, or a part of it, was skipped.

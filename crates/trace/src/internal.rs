@@ -10,6 +10,7 @@ pub use crate::cluster::status::Status;
 pub mod diagnosis {
     pub use crate::diagnosis::*;
 }
+pub use crate::export::Export;
 pub use crate::file::{Limit, Note, Skipped};
 pub use crate::format::symptom::{ConnectionError, Exit, Symptom};
 pub use crate::log::{Log, Options, most};
@@ -68,6 +69,8 @@ pub trait Details {
     fn is_timeless(&self) -> bool;
     /// True if the log has only the headings and results of tests.
     fn has_only_headings(&self) -> bool;
+    /// True if the log was exported, and so lacks its other lines.
+    fn is_exported(&self) -> bool;
     /// The files that were skipped, wholly or in part.
     fn notes(&self) -> Vec<Note>;
 }
@@ -159,6 +162,10 @@ impl Details for Trace {
         let lines = || self.text().lines().filter(|line| !line.trim().is_empty());
         let is_test = |line: &str| matches!(heading(line), Some(Heading::Test(_)));
         lines().all(|line| heading(line).is_some()) && lines().any(is_test)
+    }
+
+    fn is_exported(&self) -> bool {
+        self.file.original.is_some()
     }
 
     fn notes(&self) -> Vec<Note> {

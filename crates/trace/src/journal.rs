@@ -6,7 +6,7 @@
 use crate::file::File;
 use crate::format::symptom::{Exit, Symptom};
 use crate::line::Reader;
-use crate::line::process::{LineNumber, Process, Service, Target};
+use crate::line::process::{LineNumber, Process, Service, Target, runs};
 use crate::line::report::{LineKind, Origin, Report};
 use crate::text::date::Date;
 use crate::text::stamp::Timestamp;
@@ -207,6 +207,18 @@ fn on_clock_of(earlier: &Report, time: Option<Timestamp>, file: &File) -> Option
     let Some((outer, inner)) = journal_time(file, earlier).zip(earlier.stamp) else { return time };
     let time = time?;
     Some(if time == outer { inner } else { time.in_zone_of(outer, inner) })
+}
+
+/// True if systemd reports in this line that a unit of this program has started or ended.
+pub(crate) fn is_about_unit_of(line: &str, program: &str) -> bool {
+    let Some(prefix) = Prefix::of(line) else { return false };
+    let ended = match exit_in(prefix) {
+        Some((Target::Service(service), _)) if !is_about_any_process(prefix.message) => {
+            Some(service)
+        }
+        Some(_) | None => None,
+    };
+    started_service(prefix).or(ended).is_some_and(|service| runs(&service.name, program))
 }
 
 /// The service in `Starting etcd.service - Key-value store...`, or in the same line with `Started`.

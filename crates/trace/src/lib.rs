@@ -35,6 +35,8 @@
 //! roles. `outage.rs` adds the leaderless periods, and `status.rs` combines the servers' last reports.
 //! `diagnosis` then ranks the causes, and lists the servers.
 //!
+//! `export` reduces a log to the lines that were read, for others to open.
+//!
 //! The patterns of known products are in `formats`; `docs/own-log.md` explains their syntax.
 //!
 //! # Terms
@@ -60,6 +62,7 @@
 //!   (`crates/lab/tests/suite/outages.rs`).
 //! - A log that is read while it grows gives the same result as one that is read at once
 //!   (`tests/suite/growing.rs`).
+//! - An exported log gives the same report, and has no other line (`crates/lab/tests/suite/exports.rs`).
 //! - Arbitrary text causes no panic (`no_text_makes_it_panic`).
 //! - Every format has a sample that is read differently without its patterns (`tests/samples`).
 //! - The reported leaders and outages match those of a real cluster (`crates/lab/tests/real.rs`).
@@ -72,6 +75,7 @@ extern crate alloc;
 mod cluster;
 mod compat;
 mod diagnosis;
+mod export;
 mod file;
 mod format;
 #[doc(hidden)]

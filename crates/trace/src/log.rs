@@ -3,10 +3,11 @@
 use crate::cluster::assembly::Assembly;
 use crate::cluster::proof::Assumption;
 use crate::cluster::trace::Trace;
-use crate::file::{File, Input, LeftOut, Limit, Skipped, Source, leave_out};
+use crate::file::{File, Input, LeftOut, Limit, Original, Passage, Skipped, Source, leave_out};
 use crate::format::pattern::{MAX_MATCHED, Pattern};
 use crate::format::suggest;
 use crate::line::prose::may_have_event;
+use crate::line::report::Report;
 use crate::line::{Reader, Unread};
 use crate::text::grep::{Excerpt, Prefix};
 use crate::text::heading::{self, Heading, heading};
@@ -41,7 +42,7 @@ pub struct Options {
 pub struct Log {
     options: Options,
     file: Arc<File>,
-    reader: Reader,
+    pub(crate) reader: Reader,
     assembly: Assembly,
     /// The number of lines that are not empty.
     lines: usize,
@@ -64,11 +65,24 @@ impl Log {
     #[must_use]
     pub fn new(paths: &[&str], options: Options) -> Self {
         let mut log = Self::empty(options);
-        for (input, (path, label)) in paths.iter().zip(labels(paths)).enumerate() {
-            let source = log.add_source(path, label, input);
-            log.file().inputs.push(Input { path: (*path).into(), lines: 0, source, prefix: None });
+        for (path, label) in paths.iter().zip(labels(paths)) {
+            let input = log.add_input(path);
+            log.file().inputs[input].source = log.add_source(path, label, input);
         }
         log
+    }
+
+    /// Adds an input whose source is still to be set, and returns its position.
+    pub(crate) fn add_input(&mut self, path: &str) -> usize {
+        let inputs = &mut self.file().inputs;
+        inputs.push(Input { path: path.into(), lines: 0, source: 0, prefix: None });
+        inputs.len() - 1
+    }
+
+    /// The options with which it is read.
+    #[must_use]
+    pub const fn options(&self) -> &Options {
+        &self.options
     }
 
     fn empty(options: Options) -> Self {
@@ -94,7 +108,18 @@ impl Log {
     /// Parses the log of a cluster again, with other options. More text can follow.
     #[must_use]
     pub fn resume(trace: &Trace, options: Options) -> Self {
-        let old = &trace.file;
+        let mut log = Self::with_files_of(&trace.file, options);
+        for Passage { source, number, text, follows_reset } in trace.file.passages() {
+            if follows_reset {
+                log.reset(source);
+            }
+            log.parse(source, text, number);
+        }
+        log
+    }
+
+    /// A log with the same files, none of whose lines has been parsed.
+    pub(crate) fn with_files_of(old: &File, options: Options) -> Self {
         let mut log = Self::empty(options);
         for (position, source) in old.sources.iter().enumerate() {
             log.add_source(&source.path, source.label.clone(), source.input);
@@ -104,24 +129,37 @@ impl Log {
 
         log.file().inputs.clone_from(&old.inputs);
         log.file().notes.clone_from(&old.notes);
-
-        let mut rest = old.text.as_str();
-        for (position, span) in old.spans.iter().enumerate() {
-            let line_count =
-                old.spans.get(position + 1).map_or(old.count, |next| next.first) - span.first;
-            let byte_count =
-                rest.split_inclusive('\n').take(line_count as usize).map(str::len).sum();
-            let (text, after) = rest.split_at(byte_count);
-            rest = after;
-
-            // A span without a source is a generated heading, which `parse` writes again.
-            let Some(source) = span.source.map(|source| source as usize) else { continue };
-            if old.sources[source].resets.contains(&span.first) {
-                log.reset(source);
-            }
-            log.parse(source, text, span.number);
+        if let Some(original) = old.original {
+            log.set_original(original);
+            log.reader.aliases.clone_from(&old.aliases);
         }
         log
+    }
+
+    /// Marks the log as the export of a larger one.
+    pub(crate) fn set_original(&mut self, original: Original) {
+        self.file().original = Some(original);
+        self.reader.parts.has_omitted_files = original.sources > 1;
+    }
+
+    /// Examines the last report now, as the next line would before anything else.
+    pub(crate) fn examine_successions(&mut self) {
+        self.reader.examine_successions(&self.file);
+    }
+
+    /// The number of stored lines.
+    pub(crate) fn line_count(&self) -> usize {
+        self.file.count as usize
+    }
+
+    /// The clusters as they were last assembled.
+    pub(crate) fn traces(&self) -> &[Rc<Trace>] {
+        &self.assembly.traces
+    }
+
+    /// The reports from which those were built.
+    pub(crate) fn counted_reports(&self) -> impl Iterator<Item = &Report> {
+        self.reader.reports.iter().filter(|report| self.assembly.counts(&self.reader, report))
     }
 
     /// The limit that the log has exceeded so far.
@@ -175,12 +213,13 @@ impl Log {
         }
     }
 
-    /// Makes the next lines of an input belong to the file `path`.
-    fn select_part(&mut self, input: usize, path: &str, label: String) {
+    /// Makes the next lines of an input belong to the file `path`, and returns the position of that source.
+    pub(crate) fn select_part(&mut self, input: usize, path: &str, label: String) -> usize {
         let known = self.parts.get(&(input, path.into())).copied();
         let source = known.unwrap_or_else(|| self.add_source(path, label, input));
         self.parts.insert((input, path.into()), source);
         self.file().inputs[input].source = source;
+        source
     }
 
     /// Reads text in which a heading of `tail` may start another file.
@@ -257,7 +296,7 @@ impl Log {
     }
 
     /// Notes that a source was truncated or rotated before its next line.
-    fn reset(&mut self, source: usize) {
+    pub(crate) fn reset(&mut self, source: usize) {
         self.reader.parts.select(source);
         self.reader.parts.current().is_reset = true;
         let file = self.file();
@@ -279,7 +318,7 @@ impl Log {
     }
 
     /// Parses and stores decoded lines, the first of which has this number. Returns how many there were.
-    fn parse(&mut self, source: usize, text: &str, first: u32) -> u32 {
+    pub(crate) fn parse(&mut self, source: usize, text: &str, first: u32) -> u32 {
         let Self { file, reader, options, left_out, lines, last_source, .. } = self;
         let file = Arc::make_mut(file);
         let Source { path, input, above: previous_above, .. } = &file.sources[source];

@@ -107,7 +107,7 @@ fn value(page: &str, attribute: &str) -> String {
 fn with(page: String, attribute: &str, value: &str) -> String {
     let Some((before, after)) = page.split_once(attribute) else { return page };
     let after = after.split_once('"').map_or(after, |(_, after)| after);
-    let value = value.replace('&', "&amp;").replace('"', "&quot;");
+    let value = value.replace('&', "&amp;").replace('"', "&quot;").replace('\r', "&#13;");
     [before, attribute, &value, "\"", after].concat()
 }
 

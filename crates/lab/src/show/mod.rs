@@ -50,7 +50,8 @@ fn exit_code(log: &OpenLog) -> ExitCode {
 /// Writes the page with the log into one file, and opens it if that is asked for.
 fn write_page(args: &Show, log: &OpenLog) -> Result<()> {
     let page = page::single_file(&args.page, "", args.host.playground_url()?)?;
-    let page = view::portable::with_log(page, &log.name, log.trace.text());
+    let (name, text) = log.export();
+    let page = view::portable::with_log(page, &name, &text);
 
     // The browser reads the file after this command has ended, so it cannot be removed here.
     let file = match &args.output {

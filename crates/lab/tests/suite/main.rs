@@ -12,6 +12,7 @@ mod docs;
 mod downtime;
 mod emitters;
 mod etcd_outages;
+mod exports;
 mod failover;
 mod faults;
 mod free_form;

@@ -184,6 +184,9 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
     if trace.is_date_guessed() {
         notes.push(say!(language, "log-date-guessed").to_owned());
     }
+    if trace.is_exported() {
+        notes.push(say!(language, "log-exported").to_owned());
+    }
     notes.extend(skipped_files(trace.notes(), max, language));
     notes
 }

@@ -2,7 +2,7 @@
 
 use sim::{MarkKind, Time};
 use std::rc::Rc;
-use trace::internal::{Details, Log, Options, Status, most};
+use trace::internal::{Assumption, Details, Export, Log, Options, Status, most};
 use trace::{Broken, NoPattern, Pattern, Trace, Unit};
 
 /// A log, and the moment of it that is shown.
@@ -22,6 +22,8 @@ pub struct OpenLog {
     pub explained: Option<usize>,
     /// The unit of its times, if the user chose it.
     pub unit: Option<Unit>,
+    /// The assumptions that the user has confirmed.
+    pub assumed: Vec<Assumption>,
     /// The patterns for plain prints, as typed.
     pub patterns: String,
     /// The first mistake in them.
@@ -36,13 +38,28 @@ impl OpenLog {
             Log::new(&[&name], Options { patterns: patterns.into(), unit, ..Options::default() });
         log.push(0, &text);
         drop(text);
-        Self { unit, ..Self::of_log(name, &mut log) }
+        Self::of_log(name, &mut log)
     }
 
     /// Shows the most notable cluster of a log.
     pub(crate) fn of_log(name: String, log: &mut Log) -> Self {
+        let Options { unit, assumed, .. } = log.options().clone();
         let all = log.clusters();
-        Self::of(name, all.into(), most(all.iter().map(Rc::as_ref)))
+        Self { unit, assumed, ..Self::of(name, all.into(), most(all.iter().map(Rc::as_ref))) }
+    }
+
+    /// The choices with which it was read.
+    #[must_use]
+    pub fn options(&self) -> Options {
+        let patterns = self.trace.own_patterns().into();
+        Options { patterns, unit: self.unit, assumed: self.assumed.clone(), discards_others: false }
+    }
+
+    /// The name and the text of the log for others, which has only the lines that were read.
+    #[must_use]
+    pub fn export(&self) -> (String, String) {
+        let Export { paths, text } = Export::of(&self.trace, &self.options());
+        (title(&paths.iter().map(String::as_str).collect::<Vec<_>>()), text)
     }
 
     /// The same file, with another of its clusters; the same cluster if there is no such one.
@@ -53,7 +70,7 @@ impl OpenLog {
         }
         let name = self.name.clone();
         let clusters = Rc::clone(&self.clusters);
-        Self { unit: self.unit, ..Self::of(name, clusters, cluster) }
+        Self { unit: self.unit, assumed: self.assumed.clone(), ..Self::of(name, clusters, cluster) }
     }
 
     /// The same log after more was written to it. From its newest moment it goes on to the new
@@ -80,6 +97,7 @@ impl OpenLog {
             now: Time::ZERO,
             explained: None,
             unit: None,
+            assumed: Vec::new(),
             patterns: patterns.join("\n"),
             wrong: None,
         };
@@ -99,11 +117,8 @@ impl OpenLog {
                 if texts(&patterns) == texts(self.trace.patterns()) {
                     patterns.truncate(self.trace.own_patterns().len());
                 }
-                let options = Options { patterns, unit: self.unit, ..Options::default() };
-                Self {
-                    unit: self.unit,
-                    ..Self::of_log(self.name, &mut Log::resume(&self.trace, options))
-                }
+                let options = Options { patterns, ..self.options() };
+                Self::of_log(self.name, &mut Log::resume(&self.trace, options))
             }
             Err(wrong) => Self { wrong: Some(wrong), ..self },
         }
@@ -190,4 +205,11 @@ impl Position {
 #[must_use]
 pub fn record_of(broken: &Broken) -> u64 {
     broken.evidence.last().map_or(0, |evidence| evidence.record)
+}
+
+/// The name of the first file, and the number of the others.
+pub(crate) fn title(paths: &[&str]) -> String {
+    let first = paths.first().filter(|path| **path != "-").unwrap_or(&"");
+    let name = first.rsplit(['/', '\\']).next().unwrap_or(first);
+    if 1 < paths.len() { format!("{name} +{}", paths.len() - 1) } else { name.to_owned() }
 }

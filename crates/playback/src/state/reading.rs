@@ -1,9 +1,9 @@
 //! Log files as bytes, which may still be written.
 
-use crate::state::log::OpenLog;
+use crate::state::log::{OpenLog, title};
 use std::borrow::Cow;
 use trace::Trace;
-use trace::internal::{Limit, Log, Note, Options, Skipped, oldest_first};
+use trace::internal::{Export, Limit, Log, Note, Options, Skipped, oldest_first};
 
 /// New bytes of a log file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,6 +52,13 @@ impl Reading {
     /// Reads the first chunk of each file. `skipped` are the files that the caller has left out.
     #[must_use]
     pub fn new(mut chunks: Vec<Chunk>, skipped: &[Note], options: Options) -> Self {
+        if let [Chunk { path, bytes, .. }] = chunks.as_slice()
+            && bytes.starts_with(Export::HEADER.as_bytes())
+            && let Some(log) = Export::open(&String::from_utf8_lossy(bytes), options.clone())
+        {
+            return Self { name: title(&[path]), log, files: Vec::new() };
+        }
+
         // A browser does not say from which folders the files came.
         let mut names = sim::Sorted::<String, usize>::new();
         for chunk in &chunks {
@@ -131,13 +138,6 @@ impl Reading {
         let log = OpenLog::of_log(self.name.clone(), &mut self.log);
         self.log.limit().map_or(Ok(log), Err)
     }
-}
-
-/// The name of the first file, and the number of the others.
-fn title(paths: &[&str]) -> String {
-    let first = paths.first().filter(|path| **path != "-").unwrap_or(&"");
-    let name = first.rsplit(['/', '\\']).next().unwrap_or(first);
-    if 1 < paths.len() { format!("{name} +{}", paths.len() - 1) } else { name.to_owned() }
 }
 
 /// The reason why these bytes are no log, if there is one.

@@ -110,13 +110,20 @@ impl Assembly {
 
     /// Gives the traces their file. `lines` is the number of its lines that are not empty.
     pub(crate) fn attach_file(&mut self, file: &mut Arc<File>, lines: usize) {
-        let left_out = &mut Arc::make_mut(file).left_out;
+        let File { left_out, original, .. } = Arc::make_mut(file);
         if let Some(first) = self.dropped.first() {
             leave_out(left_out, Unread::Print, *first);
             left_out[0].count += self.dropped.len() - 1;
         }
 
         let read = lines.saturating_sub(left_out.iter().map(|left_out| left_out.count).sum());
+        let (read, lines) =
+            original.map_or((read, lines), |original| (original.read, original.lines));
+        if original.is_some() {
+            // These are only the remains of lines, and no examples of what was left out.
+            left_out.clear();
+        }
+
         for trace in self.traces.iter_mut().map(Rc::make_mut) {
             trace.file = Arc::clone(file);
             trace.counts.lines = lines;
@@ -124,6 +131,11 @@ impl Assembly {
             trace.counts.timeless = self.times.timeless;
             trace.is_timeless = self.times.is_timeless;
         }
+    }
+
+    /// True unless the report is of another program than the log's product.
+    pub(crate) fn counts(&self, reader: &Reader, report: &Report) -> bool {
+        self.products.includes(reader, report)
     }
 
     /// Takes the file from the traces, so that it can be changed without being copied.

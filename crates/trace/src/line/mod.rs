@@ -72,6 +72,8 @@ pub(crate) struct Reader {
     last_states: Vec<(Option<RoleKind>, Number)>,
     /// The silent writers of each cluster.
     pub(crate) silent: Sorted<u32, Vec<SilentWriter>>,
+    /// The writer that was added to those last, with the number of its cluster.
+    pub(crate) last_silent: Option<(u32, SilentWriter)>,
     /// The number of lines that were searched for silent writers.
     lines_searched: u32,
     /// The address of each server id, where a line has both.
@@ -308,9 +310,11 @@ impl Reader {
         let is_file = name.is_none();
         let Some(server) = name.or(self.parts.writer()) else { return };
         let writer = SilentWriter { name: server, is_file };
-        let silent = self.silent.entry(self.parts.cluster(group), Vec::new);
+        let cluster = self.parts.cluster(group);
+        let silent = self.silent.entry(cluster, Vec::new);
         if silent.len() < MAX_SILENT && !silent.contains(&writer) {
             silent.push(writer);
+            self.last_silent = Some((cluster, writer));
         }
     }
 

@@ -23,6 +23,8 @@ pub(crate) struct Parts {
     numbers: Sorted<(u32, Option<NameId>), u32>,
     /// The index of the report at which each test after the first begins.
     boundaries: Vec<usize>,
+    /// True if the log was exported from several files, of which it may have only one.
+    pub(crate) has_omitted_files: bool,
 }
 
 /// The parser's state in one file.
@@ -40,7 +42,7 @@ pub(crate) struct Cursor {
 }
 
 /// The facts of a line that also hold for indented lines below it.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct LineContext {
     pub(crate) stamp: Option<Timestamp>,
     pub(crate) group: Option<NameId>,
@@ -115,7 +117,11 @@ impl Parts {
 
     /// True if the log has several files or headings.
     pub(crate) fn has_several(&self) -> bool {
-        self.cursors.len() > 1
+        self.cursors.len() > 1 || self.has_omitted_files
+    }
+
+    pub(crate) fn source_count(&self) -> usize {
+        self.cursors.len()
     }
 
     /// The server that writes lines without a name.

@@ -56,7 +56,7 @@ pub(crate) struct Service {
     /// The process id of its systemd. Each user has one beside that of the system.
     manager: String,
     /// The name, without that ending.
-    name: String,
+    pub(crate) name: String,
 }
 
 impl Service {
@@ -266,7 +266,7 @@ impl Process {
 
 /// True if a unit is named after a program: `etcd`, `etcd@1`, `etcd-member` and `Etcd Server` for `etcd`, or `docker`
 /// for `dockerd`. `etcd-backup` and `consul-template` are other units.
-fn runs(unit: &str, program: &str) -> bool {
+pub(crate) fn runs(unit: &str, program: &str) -> bool {
     let unit = stem(unit);
     let program = stem(program);
     !unit.is_empty() && (unit == program || program.strip_suffix('d') == Some(&unit))

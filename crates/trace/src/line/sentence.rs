@@ -262,7 +262,7 @@ impl Reader {
     }
 
     /// Remembers another name of a server, without the scheme of a URL.
-    fn note_alias(&mut self, name: &str, alias: &str) {
+    pub(crate) fn note_alias(&mut self, name: &str, alias: &str) {
         let alias = alias.split_once("://").map_or(alias, |(_, rest)| rest);
         let is_known = self.aliases.iter().any(|(known, other)| known == name && other == alias);
         if !is_known && self.aliases.len() < MAX_ADDRESSES {

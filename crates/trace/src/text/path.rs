@@ -103,10 +103,52 @@ pub fn oldest_first(paths: &[&str]) -> Vec<usize> {
     keys.into_iter().map(|(.., position)| position).collect()
 }
 
+/// Returns these paths without their common folder. Absolute paths have their own, of which they keep as much as
+/// tells them from the others.
+pub(crate) fn relative(paths: &[&str]) -> Vec<String> {
+    let (absolute, others): (Vec<&str>, Vec<&str>) =
+        paths.iter().partition(|path| is_absolute(path));
+    let folder_of_others = common_folder(&others);
+    let taken: Sorted<&str, ()> =
+        others.iter().map(|path| (Parts::of(&path[folder_of_others.len()..]).stream, ())).collect();
+
+    let mut folder = common_folder(&absolute);
+    while !folder.is_empty()
+        && absolute.iter().any(|path| taken.get(&Parts::of(&path[folder.len()..]).stream).is_some())
+    {
+        folder = folder_of(&folder[..folder.len() - 1]);
+    }
+
+    let shortened = |path: &&str| {
+        path[if is_absolute(path) { folder } else { folder_of_others }.len()..].into()
+    };
+    paths.iter().map(shortened).collect()
+}
+
+fn is_absolute(path: &str) -> bool {
+    path.starts_with(['/', '\\']) || path.get(1..3) == Some(":\\")
+}
+
+/// The start of a path up to its last separator, with that separator.
+fn folder_of(path: &str) -> &str {
+    &path[..path.rfind(['/', '\\']).map_or(0, |at| at + 1)]
+}
+
+fn common_folder<'a>(paths: &[&'a str]) -> &'a str {
+    let mut folder = paths.first().map_or("", |path| folder_of(path));
+    for path in paths {
+        while !path.starts_with(folder) {
+            folder = folder_of(&folder[..folder.len() - 1]);
+        }
+    }
+    folder
+}
+
 /// Returns the name of the server that wrote each file. Rotations of one log share their name.
 ///
 /// The name is that of the file if it is unique, and otherwise the part of the path that differs.
 pub(crate) fn labels(paths: &[&str]) -> Vec<String> {
+    let paths = relative(paths);
     let streams: Vec<Vec<&str>> =
         paths.iter().map(|path| Parts::of(path).stream.split(['/', '\\']).collect()).collect();
 
@@ -149,6 +191,14 @@ mod tests {
         assert_eq!(labels(&["x/a/db.log", "x/a/gc.log", "x/b/db.log"]), ["a/db", "a/gc", "b/db"]);
         assert_eq!(labels(&["db.log", "old/db.log"]), ["db", "old/db"]);
         assert_eq!(labels(&["node.1", "node.2", "a/.log"]), ["node.1", "node.2", ".log"]);
+    }
+
+    #[test]
+    fn a_relative_path_keeps_only_what_tells_it_from_the_others() {
+        assert_eq!(relative(&["/home/me/a/n1.log", "/home/me/b/n2.log"]), ["a/n1.log", "b/n2.log"]);
+        assert_eq!(relative(&["C:\\Users\\me\\n1.log"]), ["n1.log"]);
+        assert_eq!(relative(&["../db.log", "/home/me/old/db.log"]), ["db.log", "old/db.log"]);
+        assert_eq!(relative(&["db.log", "/db.log"]), ["db.log", "/db.log"]);
     }
 
     #[test]

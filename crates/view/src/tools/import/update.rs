@@ -8,7 +8,7 @@ use playback::OpenLog;
 use playback::internal::{Chunk, Position, Reading};
 use sim::{Span, Time};
 use trace::Unit;
-use trace::internal::{Details, Limit, Note, Options};
+use trace::internal::{Limit, Note, Options};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
 pub(super) fn open_logs(store: &mut Store, files: Vec<(String, Vec<u8>)>) {
@@ -70,7 +70,7 @@ fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[Note]) -> Result
             }
             reading
         }
-        none => none.insert(Box::new(Reading::new(chunks, skipped, options(log)))),
+        none => none.insert(Box::new(Reading::new(chunks, skipped, log.options()))),
     };
     let grown = reading.open()?;
     store.play.change_log(|_| position.restore(grown));
@@ -103,7 +103,7 @@ pub(super) fn choose_unit(store: &mut Store, unit: Unit) {
 pub(super) fn read_again(store: &mut Store) {
     change_log(store, OpenLog::read_again);
     if let Some((reading, log)) = store.import.reading.as_mut().zip(store.play.log()) {
-        reading.resume(&log.trace, options(log));
+        reading.resume(&log.trace, log.options());
     }
 }
 
@@ -129,11 +129,6 @@ pub(super) fn save_log(store: &Store) -> Option<Request> {
     store.play.log().map(|_| Request::SaveLog)
 }
 
-/// The choices with which a log was read.
-fn options(log: &OpenLog) -> Options {
-    Options { patterns: log.trace.own_patterns().into(), unit: log.unit, ..Options::default() }
-}
-
 /// The longest part of a log that the timeline shows at first.
 const MAX_INITIAL_WINDOW: Span = Span::ms(6_000);
 
@@ -147,6 +142,7 @@ mod tests {
     use crate::state::msg::{DrawerMsg, Msg};
     use crate::text::words::Language;
     use sim::ServerAct;
+    use trace::internal::Details;
 
     const LOG: &str = "{'t':100,'node':1,'role':'leader','term':1}\n\
         {'t':300,'node':2,'role':'leader','term':2}\n\

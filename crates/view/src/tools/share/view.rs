@@ -31,7 +31,7 @@ pub struct PageFile {
     pub run: String,
     /// The address to which its links lead; none, if nobody else can open it.
     pub home: String,
-    /// The log of another cluster that it shows instead of the run: its name and its text.
+    /// The log of another cluster that it shows instead of the run: the name and the text of its export.
     pub log: Option<(String, String)>,
 }
 
@@ -81,12 +81,12 @@ impl PageFile {
     /// The page with the log that is shown, if one is.
     #[must_use]
     pub fn of_log(store: &Store) -> Option<Self> {
-        let log = store.play.log()?;
+        let (name, text) = store.play.log()?.export();
         Some(Self {
-            name: format!("{}.html", if log.name.is_empty() { "raft-log" } else { &log.name }),
+            name: format!("{}.html", if name.is_empty() { "raft-log" } else { &name }),
             run: String::new(),
             home: home(store),
-            log: Some((log.name.clone(), log.trace.text().to_owned())),
+            log: Some((name, text)),
         })
     }
 }
