@@ -50,6 +50,8 @@ export interface RaftPlaygroundEvents {
     /** True during a turn. */
     playing: boolean;
     clicks: number;
+    /** The buttons that were clicked since the start, as `press` counts them. */
+    pressed: number[];
     buttons: { label: string; disabled: boolean }[];
     /** The label of Start again. */
     again: string;

@@ -33,6 +33,24 @@
     }
   };
 
+  /** A value about this page that survives a reload. @param {string} name */
+  const recallHere = (name) => {
+    try {
+      return JSON.parse(window.sessionStorage.getItem(`raft-playground.${name}:${location.pathname}`) ?? 'null');
+    } catch {
+      return null;
+    }
+  };
+
+  /** @param {string} name @param {unknown} value */
+  const keepHere = (name, value) => {
+    try {
+      window.sessionStorage.setItem(`raft-playground.${name}:${location.pathname}`, JSON.stringify(value));
+    } catch {
+      // A full or forbidden storage forgets.
+    }
+  };
+
   /** The stored progress; none if it is not understood, so that it is never overwritten. @returns {Progress | undefined} */
   const readProgress = () => {
     try {
@@ -59,7 +77,7 @@
     const title = document.querySelector('h1');
     const end = document.querySelector('.try');
     let furthest = -1;
-    let hasBegun = false;
+    let hasBegun = recallHere('begun') === true;
 
     // An article is finished by scrolling from its title to its end, or by going on to the next one.
     const observer = new window.IntersectionObserver((changes) => {
@@ -70,6 +88,7 @@
 
       if (hasBegun && seen.some((it) => it === end)) finish();
       hasBegun ||= seen.some((it) => it === title);
+      keepHere('begun', hasBegun);
     });
     const finish = () => {
       observer.disconnect();
@@ -90,6 +109,27 @@
       }
     }, { threshold: [0, 1] });
     for (const heading of document.querySelectorAll('.question h2')) observer.observe(heading);
+  };
+
+  /** Remembers the clicks that have won each task, and repeats them after a reload. */
+  const watchTasks = () => {
+    for (const [position, task] of document.querySelectorAll('.raft-task').entries()) {
+      const player = /** @type {import('../embed.d.ts').RaftPlaygroundElement | null} */ (task.closest('raft-playground'));
+      const name = `task-${position}`;
+      /** @type {number[]} */
+      const won = recallHere(name) ?? [];
+      let hasClicks = false;
+
+      player?.addEventListener('task', ({ detail }) => {
+        // The player reports its start before the clicks are repeated, and after Start again.
+        if (detail.won || hasClicks && detail.clicks === 0) keepHere(name, detail.pressed);
+        hasClicks = detail.clicks > 0;
+      });
+      if (won.length === 0) continue;
+      player?.addEventListener('buttonsready', () => {
+        for (const button of won) task.querySelectorAll('button')[button]?.click();
+      }, { once: true });
+    }
   };
 
   const markFinished = () => {
@@ -209,6 +249,7 @@
   });
   addEventListener('keydown', onKey);
   addEventListener('DOMContentLoaded', openLinkedSearch);
+  addEventListener('DOMContentLoaded', watchTasks);
 
   root.dataset.theme = recall('raft-playground.theme') ?? '';
   // The playground opens in the language of the page, also in a new tab.

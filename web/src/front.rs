@@ -12,6 +12,7 @@ use view::internal::{Section, StageDetails};
 use view::shapes;
 use view::stage::{Press, unbroken};
 use view::start::{Door, Msg, Start, View};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The outline of a pencil.
@@ -364,8 +365,21 @@ fn top_bar(view: &View, has_last_run: bool, link: &html::Scope<Front>) -> Html {
         </>
     };
 
+    // The link to the lab takes a run that the user has changed along, as the button does.
+    let is_touched = view.is_touched;
+    let onclick = link.batch_callback(move |event: MouseEvent| {
+        let target = event.target_dyn_into::<Element>()?;
+        let href = target.closest("a").ok()??.get_attribute("href");
+        let opens_new_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
+        if !is_touched || opens_new_tab || href.as_deref() != Section::Lab.fragment() {
+            return None;
+        }
+        event.prevent_default();
+        Some(FrontMsg::Lab)
+    });
+
     html! {
-        <header class={classes!("site", "front-bar", has_last_run.then_some("is-crowded"))}>
+        <header class={classes!("site", "front-bar", has_last_run.then_some("is-crowded"))} {onclick}>
             { site::navigation(None, preferences, language) }
             <span class="front-spring" />
             if has_last_run {

@@ -330,6 +330,23 @@ test('the overview opens with a task, which keeps the clicks that come before it
   }
 });
 
+test('a reload keeps a won task, and the credit for reading up to there', async (t) => {
+  const { page } = await open(t, 'course/en/how-raft-works.html', { pace: 8 });
+  const figure = page.locator('figure').first();
+  for (const name of ['Crash the leader', 'Write x = 2']) await figure.getByRole('button', { name }).click();
+  await figure.locator('.raft-won').waitFor();
+  await page.reload();
+  await figure.locator('.raft-won').waitFor();
+
+  await page.goto(`${here.dist.url}course/en/snapshots.html`);
+  await drawn(page);
+  await page.locator('.step').nth(2).scrollIntoViewIfNeeded();
+  await page.reload();
+  await drawn(page);
+  await page.locator('.try').scrollIntoViewIfNeeded();
+  await becomes(() => page.evaluate(() => window.localStorage.getItem('raft-playground.lessons')), (it) => it.includes('"finished":["snapshots"]'));
+});
+
 test('without JavaScript a task has its closing sentence, and no buttons', async (t) => {
   const { page } = await open(t, 'course/en/how-raft-works.html', { javaScriptEnabled: false });
   assert.equal(await page.locator('.raft-then:visible').count(), 6);

@@ -164,6 +164,14 @@ test('the laboratory opens where the browser takes no entry into its history', a
   await page.locator('.panel.cluster .server.is-leader').waitFor();
 });
 
+test('the header’s link to the lab takes the run along', async (t) => {
+  const { page, says } = await front(t);
+  await page.getByRole('button', { name: /^S3, follower/ }).click();
+  await becomes(says, (text) => text.startsWith('S3 is down'));
+  await page.getByRole('link', { name: 'Lab', exact: true }).click();
+  await page.locator('.panel.cluster .server.is-down').waitFor();
+});
+
 test('a follower crashes at a click on its middle', async (t) => {
   const { page, says } = await front(t);
   await page.getByRole('button', { name: /^S3, follower/ }).click();

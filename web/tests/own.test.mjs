@@ -265,6 +265,7 @@ test('code survives a second tab, Start over and a reload, and full storage give
   await page.getByRole('alert').filter({ hasText: 'not saved' }).waitFor();
   await page.getByRole('link', { name: 'Who leads?' }).click();
   await page.getByText('requestVote({').waitFor();
+  assert.ok(await page.evaluate(() => !window.dispatchEvent(new window.Event('beforeunload', { cancelable: true }))));
   await page.goBack();
   await page.getByText('// long long').waitFor();
 });

@@ -28,9 +28,9 @@ test('the preview of an embed shows the moment at which its code starts', async 
   const preview = (page) => page.getByRole('img', { name: 'Embed' }).getAttribute('src');
   const first = await preview((await share(t, 'lesson/cut-off-leader;lab')).page);
   const { page } = await share(t, 'lesson/cut-off-leader;step.3;lab');
-  assert.equal(await preview(page), first);
-  await page.getByRole('button', { name: 'This moment' }).click();
-  await becomes(() => preview(page), (it) => it !== first);
+  assert.notEqual(await preview(page), first);
+  await page.getByRole('button', { name: 'From the beginning' }).click();
+  await becomes(() => preview(page), (it) => it === first);
 });
 
 test('the block and the HTML show the same stage and moment, and keep an untranslated title', async (t) => {

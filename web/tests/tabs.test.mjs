@@ -104,7 +104,7 @@ test('the drafts of two tabs are both kept, each as one run', async (t) => {
   assert.equal(await editorOf(later).text(), 'still unfinished 0');
 });
 
-test('the last five runs are kept, and each opens from the menu', async (t) => {
+test('every run with a note is kept, and each opens from the menu', async (t) => {
   const tab = await (await browser(t))(ELECTED);
   for (const seed of [1, 2, 3, 4, 5, 6]) {
     await tab.goto(`${here.dist.url}#servers=3&seed=${seed}&at=1s`);
@@ -115,7 +115,7 @@ test('the last five runs are kept, and each opens from the menu', async (t) => {
   await tab.locator('.stage .server').first().waitFor();
   await tab.keyboard.press('2');
   await tab.keyboard.press('c');
-  assert.deepEqual(await names(tab), ['Run 6', 'Run 5', 'Run 4', 'Run 3', 'Run 2']);
+  assert.deepEqual(await names(tab), ['Run 6', 'Run 5', 'Run 4', 'Run 3', 'Run 2', 'Run 1']);
 
   await tab.getByRole('link', { name: 'Run 2' }).click();
   await tab.locator('.lesson .note', { hasText: 'Run 2' }).waitFor();
@@ -141,7 +141,7 @@ for (const [release, key, file] of [['eb15225b', 'run', 'last-run-1.json'], ['67
   });
 }
 
-test('a run with a note outlasts newer runs, and the edits of one text are one run', async (t) => {
+test('a typed run and one with a note outlast five newer runs, and the edits of one text are one run', async (t) => {
   const tab = await (await browser(t))(ELECTED);
   await addNote(tab, 'Keep me');
   await tab.goto(`${here.dist.url}#servers=3&at=1s;text`);
@@ -155,5 +155,45 @@ test('a run with a note outlasts newer runs, and the edits of one text are one r
     await tab.goto(`${here.dist.url}#servers=3&seed=${seed}&at=1s`);
     await click(tab, 'Crash the leader');
   }
-  assert.deepEqual(await names(tab), [...Array(4).fill('Untitled run'), 'Keep me']);
+  assert.deepEqual(await names(tab), [...Array(6).fill('Untitled run'), 'Keep me']);
+});
+
+test('a saved run stays deleted, also while it is open, unless it is restored', async (t) => {
+  const open = await browser(t);
+  const tabs = [await open(ELECTED), await open('#servers=3&at=1s')];
+  await addNote(tabs[0], 'First');
+  await addNote(tabs[1], 'Second');
+
+  await recentRuns(tabs[1]);
+  for (const name of ['Delete “First”', 'Delete “Second”', 'Restore “First”']) await click(tabs[1], name);
+  await tabs[1].keyboard.press('Escape');
+  await tabs[1].keyboard.press('ArrowRight');
+  await settles(tabs[1]);
+  await tabs[1].reload();
+  assert.deepEqual(await names(tabs[0]), ['First']);
+});
+
+test('with a full storage, the page says so and asks before it closes, until there is room', async (t) => {
+  const tab = await (await browser(t))(ELECTED);
+  await addNote(tab, 'Old '.repeat(400));
+  await tab.evaluate(() => {
+    for (let size = 1 << 23; size; size >>= 1) {
+      try { window.localStorage.setItem(`f${size}`, 'x'.repeat(size)); } catch { /* too large: the next is smaller */ }
+    }
+  });
+  const asks = () => tab.evaluate(() => !window.dispatchEvent(new window.Event('beforeunload', { cancelable: true })));
+  assert.equal(await asks(), false);
+
+  await tab.goto(`${here.dist.url}#servers=3&at=1s;text`);
+  await editorOf(tab).fill('raft-scenario 1\ntitle New\nnote Mine.\n');
+  await click(tab, 'Run');
+  await tab.getByRole('alert').getByText('Your work is not saved').waitFor();
+  assert.equal(await asks(), true);
+
+  await (await recentRuns(tab)).getByText('Not saved').waitFor();
+  await click(tab, /^Delete “Old/);
+  await tab.keyboard.press('Escape');
+  await tab.getByText('Your work is not saved').waitFor({ state: 'detached' });
+  assert.equal(await asks(), false);
+  assert.match(await tab.evaluate(() => window.localStorage.getItem('raft-playground.lessons')), /title New/);
 });

@@ -25,9 +25,6 @@ const READY = '[data-name=server-S1], .telling';
 /** Saves the page as one file, by Share. */
 async function save(page, file) {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  // A lesson would begin with its first step.
-  const moment = page.getByRole('button', { name: 'This moment' });
-  if (await moment.isVisible()) await moment.click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Offline HTML' }).click(),
@@ -118,7 +115,7 @@ test('raft-lab writes such a file', async (t) => {
 
 test('the log of another cluster goes with the page, and is there at once', async (t) => {
   const made = await folder(t);
-  const log = '{"t":1,"node":1,"role":"leader","term":2}\n{"t":9,"node":3,"role":"leader","term":2}\n"<b>&quot;\n';
+  const log = '{"t":1,"node":1,"role":"leader","term":2}\n{"t":9,"node":3,"role":"leader","term":2,"by":"<b>&quot;"}\npassword: hunter2\n';
   const [raw, file] = [join(made, 'lab.log'), join(made, 'lab.html')];
   await writeFile(raw, log);
   // It exits with 1, because a property broke.
@@ -133,6 +130,26 @@ test('the log of another cluster goes with the page, and is there at once', asyn
   assert.equal(download.suggestedFilename(), 'lab.log.html');
   await download.saveAs(join(made, 'again.html'));
   const again = await open(t, join(made, 'again.html'));
-  assert.equal(await again.page.locator('.left-out code').textContent(), '"<b>&quot;');
+  await again.page.getByText('"by":"<b>&quot;"').first().waitFor({ state: 'attached' });
+  const saved = await readFile(join(made, 'again.html'), 'utf8');
+  assert.equal(saved.split('SIL OPEN FONT LICENSE Version').length, 2);
+  assert.ok(!saved.includes('hunter2'));
   await again.assertClean();
+});
+
+test('the download of an imported log has only its parsed lines, and the licences', async (t) => {
+  const watched = await openPage(here.browser, `${here.dist.url}#lab;log`, { ready: '.file input' });
+  t.after(() => watched.close());
+  const { page } = watched;
+  const files = { 'n1.log': '12:00:01 a1 became leader at term 5\nhunter2\n12:00:09 a1 became follower at term 6\n', 'hunter2.json': '{"token":"hunter2"}' };
+  await page.locator('.file input').setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })));
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Download HTML' }).click()]);
+  const file = join(await folder(t), download.suggestedFilename());
+  await download.saveAs(file);
+
+  const saved = await readFile(file, 'utf8');
+  assert.deepEqual(['hunter2', 'SIL OPEN FONT LICENSE', 'wasm-bindgen '].map((text) => saved.includes(text)), [false, true, true]);
+  const copy = await open(t, file);
+  await copy.page.getByText('n1.log:3').first().waitFor();
+  await copy.assertClean();
 });

@@ -301,7 +301,7 @@ impl Scenes {
     /// The notes of this part of the run, and the events that no note covers.
     fn captions(&self) -> Vec<(Time, String)> {
         let begin = self.sentences.first().map_or(self.until, |(begin, _)| *begin);
-        let notes = self.store.shared_scenario().notes;
+        let notes = self.store.scenario().notes;
         let early = notes.iter().rposition(|note| note.moment.at <= begin).unwrap_or(0);
         let notes = notes[early..].iter().filter(|note| note.moment.at <= self.until);
         let text = |text: &Text| text.read(self.store.language()).to_owned();

@@ -15,6 +15,7 @@ use sim::{
     Act, Amount, Bounds, BranchId, CausalChain, History, Script, Setting, SettingAct, Sorted, Time,
     Timeline,
 };
+use std::borrow::Cow;
 
 /// A run at a moment, with its branches, its lesson and the run beside it; or the log of another
 /// cluster, which lies over the run until it is closed.
@@ -213,8 +214,7 @@ impl Playback {
     /// What of it no link can hold.
     pub fn link(&self) -> Result<String, LinkError> {
         let (branch, world) = self.own_run();
-        let mut lesson =
-            self.shared_lesson().and_then(|it| Some(it.about(branch.script())?.reading()));
+        let mut lesson = self.shared_lesson().map(|lesson| lesson.reading());
         if let Some(reading) = &mut lesson
             && self.link_follows_notes()
             && let Some(place) = self.other_note_at(world.now())
@@ -231,15 +231,15 @@ impl Playback {
     #[must_use]
     pub fn fragment(&self) -> String {
         let lesson = self.shared_lesson();
-        let named = lesson.filter(|lesson| lesson.place == 0 && self.is_at_note());
+        let named = lesson.filter(|_| self.is_at_first_note() && self.is_as_written());
         match named.and_then(|lesson| lesson.name) {
             Some(name) => format!("lesson/{name}"),
             None => self.link().unwrap_or_default(),
         }
     }
 
-    /// The run as a scenario. The title and notes of a built-in lesson belong to its own run only;
-    /// a reader's own texts always stay.
+    /// The run as a scenario, with the notes about this branch. The title of a built-in lesson belongs to its own
+    /// run only.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         let (branch, _) = self.own_run();
@@ -254,6 +254,22 @@ impl Playback {
                 scenario
             }
         }
+    }
+
+    /// The same for a figure, which shows one run: of a comparison, the one that is shown. A lesson that tells of
+    /// both keeps its comparison.
+    #[must_use]
+    pub fn figure_scenario(&self) -> Scenario {
+        let tells_of_both =
+            self.lesson().is_some_and(|lesson| lesson.first_note_of_second_run().is_some());
+        if tells_of_both || !self.pair().is_some_and(|pair| pair.is_changed) {
+            return self.scenario();
+        }
+
+        let mut scenario =
+            Scenario { script: self.timeline.branch().script().clone(), ..Scenario::default() };
+        scenario.end = scenario.usual_end().max(self.timeline.now());
+        scenario
     }
 
     /// The same actions once more, with every rule on.
@@ -312,11 +328,11 @@ impl Playback {
         Some(beside)
     }
 
-    /// The run with all texts and expectations of its scenario, on any branch.
+    /// The shown run with the expectations of its scenario, which are judged on any branch.
     #[must_use]
     pub fn judged_scenario(&self) -> Scenario {
         let script = self.timeline.branch().script().clone();
-        match &self.lesson {
+        match self.lesson.as_ref().and_then(|lesson| self.on_own_branch(Cow::Borrowed(lesson))) {
             Some(lesson) => Scenario { script, ..lesson.scenario.clone() },
             None => self.scenario(),
         }

@@ -62,6 +62,7 @@ pub use explain::sentences::{
     bounds, by_weight, explain_link_error, explain_violation, headline, headline_of_program, mark,
     shown, verb, why_not,
 };
+pub use format::comments::with_comments;
 pub use format::complete::{Completion, complete};
 pub use format::parameters::{Fresh, ParameterError, fresh, moment, parameters};
 pub use format::parse::{Mistakes, TEXT_VERSION, parse, parse_all};

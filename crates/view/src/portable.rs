@@ -60,7 +60,8 @@ pub fn page(page: &str, contents: &[(String, String)], run: &str, home: &str) ->
     if !home.is_empty() {
         page = with(page, ELSEWHERE, &format!("{home}#{run}"));
     }
-    let page = with(with(page, RUN, run), HOME, home);
+    // A page that is saved again may have a log, which is no part of this run.
+    let page = with_log(with(with(page, RUN, run), HOME, home), "", "");
     if page.contains(WAITS) || !page.contains(ELSEWHERE) {
         page
     } else {
@@ -152,6 +153,13 @@ mod tests {
         );
         let text = "<html data-log=\"{&quot;t&quot;:1}\n<b>&amp;amp;\" data-log-name=\"a.log\">";
         assert_eq!(page, text);
+    }
+
+    #[test]
+    fn saved_again_with_a_run_it_has_no_log() {
+        let built = r#"<html data-run="" data-log="" data-log-name="">"#;
+        let exported = with_log(built.to_owned(), "a.log", "S1 leads");
+        assert_eq!(page(&exported, &[], "AQ", ""), page(built, &[], "AQ", ""));
     }
 
     #[test]

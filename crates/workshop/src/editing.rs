@@ -7,8 +7,6 @@ use own::tokens::tokens;
 
 /// The cell position in `Msg::Type` that stands for the whole file.
 pub const WHOLE_FILE: usize = usize::MAX;
-/// The number of earlier versions that are kept.
-const MAX_EARLIER: usize = 10;
 /// The number of bytes from which one deletion or paste counts as replacing the code.
 const LARGE_EDIT: usize = 200;
 
@@ -17,9 +15,6 @@ pub fn archive(workshop: &mut Workshop, code: &str) {
     if !code.trim().is_empty() && code != workshop.exercise.template {
         workshop.earlier.retain(|version| version != code);
         workshop.earlier.push(code.to_owned());
-
-        let excess = workshop.earlier.len().saturating_sub(MAX_EARLIER);
-        workshop.earlier.drain(..excess);
     }
 }
 

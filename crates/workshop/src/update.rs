@@ -123,7 +123,11 @@ impl Workshop {
             Msg::Rest if self.code == self.tried => {}
             Msg::Rest => out.push(Request::Work(vec![self.job(Work::Read)])),
             Msg::Open(bytes) => match scenario::decode(&bytes) {
-                Ok(code) if code.len() <= MAX_CODE_BYTES => self.replace_and_run(&code, out),
+                Ok(code) if code.len() <= MAX_CODE_BYTES => {
+                    self.replace_and_run(&code, out);
+                    // A file is the user's own, so the next replacement must archive it.
+                    self.written.clear();
+                }
                 Ok(_) | Err(_) => {
                     self.notice = Some(Notice::Text(scenario::key!("exercise.no-code")))
                 }

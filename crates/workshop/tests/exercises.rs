@@ -264,6 +264,24 @@ fn a_file_from_windows_is_the_same_code() {
 }
 
 #[test]
+fn every_opened_file_comes_back_after_a_button_has_replaced_it() {
+    let mut page = Page::open("own", None);
+    let files: BTreeSet<String> =
+        (0..12).map(|number| format!("// {number}\n{}", EXERCISES[0].template)).collect();
+    for file in &files {
+        page.tell(Msg::Open(file.clone().into_bytes()));
+        page.tell(Msg::StartOver);
+    }
+
+    let mut restored = BTreeSet::new();
+    for _ in &files {
+        page.tell(Msg::Undo);
+        restored.insert(page.workshop.code().to_owned());
+    }
+    assert_eq!(restored, files);
+}
+
+#[test]
 fn the_templates_never_change_because_links_name_their_lines() {
     let sum =
         |text: &str| text.bytes().fold(0_u32, |sum, byte| sum.wrapping_mul(31) ^ u32::from(byte));

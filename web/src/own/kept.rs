@@ -95,6 +95,7 @@ impl Stored {
                 let versions = internal::earlier(workshop).iter().chain(&kept.code);
                 all.extend(versions.map(|code| (exercise.name, code.clone())));
             }
+            ports::set_saved(ports::Work::Code, all.is_empty());
         });
         internal::set_saved(workshop, is_saved);
         *self = Self::read(exercise);

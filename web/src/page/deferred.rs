@@ -105,8 +105,19 @@ impl App {
     pub(super) fn save_change(&mut self) -> bool {
         let offered_last_run = self.stored.offers_last_run;
         if let Some(is_undo) = self.deferred.unsaved.take() {
-            self.stored.save_run(&self.store, is_undo);
+            self.save_work(is_undo);
         }
         self.stored.offers_last_run != offered_last_run
+    }
+
+    /// Stores the run, and the lessons if that has failed before. The page shows what remains unsaved.
+    pub(super) fn save_work(&mut self, is_undo: bool) {
+        self.stored.save_run(&self.store, is_undo);
+        if !ports::is_saved(ports::Work::Lessons) {
+            self.stored.save_learned(&mut self.store);
+        }
+        if let Some(intent) = self.stored.unsaved_change() {
+            self.dispatch.emit(intent);
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! The dialogs: lessons, share, keys, branches.
 
 use super::learn::learn_link;
+use super::recent_runs::RecentRuns;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
 use crate::ports;
@@ -195,7 +196,7 @@ fn menu(props: &Props) -> Html {
             <ul class="choices is-row">
                 { for language_items }
             </ul>
-            { super::recent_runs::list(*language) }
+            <RecentRuns language={*language} />
             <p class="hint">
                 { ports::VERSION }
                 { " · " }

@@ -79,7 +79,7 @@ impl App {
         }
 
         let is_undo = self.deferred.unsaved.take().unwrap_or_default();
-        self.stored.save_run(&self.store, is_undo);
+        self.save_work(is_undo);
         if !self.is_leaving && !ports::replace_visit(&self.store.visit()) {
             self.schedule_address_update(ctx, ADDRESS_RETRY_MS);
         }

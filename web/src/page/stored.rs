@@ -1,6 +1,7 @@
 //! The lab's changes to what all tabs share: the recent runs, the progress and the reader's own lessons.
 
-use crate::ports;
+use crate::ports::{self, Work};
+use view::intent::Intent;
 use view::internal::RunKeeper;
 use view::learned::Learned;
 use view::store::Store;
@@ -13,6 +14,8 @@ pub(super) struct Stored {
     keeper: RunKeeper,
     /// The progress and the lessons as this tab has read them last.
     learned: Learned,
+    /// The number of unsaved runs and lessons that the store knows of.
+    reported_unsaved: usize,
 }
 
 impl Stored {
@@ -26,18 +29,37 @@ impl Stored {
     /// Stores the shown run if it holds the user's work. Undoing all of that removes it again.
     pub(super) fn save_run(&mut self, store: &Store, is_undo: bool) {
         let mut runs = ports::recent_runs();
-        if self.keeper.follow(store, is_undo, &mut runs, js_sys::Date::now() as u64) {
-            ports::keep_recent_runs(&runs);
-        }
+        let is_changed = self.keeper.follow(store, is_undo, &mut runs, js_sys::Date::now() as u64);
+        ports::set_saved(Work::LongRun, !self.keeper.is_too_long());
 
         self.offers_last_run = !store.has_work()
             && runs.first().is_some_and(|last| !last.visit.has_same_run(&store.playback().visit()));
+
+        // An earlier failure is retried, because the user may have made room.
+        if is_changed || !ports::is_saved(Work::Runs) {
+            ports::keep_recent_runs(runs);
+        }
+    }
+
+    /// The message for the store if the number of unsaved runs and lessons has changed.
+    pub(super) fn unsaved_change(&mut self) -> Option<Intent> {
+        let others =
+            [Work::LongRun, Work::Lessons].into_iter().filter(|work| !ports::is_saved(*work));
+        let count = ports::unsaved_runs().len() + others.count();
+        if core::mem::replace(&mut self.reported_unsaved, count) == count {
+            None
+        } else {
+            Some(Intent::Unsaved(count))
+        }
     }
 
     /// Merges the progress and the lessons of this tab with those that are stored now.
     pub(super) fn save_learned(&mut self, store: &mut Store) {
-        ports::save_learned(store.merge_learned(&self.learned, &ports::learned()));
+        let merged = store.merge_learned(&self.learned, &ports::learned());
+        ports::save_learned(merged);
+
         // A change that could not be stored is then still this tab's own.
         self.learned = ports::learned();
+        ports::set_saved(Work::Lessons, self.learned.has_same_lessons(merged));
     }
 }

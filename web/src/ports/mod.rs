@@ -1,7 +1,7 @@
 //! The browser, as far as the page needs it: address, storage, clipboard, preferences, listeners.
 //!
 //! Invariant: nothing here fails. Where storage or the clipboard is forbidden, the page goes on
-//! without.
+//! without, and asks before a tab with unsaved work closes.
 
 mod address;
 mod document;
@@ -9,8 +9,10 @@ mod files;
 mod focus;
 mod listener;
 mod png;
+mod runs;
 mod size;
 mod storage;
+mod unsaved;
 
 pub(crate) use address::*;
 pub(crate) use document::*;
@@ -18,5 +20,7 @@ pub(crate) use files::*;
 pub(crate) use focus::*;
 pub(crate) use listener::*;
 pub(crate) use png::*;
+pub(crate) use runs::*;
 pub(crate) use size::*;
 pub(crate) use storage::*;
+pub(crate) use unsaved::*;

@@ -1,4 +1,4 @@
-//! The reader's preferences, progress and recent runs, which last between visits.
+//! The reader's preferences, progress and lessons, which last between visits.
 //!
 //! Invariant: all tabs share these, so each change starts from what is stored now (`web/tests/tabs.test.mjs`).
 
@@ -6,10 +6,9 @@ use super::address::is_embedded;
 use super::document::{document, media_matches, window};
 use view::choice::Theme;
 use view::internal::Chrome;
-use view::internal::RecentRun;
 use view::learned::Learned;
 use view::words::{self, Language};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
 const LANGUAGE: &str = "raft-playground.language";
@@ -17,12 +16,6 @@ const THEME: &str = "raft-playground.theme";
 const LEARNED: &str = "raft-playground.lessons";
 /// The screen that was left last, which the page asks for before it draws anything.
 const PLACE: &str = "raft-playground.place";
-const RECENT_RUNS: &str = "raft-playground.runs";
-/// The one run that earlier releases store. It moves into the recent runs at their next change.
-const LAST_RUN: &str = "raft-playground.run";
-
-/// The fragment of the address that opens the latest run. `continue/ID` opens an earlier one.
-pub(crate) const CONTINUE: &str = "continue";
 
 /// The language chosen at the last visit, or the browser's first one, which an embed always takes.
 pub(crate) fn language() -> Language {
@@ -78,45 +71,12 @@ pub(crate) fn save_learned(learned: &Learned) {
     }
 }
 
-/// True if a run is stored. The first screen has no code to read it.
-pub(crate) fn has_last_run() -> bool {
-    recall(RECENT_RUNS).is_some_and(|list| list.starts_with("[{"))
-        || recall_json(LAST_RUN).is_some_and(|value| value.is_object())
-}
-
-/// The runs that the user has changed in any tab, the latest first.
-pub(crate) fn recent_runs() -> Vec<RecentRun> {
-    let mut runs: Vec<RecentRun> = Vec::new();
-    if let Some(list) = recall_json(RECENT_RUNS).and_then(|it| it.dyn_into::<js_sys::Array>().ok())
-    {
-        runs.extend(list.iter().filter_map(|run| serde_wasm_bindgen::from_value(run).ok()));
-    }
-
-    if let Some(visit) =
-        recall_json(LAST_RUN).and_then(|it| serde_wasm_bindgen::from_value(it).ok())
-    {
-        let id = runs.iter().map(|run| run.id + 1).max().unwrap_or_default();
-        runs.insert(0, RecentRun { id, changed_at: 0, visit });
-    }
-    runs
-}
-
-/// Keeps the runs for the next visit.
-pub(crate) fn keep_recent_runs(runs: &[RecentRun]) {
-    if let Ok(value) = serde_wasm_bindgen::to_value(runs)
-        && keep_json(RECENT_RUNS, &value)
-        && let Some(storage) = storage()
-    {
-        drop(storage.remove_item(LAST_RUN));
-    }
-}
-
-fn recall_json(key: &str) -> Option<JsValue> {
+pub(super) fn recall_json(key: &str) -> Option<JsValue> {
     js_sys::JSON::parse(&recall(key)?).ok()
 }
 
 /// Stores a value. True if that worked; a full storage keeps the previous one.
-fn keep_json(key: &str, value: &JsValue) -> bool {
+pub(super) fn keep_json(key: &str, value: &JsValue) -> bool {
     let (Some(storage), Ok(text)) = (storage(), js_sys::JSON::stringify(value)) else {
         return false;
     };

@@ -1,11 +1,10 @@
 //! An open lesson.
 
 use scenario::link::{Reached, Reading};
-use scenario::{Answer, Choice, Goal, Question, Scenario};
+use scenario::{Answer, Choice, Goal, Moment, Question, Scenario};
 use serde::{Deserialize, Serialize};
 use sim::internal::switches_manual;
 use sim::{BranchId, Kept, Script, Settings, Sorted, Span, Time, Timeline};
-use std::borrow::Cow;
 
 /// An open lesson.
 #[derive(Clone, Debug)]
@@ -134,34 +133,37 @@ impl Lesson {
         has_text.then(|| Self::at(None, scenario, place))
     }
 
-    /// The time from which its notes describe another run: that of its first action which this script lacks. None
-    /// for a built-in lesson, and for one with goals, whose readers are meant to act differently.
-    pub(crate) fn differs_from(&self, script: &Script) -> Option<Time> {
-        let mut acts = script.acts.iter();
-        let missing =
-            self.scenario.script.acts.iter().find(|timed| !acts.any(|it| it == *timed))?;
-        (self.name.is_none() && self.scenario.teaching.goals.is_empty()).then_some(missing.at)
-    }
-
-    /// The lesson without the notes on manual steps that this script lacks, which would describe the steps in
-    /// their place. None if nothing is left.
+    /// The lesson, which is about the run `home`, for another run: without what it says after the two have parted.
+    /// None if nothing is left.
     #[inline(never)]
-    pub(crate) fn about(&self, script: &Script) -> Option<Cow<'_, Self>> {
-        let Some(from) =
-            self.differs_from(script).filter(|at| is_manual_at(&self.scenario.script, *at))
-        else {
-            return Some(Cow::Borrowed(self));
+    pub(crate) fn about(&self, home: &Script, script: &Script) -> Option<Self> {
+        let shared =
+            home.acts.iter().zip(&script.acts).take_while(|(one, other)| one == other).count();
+        let next_action =
+            |script: &Script| script.acts.get(shared).map_or(Time::NEVER, |timed| timed.at);
+        let has_same_start = home.seed == script.seed && home.settings == script.settings;
+
+        // A note comes after the actions of its moment, so only the other run may act at that very time.
+        let is_shared = |moment: Moment| {
+            has_same_start && moment.at < next_action(home) && moment.at <= next_action(script)
         };
+
+        // The reader of a goal is meant to act differently.
+        if self.scenario.teaching.goals.iter().any(|goal| is_shared(goal.moment)) {
+            return Some(self.clone());
+        }
+
         let mut scenario = Scenario { script: script.clone(), ..self.scenario.clone() };
-        scenario.notes.retain(|it| it.moment.at < from);
-        scenario.teaching.questions.retain(|it| it.moment.at < from);
-        scenario.teaching.marks.retain(|(moment, _)| moment.at < from);
+        scenario.notes.retain(|note| is_shared(note.moment));
+        scenario.teaching.questions.retain(|question| is_shared(question.moment));
+        scenario.teaching.marks.retain(|(moment, _)| is_shared(*moment));
+        scenario.teaching.goals.clear();
         scenario.end = if self.scenario.end == self.scenario.usual_end() {
             scenario.usual_end()
         } else {
             scenario.end.max(scenario.last_named())
         };
-        Self::of(scenario, self.place).map(Cow::Owned)
+        Self::of(scenario, self.place)
     }
 
     /// The text of its scenario without the actions, for a link, which has those already.

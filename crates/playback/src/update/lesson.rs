@@ -2,9 +2,9 @@
 
 use crate::playback::Playback;
 use crate::remark::Remark;
-use crate::state::lesson::{Answered, Lesson, Passage};
+use crate::state::lesson::{Answered, Passage};
 use crate::update::open::Opening;
-use scenario::{Choice, Goal, Language, Moment, Question, Scenario, progress};
+use scenario::{Choice, Goal, Language, Moment, Question, progress};
 use sim::{Act, MarkKind, Time};
 
 /// The effect of a click on Next.
@@ -188,29 +188,40 @@ impl Playback {
         next.filter(|at| self.timeline.now() <= *at).unwrap_or(Time(u64::MAX))
     }
 
-    /// The address at which an open lesson begins; none without one, or if no link can hold it.
+    /// The address at which the open lesson begins, on this branch. None if the branch has no notes, or if no link
+    /// can hold it.
     #[must_use]
     pub fn first_fragment(&self) -> Option<String> {
         let lesson = self.lesson().filter(|lesson| !lesson.is_closed)?;
-        lesson.scenario.notes.first()?;
-        let fragment = match lesson.name {
-            Some(name) => format!("lesson/{name}"),
-            None => Self::open(Opening::scenario(self.with_home_acts(lesson))).playback.fragment(),
-        };
-        (!fragment.is_empty()).then_some(fragment)
+        if let Some(name) = lesson.name {
+            return if self.is_as_written() { Some(format!("lesson/{name}")) } else { None };
+        }
+
+        let mut scenario = self.scenario();
+        scenario.notes.first()?;
+        if scenario.teaching.goals.is_empty() {
+            scenario.end = scenario.end.max(scenario.last_named());
+        } else {
+            // A goal begins without the reader's attempt at it.
+            scenario.script = lesson.scenario.script.clone();
+        }
+
+        let fragment = Self::open(Opening::scenario(scenario)).playback.fragment();
+        if fragment.is_empty() { None } else { Some(fragment) }
     }
 
-    /// The lesson's scenario with the actions that its author has added since it was opened.
-    fn with_home_acts(&self, lesson: &Lesson) -> Scenario {
-        let mut scenario = lesson.scenario.clone();
-        let home = self.timeline.branches().get(self.home.0);
-        if let Some(home) = home
-            && scenario.teaching.goals.is_empty()
-        {
-            scenario.script = home.script().clone();
-            scenario.end = scenario.end.max(scenario.last_named());
-        }
-        scenario
+    /// True if the user's branch has exactly the actions of the open lesson. An action at the end of a run starts no
+    /// branch, so it does not leave the lesson.
+    #[must_use]
+    pub fn is_as_written(&self) -> bool {
+        self.lesson().is_some_and(|lesson| lesson.scenario.script == *self.own_run().0.script())
+    }
+
+    /// True if the shown moment is the one at which the open lesson begins.
+    #[must_use]
+    pub fn is_at_first_note(&self) -> bool {
+        let is_first = self.lesson().is_some_and(|lesson| lesson.place == 0);
+        is_first && self.is_at_note() && !self.timeline.has_due_step()
     }
 
     /// Notes the reader's answer to the open question. True if there is such an answer.

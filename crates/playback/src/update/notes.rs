@@ -6,7 +6,6 @@ use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
 use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
 use sim::internal::branch_to;
 use sim::{BranchId, Time};
-use std::borrow::Cow;
 
 impl Playback {
     /// The pins of the scenario's last `pin` line, with its moment.
@@ -41,54 +40,41 @@ impl Playback {
         self.pins = (written.unwrap_or_default() != pins).then_some((moment, pins));
     }
 
-    /// The run as a scenario, with only the notes that describe this branch.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn shared_scenario(&self) -> Scenario {
-        let whole = self.scenario();
-        match self.shared_lesson().as_deref().map(|it| it.about(&whole.script)) {
-            Some(Some(Cow::Owned(lesson))) => lesson.scenario,
-            Some(Some(Cow::Borrowed(_))) | None => whole,
-            Some(None) => Self::new(whole.script).scenario(),
-        }
-    }
-
-    /// True if a shared link would have notes that were written about another branch.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn shares_other_notes(&self) -> bool {
-        let script = self.own_run().0.script();
-        self.lesson().and_then(|it| it.about(script)).is_some_and(|lesson| {
-            let last = lesson.scenario.notes.last();
-            lesson.differs_from(script).zip(last).is_some_and(|(from, it)| from <= it.moment.at)
-        })
-    }
-
     /// The note about this branch at exactly this time.
     #[doc(hidden)]
     #[must_use]
     pub fn note_here(&self) -> Option<Note> {
-        self.shared_scenario().notes.into_iter().rfind(|it| it.moment.at == self.timeline.now())
+        self.scenario().notes.into_iter().rfind(|it| it.moment.at == self.timeline.now())
     }
 
     /// Makes `lesson` the notes about the current branch, and shelves those about another one.
     fn replace_notes(&mut self, lesson: Option<Lesson>) {
         let old = core::mem::replace(&mut self.lesson, lesson);
-        if let Some(old) = old.filter(|it| it.name.is_none() && self.lesson_is_left()) {
-            self.shelved.insert(self.home, Some(old));
+        if self.lesson_is_left() {
+            self.shelved.insert(self.home, old.filter(|old| old.name.is_none()));
         }
         self.home = self.own_branch();
     }
 
-    /// Shows the notes about the current branch, if it has its own. True if the notes have changed.
+    /// Shows the notes about the current branch, or else those of the nearest branch that it has left. True if the
+    /// notes have changed.
     #[doc(hidden)]
     pub fn unshelve_notes(&mut self) -> bool {
-        self.shelved.remove(&self.own_branch()).map(|it| self.swap_notes(it)).is_some()
+        let mut branch = self.own_branch();
+        while branch != self.home {
+            if let Some(lesson) = self.shelved.remove(&branch) {
+                self.swap_notes(branch, lesson);
+                return true;
+            }
+            let Some((parent, ..)) = self.timeline.branches()[branch.0].parent() else { break };
+            branch = parent;
+        }
+        false
     }
 
-    fn swap_notes(&mut self, lesson: Option<Lesson>) {
+    fn swap_notes(&mut self, home: BranchId, lesson: Option<Lesson>) {
         self.shelved.insert(self.home, core::mem::replace(&mut self.lesson, lesson));
-        self.home = self.own_branch();
+        self.home = home;
     }
 
     /// Continues this moment with a scenario, on a new branch with its notes and its title. The other branches
@@ -101,7 +87,7 @@ impl Playback {
         }
         self.leave_passage();
         self.undo_stack.asked(question);
-        self.swap_notes(Lesson::of(scenario.clone(), 0));
+        self.swap_notes(self.own_branch(), Lesson::of(scenario.clone(), 0));
         for other in (0..self.home.0).map(BranchId) {
             if self.shelved.get(&other).is_none() {
                 self.shelved.insert(other, None);
@@ -114,7 +100,7 @@ impl Playback {
     /// Adds these notes to the current branch, each at its time and with its marks.
     #[doc(hidden)]
     pub fn write_notes(&mut self, language: Language, notes: Vec<(Time, &str, Vec<Marked>)>) {
-        let mut scenario = self.shared_scenario();
+        let mut scenario = self.scenario();
         for (time, text, marks) in notes {
             let moment = Moment::new(time);
             scenario.say(moment, language, text);
@@ -131,7 +117,7 @@ impl Playback {
     #[doc(hidden)]
     pub fn write_note(&mut self, language: Language, text: &str) -> bool {
         let moment = self.note_here().map_or(Moment::new(self.timeline.now()), |it| it.moment);
-        let mut scenario = self.shared_scenario();
+        let mut scenario = self.scenario();
         let had_usual_end =
             self.lesson.as_ref().is_none_or(|it| it.scenario.end == it.scenario.usual_end());
         scenario.say(moment, language, "");

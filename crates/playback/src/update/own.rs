@@ -20,9 +20,24 @@ impl Playback {
         own.unwrap_or((self.timeline.branch(), self.timeline.world()))
     }
 
-    /// The lesson as links and texts hold it. With a second run beside it that it did not begin with,
-    /// it is a scenario of the reader's own, which names that run.
+    /// The lesson as links and texts hold it.
     pub(crate) fn shared_lesson(&self) -> Option<Cow<'_, Lesson>> {
+        self.on_own_branch(self.compared_lesson()?)
+    }
+
+    /// A lesson with only the notes about the user's branch. A built-in one stays whole, because its name brings its
+    /// own run along.
+    pub(crate) fn on_own_branch<'a>(&self, lesson: Cow<'a, Lesson>) -> Option<Cow<'a, Lesson>> {
+        if lesson.name.is_some() || !self.lesson_is_left() || self.lesson.is_none() {
+            return Some(lesson);
+        }
+        let home = self.timeline.branches().get(self.home.0)?;
+        lesson.about(home.script(), self.own_run().0.script()).map(Cow::Owned)
+    }
+
+    /// The open lesson. With a second run beside it that it did not begin with, it is a scenario of the reader's
+    /// own, which names that run.
+    fn compared_lesson(&self) -> Option<Cow<'_, Lesson>> {
         let comparison = self.pair.as_ref().map(|pair| pair.comparison);
         let is_its = |lesson: &&Lesson| {
             comparison.is_none() || lesson.scenario.teaching.comparison == comparison

@@ -44,6 +44,9 @@ pub struct Visit {
     /// The pins that the user chose, as options of an address.
     #[serde(default)]
     pub(crate) pins: Option<Vec<String>>,
+    /// The scenario as the user wrote it, with its comments. Later actions may have changed the run.
+    #[serde(default)]
+    pub text: Option<String>,
     /// The text in the scenario editor, if it has not been run.
     #[doc(hidden)]
     #[serde(default)]
@@ -178,6 +181,12 @@ impl Visit {
         Some(Scenario { script, ..texts })
     }
 
+    /// True if a link could hold each of its branches.
+    #[must_use]
+    pub fn has_run(&self) -> bool {
+        !self.branches.is_empty()
+    }
+
     /// True if it has more than one branch.
     #[doc(hidden)]
     #[must_use]
@@ -185,13 +194,19 @@ impl Visit {
         self.branches.len() > 1
     }
 
-    /// True if any branch has notes, or one is being written.
-    #[doc(hidden)]
+    /// True if it has anything that was typed, and so cannot be repeated with a few clicks.
     #[must_use]
-    pub fn has_notes(&self) -> bool {
-        let of_other_branches = self.branches.iter().filter_map(|branch| branch.notes.as_ref());
-        of_other_branches.chain(&self.note).any(|text| !text.is_empty())
-            || self.scenario().is_some_and(|scenario| !scenario.notes.is_empty())
+    pub fn has_writing(&self) -> bool {
+        let of_branches = self.branches.iter().flat_map(|branch| [&branch.notes, &branch.name]);
+        let mut texts =
+            of_branches.chain([&self.text, &self.draft, &self.note, &self.table]).flatten();
+        let has_initial_logs =
+            || self.scenario().is_some_and(|run| !run.script.settings.start.is_empty());
+
+        texts.any(|text| !text.is_empty())
+            || self.written.is_some()
+            || self.trial_origin().is_some_and(Self::has_writing)
+            || has_initial_logs()
     }
 
     /// True if it, or a state that Undo returns to, is in a lesson of the course.
@@ -218,7 +233,7 @@ impl Visit {
     #[doc(hidden)]
     #[must_use]
     pub fn is_complete(&self) -> bool {
-        !self.branches.is_empty() && !self.is_foreign && self.record < Timeline::MAX_RESTORED
+        self.has_run() && !self.is_foreign && self.record < Timeline::MAX_RESTORED
     }
 
     /// The approximate number of bytes in the browser's history.
@@ -229,6 +244,7 @@ impl Visit {
             self.branches.iter().map(|it| it.link.len() + it.notes.as_ref().map_or(0, String::len));
         500 + self.fragment.len()
             + self.written.as_ref().map_or(0, |it| it.0.len())
+            + self.text.as_ref().map_or(0, String::len)
             + self.trial_origin().map_or(0, Self::bytes)
             + branches.sum::<usize>()
     }
@@ -280,6 +296,7 @@ impl Playback {
             is_foreign: self.timeline.world().settings().own.is_some(),
             home: self.home.0,
             pins: self.chosen_pins().map(|pins| pins.iter().map(|it| it.option()).collect()),
+            text: None,
             draft: None,
             note: None,
             table: None,

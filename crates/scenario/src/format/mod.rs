@@ -1,6 +1,7 @@
 //! The text format: parsing, printing, formatting and completion.
 
 mod buttons;
+pub(crate) mod comments;
 pub(crate) mod complete;
 pub(crate) mod initial;
 pub(crate) mod lesson_lines;

@@ -165,7 +165,7 @@ pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
 }
 
 /// The lines of the scenario, and the program after them.
-fn split_program(text: &str) -> (&str, &str) {
+pub(crate) fn split_program(text: &str) -> (&str, &str) {
     let mut end = 0;
     for line in text.split_inclusive('\n') {
         if line.trim().eq_ignore_ascii_case(PROGRAM_KEYWORD) {

@@ -48,20 +48,25 @@ const PROSE_KEYWORDS: [&str; 13] = [
 
 /// One line, with its comment.
 fn tidy_line(line: &str) -> String {
+    match split_comment(line) {
+        (code, None) => code,
+        (code, Some(comment)) if code.is_empty() => comment.to_owned(),
+        (code, Some(comment)) => format!("{code}  {comment}"),
+    }
+}
+
+/// A trimmed line in its canonical spelling, which is empty if it has only a comment, and that comment.
+pub(crate) fn split_comment(line: &str) -> (String, Option<&str>) {
     let head = line.split_whitespace().next().unwrap_or_default();
     if PROSE_KEYWORDS.iter().any(|word| head.eq_ignore_ascii_case(word)) {
         let rest = line[head.len()..].trim();
-        return format!("{} {rest}", head.to_ascii_lowercase());
+        return (format!("{} {rest}", head.to_ascii_lowercase()), None);
     }
 
-    let (code, remark) = line.split_at(comment_start(head, line));
+    let (code, comment) = line.split_at(comment_start(head, line));
     let code = code.trim_end();
-    if code.is_empty() {
-        return remark.to_owned();
-    }
-
-    let code = canonical(head, code);
-    if remark.is_empty() { code } else { format!("{code}  {remark}") }
+    let code = if code.is_empty() { String::new() } else { canonical(head, code) };
+    (code, if comment.is_empty() { None } else { Some(comment) })
 }
 
 /// The byte at which a line's comment starts, or else its length.

@@ -314,6 +314,13 @@ impl Timeline {
         self.run.moment()
     }
 
+    /// True if an event or an action at the current time is still to come, so that the time alone names a later moment.
+    #[must_use]
+    pub fn has_due_step(&self) -> bool {
+        let is_action_due = self.future_acts().first().is_some_and(|timed| timed.at <= self.now());
+        is_action_due || self.world().next_at().is_some_and(|time| time <= self.now())
+    }
+
     /// The number of the script's actions that are done.
     pub(crate) const fn acts_done(&self) -> usize {
         self.run.acts_done()

@@ -28,7 +28,7 @@ impl EmbedView {
     pub(crate) fn of(store: &Store) -> Option<Self> {
         let embedded = store.embedded.as_ref()?;
         let mut reach = store.reach()?;
-        if let (Some(start), Some(end)) = (embedded.embed.start, embedded.embed.end)
+        if let (Some(start), Some(end)) = (embedded.embed.start(), embedded.embed.end)
             && start < end
             && start <= store.play.now()
         {

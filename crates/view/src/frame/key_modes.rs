@@ -146,10 +146,9 @@ pub(super) fn in_log_editor(key: &str, editor: &Editor) -> Option<Intent> {
     if key == "Tab" || is_function_key {
         return None;
     }
-    let is_unchanged = editor.is_copy && editor.undo.is_empty();
     Some(Intent::EditTable(match key {
         "Escape" if editor.text.is_some() => Edit::Type(None),
-        "Escape" if is_unchanged => Edit::Close,
+        "Escape" if !editor.is_edited() => Edit::Close,
         _ => Edit::Key(key.to_owned()),
     }))
 }

@@ -20,6 +20,11 @@ pub struct NoticeView {
 }
 
 impl NoticeView {
+    /// The error about work that the browser could not store.
+    pub(crate) fn of_unsaved(store: &Store) -> Self {
+        Self { is_error: true, text: say!(store.language, "not-stored").to_owned() }
+    }
+
     /// The warning about an unfair comparison, unless it was dismissed or the Compare tool shows it.
     pub(crate) fn of_comparison(store: &Store) -> Option<Self> {
         let is_known = |text: &String| store.notices.dismissed_warning.as_ref() == Some(text);
@@ -51,6 +56,7 @@ impl NoticeView {
                 ),
             ),
             Notice::DraftKept => (false, say!(language, "draft-kept").to_owned()),
+            Notice::BranchesLeft => (false, say!(language, "branches-left").to_owned()),
             Notice::NotSaved => (true, say!(language, "page-not-saved").to_owned()),
             Notice::NoLink(error) => (true, scenario::explain_link_error(error, language)),
             Notice::Run(remark) => (true, remark.say(language)),

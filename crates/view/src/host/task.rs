@@ -70,6 +70,8 @@ pub struct TaskView {
     pub playing: bool,
     /// The number of clicks since the start.
     pub clicks: u32,
+    /// The positions of the buttons that were clicked since the start.
+    pub pressed: Vec<u32>,
     /// The buttons.
     pub buttons: Vec<ButtonView>,
     /// The label of Start again.
@@ -121,6 +123,7 @@ impl TaskView {
             stuck,
             playing,
             clicks: clicks as u32,
+            pressed: attempt.clicks.iter().map(|position| *position as u32).collect(),
             buttons: buttons(attempt, store.clickable_attempt(), language),
             again: say!(language, "start-again"),
         })

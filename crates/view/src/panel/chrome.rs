@@ -61,6 +61,9 @@ impl Chrome {
         };
         let notice = match &store.notices.shown {
             Some(notice) => Some(NoticeView::of(notice, store)),
+            None if store.past.unsaved > store.past.dismissed_unsaved => {
+                Some(NoticeView::of_unsaved(store))
+            }
             None if store.play.pair().is_some() => NoticeView::of_comparison(store),
             None => None,
         };

@@ -37,7 +37,7 @@ pub struct Embed {
     /// True if it repeats from its start.
     pub(crate) loops: bool,
     /// The start, if it differs from the link's moment.
-    pub(crate) start: Option<Time>,
+    pub(crate) start: Option<Start>,
     /// True if it shows its outcome at first, and plays from the beginning: `start=end`.
     pub(crate) shows_outcome: bool,
     /// The first moment shown, if it differs from the start: an element that was moved in its page
@@ -51,6 +51,37 @@ pub struct Embed {
     pub language: Option<Language>,
     /// The colour theme, if it differs from the page's around it.
     pub theme: Theme,
+}
+
+/// The moment at which an embed starts: `600ms`, or `600ms:57`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Start {
+    pub(crate) time: Time,
+    /// The last record, if later ones have the same time.
+    pub(crate) record: Option<u64>,
+}
+
+impl Start {
+    pub(crate) const fn at(time: Time) -> Self {
+        Self { time, record: None }
+    }
+
+    fn parse(value: &str) -> Result<Self, String> {
+        let Some((time, record)) = value.split_once(':') else {
+            return moment(value).map(Self::at);
+        };
+        let record = record.parse().map_err(|_| "1.6s, 400ms, 400ms:57".to_owned())?;
+        Ok(Self { time: moment(time)?, record: Some(record) })
+    }
+}
+
+impl fmt::Display for Start {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.record {
+            Some(record) => write!(f, "{}:{record}", self.time),
+            None => self.time.fmt(f),
+        }
+    }
 }
 
 /// The state of an embedded playground.
@@ -121,7 +152,7 @@ impl Embedded {
             is_readonly: true,
             autoplay: false,
             loops: false,
-            start: Some(attempt.goal.moment.at),
+            start: Some(Start::at(attempt.goal.moment.at)),
             shows_outcome: false,
             line: String::new(),
             at: None,
@@ -197,8 +228,8 @@ impl Embed {
 
     /// The start, if it differs from the link's moment.
     #[must_use]
-    pub const fn start(&self) -> Option<Time> {
-        self.start
+    pub fn start(&self) -> Option<Time> {
+        self.start.map(|start| start.time)
     }
 
     /// The end, if it has one.
@@ -262,7 +293,7 @@ impl Embed {
             "autoplay" => self.autoplay = switch(value)?,
             "loop" => self.loops = switch(value)?,
             "start" if value == OUTCOME => self.shows_outcome = true,
-            "start" => self.start = Some(moment(value)?),
+            "start" => self.start = Some(Start::parse(value)?),
             "at" => self.at = Some(moment(value)?),
             "end" => self.end = Some(moment(value)?),
             "speed" => self.speed = Some(speed(value)?),
@@ -409,7 +440,7 @@ mod tests {
             is_readonly: true,
             autoplay: true,
             loops: true,
-            start: Some(Time::ms(400)),
+            start: Some(Start::at(Time::ms(400))),
             at: Some(Time::ms(1_000)),
             end: Some(Time::ms(2_000)),
             speed: Some(Speed::Fixed(17)),

@@ -30,6 +30,8 @@ pub enum Intent {
     Explain(Word),
     /// Share a lesson from its beginning, or this moment of it.
     ShareFromStart(bool),
+    /// The browser could not store this many runs and lessons.
+    Unsaved(usize),
     /// Show files as one log, each with its name and its contents.
     OpenLogs(Vec<(String, Vec<u8>)>),
     /// More was written to the files of the log.

@@ -117,6 +117,7 @@ impl Intent {
             | Self::ShowCluster(_) => VIEW,
             Self::Explain(_)
             | Self::SetLogWidth(_)
+            | Self::Unsaved(_)
             | Self::ShowLosses(_)
             | Self::FilterPending(_)
             | Self::HoverLink(..)

@@ -23,8 +23,11 @@ pub struct Learned {
 }
 
 impl Learned {
-    /// The most lessons that are kept. A browser keeps a few megabytes.
-    const MAX: usize = 100;
+    /// True if both have the same own lessons.
+    #[must_use]
+    pub fn has_same_lessons(&self, other: &Self) -> bool {
+        self.own == other.own
+    }
 
     pub(crate) fn has_finished(&self, name: &str) -> bool {
         self.finished.iter().any(|finished| finished == name)
@@ -65,10 +68,7 @@ impl Learned {
             }
         }
         self.edited = Some(text);
-
         self.is_new = true;
-        let surplus = self.own.len().saturating_sub(Self::MAX);
-        self.own.drain(..surplus);
     }
 
     /// Makes the own lesson with this content the edited one, if there is one.
@@ -143,6 +143,14 @@ mod tests {
         later.select(&scenario::parse(&first).unwrap());
         let revised = write(&mut later, "Week 1", "Elections, revised");
         assert_eq!(later.own, [revised, second]);
+    }
+
+    #[test]
+    fn no_number_of_lessons_removes_an_earlier_one() {
+        let mut learned = Learned::default();
+        let texts: Vec<String> =
+            (0..150).map(|week| write(&mut learned, &format!("Week {week}"), "Text")).collect();
+        assert_eq!(learned.own, texts);
     }
 
     #[test]

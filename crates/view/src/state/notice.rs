@@ -23,6 +23,8 @@ pub(crate) enum Notice {
     NoteTooLong,
     /// A draft has left the scenario editor, and can be restored.
     DraftKept,
+    /// A changed text has replaced a run with several branches.
+    BranchesLeft,
     /// The logs do not fit into the editor.
     NotCopied,
     /// Something about the run.

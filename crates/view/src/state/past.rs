@@ -31,6 +31,10 @@ pub(crate) struct Past {
     pub(crate) is_typing: bool,
     /// The texts that were replaced in the scenario editor before they were run, the latest last.
     pub(crate) drafts: Vec<String>,
+    /// The number of runs and lessons that the browser could not store.
+    pub(crate) unsaved: usize,
+    /// That number when the user last closed the notice about them.
+    pub(crate) dismissed_unsaved: usize,
 }
 
 impl Past {

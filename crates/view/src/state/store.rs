@@ -327,19 +327,7 @@ impl Store {
         }
     }
 
-    /// The run as a scenario for others: without notes about other branches.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn shared_scenario(&self) -> Scenario {
-        if self.editor.is_some() {
-            self.scenario()
-        } else {
-            self.with_code(self.play.shared_scenario())
-        }
-    }
-
-    /// The run as a scenario. The title and notes of a built-in lesson belong to its own run only;
-    /// a reader's own texts always stay.
+    /// The run as a scenario, with the notes about this branch.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         match self.edited_run() {

@@ -47,10 +47,7 @@ impl Store {
     /// `lesson/NAME;step.3`, if the lesson view shows a later step of a built-in lesson as it was written.
     pub(super) fn step_address(&self) -> Option<String> {
         let lesson = self.play.lesson()?;
-
-        // An action at the end of a run starts no branch, so it does not leave the lesson.
-        let is_as_written = self.play.is_at_note()
-            && self.timeline().branch().script().acts.len() == lesson.scenario.script.acts.len();
+        let is_as_written = self.play.is_at_note() && self.play.is_as_written();
         if !is_as_written || lesson.place == 0 || self.screen() == Screen::Lab {
             return None;
         }
@@ -73,6 +70,17 @@ impl Store {
             words.insert(0, ViewOption::Lab.name().to_owned());
         }
         Some(with_words(self.play.first_fragment()?, &words))
+    }
+
+    /// True if a shared link leads to the beginning of the open lesson. Unless the user has chosen, it does only if
+    /// that is on screen, or is a task that nobody has tried.
+    pub(crate) fn shares_beginning(&self) -> bool {
+        let is_second_run = self.play.pair().is_some_and(|pair| pair.is_changed);
+        let is_untried_task = self.is_task() && self.play.is_as_written();
+        let has_attempt = !self.play.is_as_written()
+            && self.play.lesson().is_some_and(|lesson| !lesson.scenario.teaching.goals.is_empty());
+        let is_shown = self.play.is_at_first_note() && !is_second_run && !has_attempt;
+        self.share.is_from_start.unwrap_or(is_untried_task || is_shown)
     }
 
     /// True if the open scenario is a task with buttons, so that the link to its beginning opens the task's screen.
@@ -111,9 +119,7 @@ impl Store {
                 with_value(ViewOption::Edit, format!("{id}.{index}"))
             }];
         }
-        let is_second_run =
-            self.play.lesson().is_some_and(|it| it.first_note_of_second_run().is_some())
-                && self.play.pair().is_some_and(|pair| pair.is_changed);
+        let is_second_run = self.play.pair().is_some_and(|pair| pair.is_changed);
         let run_word =
             if is_second_run { Some(ViewOption::SecondRun.name().to_owned()) } else { None };
         if !self.shares_lab() {

@@ -273,6 +273,10 @@ impl Store {
             Intent::BeginNote => self.begin_note(),
             Intent::TypeNote(text) => self.note = text,
             Intent::SaveNote => self.save_note(),
+            Intent::Unsaved(count) => {
+                self.past.unsaved = count;
+                self.past.dismissed_unsaved = self.past.dismissed_unsaved.min(count);
+            }
             Intent::SetLogWidth(width) => self.layout.log_width = Some(width),
             Intent::OpenStack(stack) => {
                 self.player.pause();
@@ -454,6 +458,10 @@ impl Store {
 
     fn open_dialog(&mut self, opening: Opening) {
         self.player.pause();
+        if opening == Opening::Share && !self.save_typed_note() {
+            return;
+        }
+
         self.dialogs.open(opening);
         self.share.reset();
 

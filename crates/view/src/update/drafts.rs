@@ -1,15 +1,23 @@
-//! The drafts that something else has replaced in the scenario editor.
+//! The texts that the user has typed: that of the run, and the drafts that something else has replaced in the editor.
 
 use crate::state::intent::Intent;
 use crate::state::kind::Kind;
 use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-
-/// The most drafts that can be restored.
-const MAX_DRAFTS: usize = 10;
+use scenario::Scenario;
 
 impl Store {
+    /// The text of a scenario of this run: as the user wrote it if it is still the same, or else with their comments.
+    pub(crate) fn text_of(&self, scenario: &Scenario) -> String {
+        let printed = scenario::print(scenario);
+        let Some(written) = &self.scenario.written else { return printed };
+
+        let is_same = scenario::parse(written)
+            .is_ok_and(|own| scenario::print(&Scenario { end: scenario.end, ..own }) == printed);
+        if is_same { written.clone() } else { scenario::with_comments(&printed, written) }
+    }
+
     /// The draft that this intent may replace. Typing, a correction and Run continue it, and Restore keeps it itself.
     pub(crate) fn draft_at_risk(&self, intent: &Intent) -> Option<String> {
         let draft = self.scenario.draft.as_ref()?;
@@ -37,7 +45,6 @@ impl Store {
         let drafts = &mut self.past.drafts;
         drafts.retain(|it| *it != text && Some(it) != current);
         drafts.push(text);
-        drafts.drain(..drafts.len().saturating_sub(MAX_DRAFTS));
         if self.notices.shown.is_none() && current.is_none() {
             self.notices.show(Notice::DraftKept);
         }

@@ -21,7 +21,13 @@ impl Store {
             DrawerMsg::ShowBroken(place) => self.show_broken(place),
             DrawerMsg::CloseLog => self.close_log(),
             DrawerMsg::Copy(Copied::Link) => {
-                return Some(Request::Copy(format!("{}#{}", self.address, self.visit().fragment)));
+                if self.save_typed_note() {
+                    return Some(Request::Copy(format!(
+                        "{}#{}",
+                        self.address,
+                        self.visit().fragment
+                    )));
+                }
             }
             DrawerMsg::Copy(Copied::Status) => return delegate(ToolId::Status, msg),
             DrawerMsg::Set(..)

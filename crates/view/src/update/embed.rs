@@ -1,7 +1,7 @@
 //! An embedded playground: the start and the end of its run, and the link to the full playground.
 
 use crate::state::choice::{Panel, Tab};
-use crate::state::embed::{Embed, Embedded, OptionError};
+use crate::state::embed::{Embed, Embedded, OptionError, Start};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::store::{Store, Toolbox};
@@ -134,10 +134,15 @@ impl Store {
             embedded.outcome = outcome.map(|time| (time, acts));
             embedded.has_requests = has_requests;
         }
-        if let Some(at) = embed.at.or(embed.start).or(outcome) {
-            let remark = self.play.go(playback::Destination::Time(at));
+        if let Some(Start { time, record }) =
+            embed.at.map(Start::at).or(embed.start).or(outcome.map(Start::at))
+        {
+            let remark = match record {
+                Some(record) => self.play.head_for(time, record),
+                None => self.play.go(playback::Destination::Time(time)),
+            };
             self.notices.remark(remark);
-            self.play.show_note_at(at);
+            self.play.show_note_at(time);
         }
         if let Some(speed) = embed.speed {
             self.player.choose_speed(speed);
@@ -234,7 +239,7 @@ impl Store {
 
     /// The start of the run for readers of this page.
     pub(crate) fn start(&self) -> Time {
-        self.embed().and_then(|embed| embed.start).unwrap_or(Time::ZERO)
+        self.embed().and_then(Embed::start).unwrap_or(Time::ZERO)
     }
 
     /// The period that an embedded playground shows: up to its end, or as far as the run is known.

@@ -20,6 +20,7 @@ use playback::internal::failover::Bracket;
 use playback::{Playback, Visit};
 use raft::NodeId;
 use scenario::Pin;
+use scenario::limits::MAX_BYTES;
 use sim::{BranchId, Settings, Span, Time};
 
 /// The maximum size of the changes that survive a reload. Browsers limit the size of a history entry.
@@ -80,10 +81,7 @@ impl Store {
             revision: self.past.revision,
             views: self.open_views(),
             tool: self.drawer.tool,
-            has_edited_table: self
-                .editor
-                .as_ref()
-                .is_some_and(|it| !it.is_copy || !it.undo.is_empty()),
+            has_edited_table: self.editor.as_ref().is_some_and(|editor| editor.is_edited()),
             cause,
         })
     }
@@ -153,7 +151,8 @@ impl Store {
         let is_empty = script.acts.is_empty()
             && script.settings == Settings::default()
             && self.timeline().branches().len() == 1
-            && self.play.lesson().is_none();
+            && self.play.lesson().is_none()
+            && self.scenario.written.is_none();
         let is_course = self.play.lesson().is_some_and(|lesson| lesson.name.is_some())
             && (self.screen() != Screen::Lab
                 || !matches!(label, Label::Acts(_)) && !self.play.lesson_is_left());
@@ -233,9 +232,9 @@ impl Store {
     pub fn visit(&self) -> Visit {
         let mut visit = self.snapshot();
         visit.draft = self.scenario.draft.as_ref().map(|it| it.text.clone());
-        // Browsers limit the size of a history entry, and the current draft matters more.
+        // A longer text is no scenario but a file that was opened by mistake, and would fill the storage.
         visit.old_drafts =
-            self.past.drafts.iter().filter(|it| it.len() <= 100_000).cloned().collect();
+            self.past.drafts.iter().filter(|it| it.len() <= MAX_BYTES).cloned().collect();
         visit.note.clone_from(&self.note);
         let mut bytes = 0;
         let fitting = self.past.changes.iter().rev().take_while(|it| {
@@ -254,6 +253,7 @@ impl Store {
     /// The run and the panels, without unsaved texts.
     fn snapshot(&self) -> Visit {
         let mut visit = self.play.visit();
+        visit.text.clone_from(&self.scenario.written);
         visit.selected = self.selected.server().map(NodeId::number);
         if self.code().is_some() {
             visit.fragment = self.shared_link().unwrap_or_default();
@@ -349,8 +349,11 @@ impl Store {
         self.replace(play);
         self.show_notes();
         self.note.clone_from(&visit.note);
-        if self.past.drafts.is_empty() {
-            self.past.drafts.clone_from(&visit.old_drafts);
+        self.scenario.written.clone_from(&visit.text);
+        for text in visit.old_drafts.iter().rev() {
+            if !self.past.drafts.contains(text) {
+                self.past.drafts.insert(0, text.clone());
+            }
         }
         if let Some(text) = &visit.draft {
             self.past.drafts.retain(|it| it != text);

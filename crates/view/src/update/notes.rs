@@ -33,6 +33,15 @@ impl Store {
         self.note.get_or_insert_with(|| written.unwrap_or_default().to_owned());
     }
 
+    /// Saves the note that is being written, unless it is empty, so that a link has it. False if it is too long.
+    pub(crate) fn save_typed_note(&mut self) -> bool {
+        if self.note.as_ref().is_none_or(|text| text.trim().is_empty()) {
+            return true;
+        }
+        self.save_note();
+        self.note.is_none()
+    }
+
     pub(crate) fn save_note(&mut self) {
         let Some(text) = &self.note else { return };
         if !self.play.write_note(self.language, text) {

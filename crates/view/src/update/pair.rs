@@ -44,7 +44,12 @@ impl Store {
 
     /// Closes the notice, or else the warning about the comparison.
     pub(crate) fn dismiss_notice(&mut self) {
-        if self.notices.shown.take().is_none() {
+        if self.notices.shown.take().is_some() {
+            return;
+        }
+        if self.past.unsaved > self.past.dismissed_unsaved {
+            self.past.dismissed_unsaved = self.past.unsaved;
+        } else {
             self.notices.dismissed_warning = crate::frame::pair::warning(&self.play, self.language);
         }
     }

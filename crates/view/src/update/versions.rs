@@ -22,6 +22,21 @@ pub(super) fn is_next_version(old: &Scenario, new: &Scenario) -> bool {
     }
 }
 
+/// True if the text `new` has each comment of `old`. `may_reword` is true if both have the same script.
+pub(super) fn keeps_comments(old: &str, new: &str, may_reword: bool) -> bool {
+    comments(old).all(|comment| {
+        comments(new)
+            .any(|other| other.contains(comment) || may_reword && is_reworded(comment, other))
+    })
+}
+
+/// The words after each `#` or `//`. Some may be parts of notes, which must stay too.
+fn comments(text: &str) -> impl Iterator<Item = &str> {
+    let comments =
+        text.lines().filter_map(|line| line.split_once(['#', '＃']).or(line.split_once("//")));
+    comments.map(|(_, comment)| comment.trim()).filter(|comment| comment.chars().count() > 1)
+}
+
 /// True if `new` has the words of `old` in every language.
 fn keeps_text(old: &Text, new: &Text, may_reword: bool) -> bool {
     Language::ALL.iter().all(|language| {

@@ -31,6 +31,7 @@ mod quorum;
 mod recent;
 mod recovery;
 mod roles;
+mod shared_runs;
 mod shortcuts;
 mod sites;
 mod split_votes;

@@ -1,6 +1,5 @@
 //! Manual mode: nothing happens until the user chooses it.
 
-use crate::support::sharing;
 use crate::support::{act, open, press, server};
 use proptest::prelude::*;
 use sim::internal::set_manual;
@@ -162,7 +161,7 @@ proptest! {
 fn each_branch_keeps_its_own_notes() {
     let notes = |store: &Store| -> Vec<String> {
         let all = open(&store.link().unwrap()).scenario().notes;
-        assert_eq!(all, store.shared_scenario().notes);
+        assert_eq!(all, store.scenario().notes);
         all.iter().map(|it| it.text.read(Language::ENGLISH).to_owned()).collect()
     };
     let mut store = open(ELECTION);
@@ -178,19 +177,6 @@ fn each_branch_keeps_its_own_notes() {
     assert_eq!(notes(&store), ["S2 votes.", "S1 leads."]);
     store.dispatch(Msg::Branch(sim::BranchId(1)));
     assert_eq!(notes(&store), ["Lost."]);
-}
-
-#[test]
-fn share_warns_about_timed_notes_from_another_branch() {
-    let mut store = open("raft-scenario 1\nat 1s crash S1\nnote S1 is down.\n");
-    let warns = |store: &mut Store| {
-        store.dispatch(Msg::Open(view::choice::Opening::Share));
-        sharing(store).has_other_notes
-    };
-    assert!(!warns(&mut store));
-    store.dispatch(Msg::Seek(Time::ms(500)));
-    act(&mut store, ServerAct::Crash(server(2)));
-    assert!(warns(&mut store));
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! The recent runs: one for each text, and none lost to another.
 
-use crate::support::open;
+use crate::support::{open, server};
 use view::intent::Intent;
 use view::internal::{RecentRun, RunKeeper};
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
+use view::words::Language;
 
 struct Tab {
     store: Store,
@@ -31,6 +32,10 @@ impl Tab {
         let text = format!("raft-scenario 1\n{lines}\n");
         self.send(Msg::Drawer(DrawerMsg::Write(text, String::new())));
         self.send(Intent::SeekToLine(2));
+    }
+
+    fn crash(&mut self) {
+        self.send(Msg::Act(sim::ServerAct::Crash(server(3)).into()));
     }
 
     fn run(&mut self, lines: &str) {
@@ -101,17 +106,61 @@ fn another_text_never_replaces_a_run_whose_notes_it_lacks() {
 }
 
 #[test]
-fn a_full_list_drops_the_oldest_other_run_without_notes() {
-    let stored = |noted: &[u64]| {
-        let mut runs = Vec::new();
-        for seed in 1..=8 {
-            let mut tab = Tab::new(runs);
-            let note = if noted.contains(&seed) { "note Mine" } else { "" };
-            tab.run(&format!("seed {seed}\nat 100ms crash S1\n{note}"));
-            runs = tab.runs;
+fn only_runs_that_consist_of_clicks_make_room() {
+    let mut runs = Vec::new();
+    for seed in 1..=20 {
+        let mut tab = Tab::new(runs);
+        tab.send(Msg::Fragment(format!("seed={seed}&at=1s")));
+        match seed {
+            1 => tab.run("seed 1\nat 100ms crash S1"),
+            2 => tab.run("seed 2\n# Only a comment"),
+            3 => tab.write("at 1s crush"),
+            4 => tab.send(Intent::TypeNote(Some("Half a note".into()))),
+            5 => {
+                tab.send(Intent::TypeNote(Some("A note".into())));
+                tab.send(Intent::SaveNote);
+            }
+            6 => {
+                tab.write("a replaced draft");
+                tab.send(Msg::Drawer(DrawerMsg::Reread));
+                tab.crash();
+            }
+            7 => {
+                tab.crash();
+                tab.send(Msg::Rename(sim::BranchId(0), "A name".into()));
+            }
+            _ => tab.crash(),
         }
-        runs
-    };
-    assert_eq!(seeds(&stored(&[1, 3])), [8, 7, 6, 5, 3, 1]);
-    assert_eq!(seeds(&stored(&[1, 2, 3, 4, 5, 6, 7])), [8, 7, 6, 5, 4, 3]);
+        runs = tab.runs;
+    }
+    assert_eq!(seeds(&runs), [20, 19, 18, 17, 16, 15, 7, 6, 5, 4, 3, 2, 1]);
+}
+
+#[test]
+fn a_text_with_other_comments_is_another_run_and_undo_removes_neither() {
+    let mut tab = Tab::new(Vec::new());
+    tab.run("# Monday\nseed 1\nat 1s crash S1");
+    tab.run("# Tuesday\nseed 1\nat 2s crash S1");
+    tab.run("# Tuesday, later\nseed 1\nat 3s crash S1");
+    for _ in 0..6 {
+        tab.send(Msg::Undo);
+    }
+
+    let names: Vec<String> = tab.runs.iter().map(|run| run.describe(Language::ENGLISH).0).collect();
+    assert!(
+        names.contains(&"Monday".into()) && names.contains(&"Tuesday, later".into()),
+        "{names:?}"
+    );
+}
+
+#[test]
+fn a_deleted_run_returns_only_if_it_is_changed() {
+    let mut tab = Tab::new(Vec::new());
+    tab.run(REGIONS);
+    tab.runs.clear();
+    tab.send(Msg::StepForward);
+    assert_eq!(tab.runs, []);
+
+    tab.crash();
+    assert_eq!(tab.runs.len(), 1);
 }

@@ -208,10 +208,10 @@ fn pasted(table: &str) -> Store {
 fn a_link_and_a_reload_keep_the_fields_and_the_note_of_a_table() {
     let mut store = pasted("A: 1 1\nB: 1 1\nC: 1");
     let of_first =
-        [RowEdit::Leader(true), RowEdit::CommitIndex(9), RowEdit::Command("x = 3".into())];
+        [RowEdit::Leader(true), RowEdit::CommitIndex("9".into()), RowEdit::Command("x = 3".into())];
     of_first.into_iter().for_each(|it| edit(&mut store, Edit::Row(it)));
     edit(&mut store, Edit::Select(server(3), 1));
-    [RowEdit::NextIndex(Some(1)), RowEdit::Down(true), RowEdit::Label("(c)".into())]
+    [RowEdit::NextIndex("1".into()), RowEdit::Down(true), RowEdit::Label("(c)".into())]
         .into_iter()
         .for_each(|it| edit(&mut store, Edit::Row(it)));
     edit(&mut store, Edit::Note("Who can win?".into()));

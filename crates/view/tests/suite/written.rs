@@ -1,9 +1,11 @@
 //! Scenarios that a reader writes and runs in the page.
 
-use crate::support::open_any;
+use crate::support::{act, open_any, seek, server};
 use sim::{ServerAct, Time};
-use view::choice::Tool;
-use view::frame::{Content, Frame};
+use view::choice::{Opening, Tool};
+use view::frame::{Content, Dialog, Frame};
+use view::intent::Intent;
+use view::internal::Edit;
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 
@@ -15,7 +17,7 @@ fn text(store: &Store) -> String {
 }
 
 #[test]
-fn comments_stay_until_the_run_is_another_one() {
+fn comments_survive_an_action_undo_a_reload_and_share() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
     let mut store = open_any("");
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
@@ -26,7 +28,74 @@ fn comments_stay_until_the_run_is_another_one() {
     assert_eq!(text(&store), own, "also beyond its end");
     let server = store.timeline().world().servers()[1].node().id();
     store.dispatch(Msg::Act(ServerAct::Crash(server).into()));
-    assert!(text(&store).contains("at 3s crash S2") && !text(&store).contains('#'));
+    let changed = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\n\nat 900ms crash S1  # the leader\nat 3s crash S2\n";
+    assert_eq!(text(&store), changed);
+
+    let mut reloaded = open_any("");
+    reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+    assert_eq!(text(&reloaded), changed);
+    reloaded.dispatch(Msg::Undo);
+    assert_eq!(text(&reloaded), own);
+
+    reloaded.dispatch(Msg::Open(Opening::Share));
+    assert!(matches!(Frame::of(&reloaded).dialog, Some(Dialog::Share { text, .. }) if text == own));
+}
+
+#[test]
+fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
+    let mut store = open_any("servers=3&at=1s;text");
+    act(&mut store, ServerAct::Crash(server(1)));
+    seek(&mut store, 500);
+    act(&mut store, ServerAct::Crash(server(2)));
+
+    let commented = text(&store) + "# mine\n";
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented.clone(), String::new())));
+    for follow in [Intent::SeekToLine(6), Msg::Drawer(DrawerMsg::Run).into()] {
+        store.dispatch(follow);
+        assert_eq!((store.timeline().branches().len(), text(&store)), (2, commented.clone()));
+    }
+
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented + "at 2s crash S3\n", String::new())));
+    store.dispatch(Intent::SeekToLine(7));
+    assert!(Frame::of(&store).notice.is_some_and(|notice| notice.text.contains("Undo")));
+    store.dispatch(Msg::Undo);
+    assert_eq!(store.timeline().branches().len(), 2);
+}
+
+#[test]
+fn a_value_that_cannot_be_used_gets_a_message() {
+    for messages in [
+        vec![DrawerMsg::TypeSeed("abc".into()), DrawerMsg::Start],
+        vec![DrawerMsg::TroubleEvery("abc".into())],
+    ] {
+        let mut store = open_any("servers=3&at=1s");
+        for msg in messages {
+            store.dispatch(Msg::Drawer(msg));
+        }
+        assert!(Frame::of(&store).notice.is_some_and(|notice| notice.text.contains("“abc”")));
+        assert_eq!(store.timeline().now(), Time::ms(1_000));
+    }
+}
+
+#[test]
+fn digits_in_the_log_editor_are_a_term_or_a_log_or_get_a_message() {
+    let typed = |keys: &str| {
+        let mut store = open_any("servers=3&at=0s;edit");
+        for key in keys.chars() {
+            store.dispatch(Intent::EditTable(Edit::Key(key.to_string())));
+        }
+        let log = store.scenario().script.settings.start.log(server(1)).to_vec();
+        (log, Frame::of(&store).notice.map(|notice| notice.text))
+    };
+    assert_eq!(typed("1114455666 7"), (vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7], None));
+    assert_eq!(typed("12 255"), (vec![12, 255], None));
+
+    for (keys, error) in
+        [("2 300", "found 300"), ("2 0", "found 0"), (&format!("2 {}", "3".repeat(99)), "at most")]
+    {
+        let (log, notice) = typed(keys);
+        assert!(log == [2] && notice.is_some_and(|text| text.contains(error)), "{keys}");
+    }
 }
 
 /// Also where its last action is just before its end, or long before.

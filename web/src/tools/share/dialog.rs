@@ -65,9 +65,6 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
             if sharing.has_draft {
                 <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p>
             }
-            if sharing.has_other_notes {
-                <p class="is-modified" role="alert">{ say!(language, "share-other-notes") }</p>
-            }
             if MAX_LINK_LENGTH < length {
                 <p class="is-modified">{ say!(language, "link-long", length = length) }</p>
             }

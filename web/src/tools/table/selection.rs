@@ -50,13 +50,14 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
             "text",
             RowEdit::Label,
         )),
-        Some(field("commitIndex".to_owned(), number(Some(row.commit_index)), "numeric", |it| {
-            RowEdit::CommitIndex(it.trim().parse().unwrap_or(0))
-        })),
+        Some(field(
+            "commitIndex".to_owned(),
+            number(Some(row.commit_index)),
+            "numeric",
+            RowEdit::CommitIndex,
+        )),
         has_next.then(|| {
-            field("nextIndex".to_owned(), number(row.next_index), "numeric", |it| {
-                RowEdit::NextIndex(it.trim().parse().ok())
-            })
+            field("nextIndex".to_owned(), number(row.next_index), "numeric", RowEdit::NextIndex)
         }),
         row.entries.get(index.wrapping_sub(1)).map(|it| {
             field(

@@ -2,12 +2,14 @@
 
 use super::state::{Draft, Judged};
 use crate::state::choice::Tool;
+use crate::state::notice::Notice;
 use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
 use crate::text::file_name;
 use playback::Opening;
 use scenario::internal::{all_warnings, outline};
 use scenario::{Scenario, Verdict, say};
+use sim::Time;
 
 pub(super) fn write(store: &mut Store, text: String, line: String) {
     store.scenario.draft = Some(Draft::new(text, line));
@@ -79,16 +81,35 @@ pub(super) fn run(store: &mut Store) {
     if let Ok(scenario) = scenario::parse(&text) {
         if !scenario.program.is_empty() && !scenario.script.settings.start.is_empty() {
             let why = say!(store.language, "table-needs-core").to_owned();
-            return store.notices.show(crate::state::notice::Notice::Refused(why));
+            return store.notices.show(Notice::Refused(why));
         }
         let runnable = store.with_engine(scenario.clone());
         if !runnable.program.is_empty() {
             let why = say!(store.language, "holds-program").to_owned();
-            return store.notices.show(crate::state::notice::Notice::Refused(why));
+            return store.notices.show(Notice::Refused(why));
         }
         store.learned.keep(&scenario, text.clone());
-        store.open_run(Opening::scenario(runnable));
-        store.scenario.written = Some(text);
+        if store.timeline().branches().len() > 1 && is_shown(store, &scenario) {
+            rewind(store);
+        } else {
+            replace_run(store, runnable);
+        }
+        set_written(store, text);
+    }
+}
+
+/// Returns to the start of the shown run, as if it had been opened again, but with its other branches.
+fn rewind(store: &mut Store) {
+    store.scenario.draft = None;
+    store.past.revision += 1;
+    if store.play.scenario().notes.is_empty() {
+        store.seek(Time::ZERO);
+        store.player.play();
+    } else if store.play.lesson_is_left() {
+        store.seek(Time::ZERO);
+    } else {
+        store.reopen_lesson();
+        store.play.go_to_note(0);
     }
 }
 
@@ -106,13 +127,19 @@ pub(super) fn follow_line(store: &mut Store, line: u32) {
         }
         let window = store.window;
         time = time.or(Some(store.play.now().min(scenario.end)));
-        store.open_run(Opening::scenario(scenario));
+        if !is_shown(store, &scenario) {
+            replace_run(store, scenario);
+        }
         store.window = window;
+        set_written(store, text);
         store.scenario.draft = Some(Draft { is_applied: true, ..draft });
     }
     let Some(time) = time else { return };
     let notes = store.play.lesson().map_or(&[][..], |it| &it.scenario.notes);
-    if let Some(note) = notes.iter().rposition(|it| it.moment.at <= time) {
+    // Going to a note would return to the branch that it is about.
+    if let Some(note) = notes.iter().rposition(|it| it.moment.at <= time)
+        && !store.play.lesson_is_left()
+    {
         store.play.go_to_note(note);
     }
     store.seek(time);
@@ -132,7 +159,7 @@ pub(super) fn present(store: &mut Store) {
 pub(super) fn editor_text(store: &Store) -> String {
     match &store.scenario.draft {
         Some(draft) => draft.text.clone(),
-        None => text_of(store, &store.with_code(store.play.judged_scenario())),
+        None => store.text_of(&store.with_code(store.play.judged_scenario())),
     }
 }
 
@@ -143,14 +170,31 @@ pub(super) fn saved(store: &Store) -> Request {
     Request::Save(format!("{}.raft", file_name(&scenario, store.language)), text)
 }
 
-/// The run as text: as its reader wrote it, as long as it is the same run.
-fn text_of(store: &Store, scenario: &Scenario) -> String {
-    let plain = scenario::print(scenario);
-    let is_it = |text: &&String| {
-        let own = scenario::parse(text);
-        own.is_ok_and(|own| scenario::print(&Scenario { end: scenario.end, ..own }) == plain)
-    };
-    store.scenario.written.as_ref().filter(is_it).cloned().unwrap_or(plain)
+/// True if a scenario is the shown one, so that its text differs at most in comments and spelling.
+fn is_shown(store: &Store, scenario: &Scenario) -> bool {
+    let mut shown = store.with_code(store.play.judged_scenario());
+    // The end of a plain run is only the moment that it has reached.
+    if store.play.lesson().is_none() && scenario.end == scenario.usual_end() {
+        shown.end = scenario.end;
+    }
+    scenario::print(&shown) == scenario::print(scenario)
+}
+
+/// Replaces the run by that of a text, which describes only one branch.
+fn replace_run(store: &mut Store, scenario: Scenario) {
+    let branches = store.timeline().branches().len();
+    let had_other_branches = branches > if store.play.pair().is_some() { 2 } else { 1 };
+
+    store.open_run(Opening::scenario(scenario));
+    if had_other_branches && store.notices.shown.is_none() {
+        store.notices.show(Notice::BranchesLeft);
+    }
+}
+
+/// Makes this the text of the shown run.
+fn set_written(store: &mut Store, text: String) {
+    store.scenario.written = Some(text);
+    store.scenario.judged = None;
 }
 
 /// Judges the expectations again if the run has changed and the tool is open.
@@ -161,7 +205,7 @@ pub(super) fn judge(store: &mut Store) {
     } else if store.scenario.judged.as_ref().is_none_or(|judged| judged.of != of) {
         let scenario = store.with_code(store.play.judged_scenario());
         let verdicts = scenario::verdicts(&scenario);
-        let text = text_of(store, &scenario);
+        let text = store.text_of(&scenario);
         let shown =
             store.scenario.draft.as_ref().filter(|it| it.is_applied).map_or(&text, |it| &it.text);
         let warnings = warnings(store, shown, &verdicts);

@@ -46,7 +46,7 @@ fn place_in_sites(settings: &mut Settings, sites: Sites) {
 }
 
 pub(super) fn set(store: &mut Store, setting: &'static Setting, amount: Amount) {
-    store.settings.invalid = None;
+    store.settings.invalid.take_if(|(invalid, _)| invalid.is_some());
     if setting.name == "servers" && !next_run(store).settings.sites.is_empty() {
         let why = say!(store.language, "hint-sites-decide");
         return store.notices.show(Notice::Refused(why.to_owned()));
@@ -123,14 +123,17 @@ pub(super) fn set_random_faults(store: &mut Store, faults: RandomFaults) {
     }
 }
 
-/// Changes the time between random faults. An invalid text changes nothing.
+/// Changes the time between random faults. An invalid text gets a notice.
 pub(super) fn type_fault_interval(store: &mut Store, typed: &str) {
     let every =
         scenario::span(typed.trim()).or_else(|| scenario::span(&format!("{}ms", typed.trim())));
-    if let Some(every) = every.filter(|every| Span::ZERO < *every) {
-        let wished = random_faults(store);
-        set_random_faults(store, RandomFaults { every, ..wished });
-    }
+    let Some(every) = every.filter(|every| *every > Span::ZERO) else {
+        let why = say!(store.language, "interval-invalid", text = typed);
+        return store.notices.show(Notice::Refused(why));
+    };
+
+    let wished = random_faults(store);
+    set_random_faults(store, RandomFaults { every, ..wished });
 }
 
 pub(super) fn plan_seed(store: &mut Store, seed: u64) {
@@ -173,6 +176,11 @@ pub(super) fn discard(store: &mut Store) {
 pub(super) fn start_run(store: &mut Store) {
     if let Some((_, typed)) = store.settings.invalid_sites.first() {
         let why = say!(store.language, "site-invalid", text = typed);
+        return store.notices.show(Notice::Refused(why));
+    }
+
+    if let Some((_, typed)) = &store.settings.invalid {
+        let why = say!(store.language, "setting-invalid", text = typed);
         return store.notices.show(Notice::Refused(why));
     }
 

@@ -25,7 +25,9 @@ impl Handler for Share {
     fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
         let share = &mut store.share;
         match intent {
-            Intent::ShareFromStart(is_so) => (share.is_here, share.is_copied) = (!is_so, false),
+            Intent::ShareFromStart(is_so) => {
+                (share.is_from_start, share.is_copied) = (Some(is_so), false)
+            }
             Intent::ShareInLab(is_so) => (share.in_lab, share.is_copied) = (Some(is_so), false),
             Intent::Msg(Msg::Copied) => share.is_copied = true,
             Intent::Msg(Msg::Film(animation)) => share.animation = Some(animation),
@@ -48,8 +50,8 @@ pub(super) fn add_view(store: &Store, views: &mut Views) {
         return;
     }
 
-    let text = scenario::print(&store.shared_scenario());
-    let exports = view::Exports::of(store, &text);
+    let text = store.text_of(&store.scenario());
+    let exports = view::Exports::of(store);
     views.dialog = Some(Dialog::Share {
         said: exports.text(store.share.form).to_owned(),
         shared: store.share.form,
@@ -62,14 +64,13 @@ pub(super) fn add_view(store: &Store, views: &mut Views) {
     let draft = store.scenario.draft.as_ref();
     views.sharing.has_draft = draft.is_some_and(|it| !it.is_applied || it.is_outdated);
     if store.editor.is_none() && !store.is_asking() && store.play.first_fragment().is_some() {
-        views.sharing.is_from_start = Some(!store.share.is_here);
+        views.sharing.is_from_start = Some(store.shares_beginning());
     }
     views.sharing.exports = Some(Rc::new(exports));
     if store.fits_stage() && !store.is_task() {
         views.sharing.in_lab = Some(store.shares_lab());
     }
     views.sharing.has_walkthrough = store.has_walkthrough();
-    views.sharing.has_other_notes = store.play.shares_other_notes();
     if !store.play.lesson_is_left() && store.code().is_none() && store.editor.is_none() {
         views.sharing.lesson = store.play.lesson().and_then(|lesson| lesson.name);
     }

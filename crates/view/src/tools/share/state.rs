@@ -8,8 +8,8 @@ pub(crate) struct ShareState {
     pub(crate) form: Shared,
     /// True if the link was copied since the last choice.
     pub(crate) is_copied: bool,
-    /// True if a lesson is shared at this moment, and not from its beginning.
-    pub(crate) is_here: bool,
+    /// True if a lesson is shared from its beginning; none until the user chooses.
+    pub(crate) is_from_start: Option<bool>,
     /// True if the link opens in the lab; none until the user chooses.
     pub(crate) in_lab: Option<bool>,
     pub(crate) animation: Option<AnimationOptions>,

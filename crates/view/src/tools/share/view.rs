@@ -3,6 +3,7 @@
 use super::animation::AnimationOptions;
 use crate::frame::clock::clock;
 use crate::state::choice::Shared;
+use crate::state::embed::Start;
 use crate::state::plan::Plan;
 use crate::state::store::Store;
 use crate::text::file_name;
@@ -46,8 +47,6 @@ pub struct Sharing {
     pub in_lab: Option<bool>,
     /// True if the scenario editor has changes that the link lacks.
     pub has_draft: bool,
-    /// True if the link has notes that were written about another branch.
-    pub has_other_notes: bool,
     /// True if the link offers Watch what happened.
     pub has_walkthrough: bool,
     /// The name of the open lesson, if it is a built-in one on its own run.
@@ -91,9 +90,13 @@ impl PageFile {
     }
 }
 
-/// The link to the beginning of a lesson, unless the reader chose this moment.
+/// The link to the beginning of a lesson, if that is shared.
 fn beginning(store: &Store) -> Option<String> {
-    if !store.share.is_here && store.code().is_none() { store.link_to_beginning() } else { None }
+    if store.shares_beginning() && store.code().is_none() {
+        store.link_to_beginning()
+    } else {
+        None
+    }
 }
 
 /// The link that is shared.
@@ -139,7 +142,7 @@ pub struct Exports {
 }
 
 impl Exports {
-    pub(super) fn of(store: &Store, text: &str) -> Self {
+    pub(super) fn of(store: &Store) -> Self {
         let language = store.language;
         let link = shared(store);
         let url = format!("{}#{link}", store.address);
@@ -171,6 +174,20 @@ impl Exports {
             options.push(("line", name));
         }
 
+        let figure = if has_moment {
+            store.with_code(store.play.figure_scenario())
+        } else {
+            store.scenario()
+        };
+        let block_start = start.map(|time| {
+            let record = if store.timeline().has_due_step() {
+                Some(store.timeline().record())
+            } else {
+                None
+            };
+            Start { time, record }
+        });
+
         Self {
             opens: opening(store, start),
             markdown: format!("[{label}]({url})"),
@@ -178,7 +195,7 @@ impl Exports {
             html: format!(
                 r#"<script defer src="{folder}embed.js"></script> <raft-playground src="{address}#{link}" title="{quoted}"{attributes}></raft-playground>"#
             ),
-            block: code_block(text, &options, start),
+            block: code_block(&scenario::print(&figure), &options, block_start),
             page: page(store),
             url,
             folder,
@@ -235,11 +252,11 @@ pub fn is_local(url: &str) -> bool {
 }
 
 /// The scenario in a fenced block. Unlike a link, its text has no moment, so that is one more option.
-fn code_block(text: &str, options: &[(&str, &str)], start: Option<Time>) -> String {
+fn code_block(text: &str, options: &[(&str, &str)], start: Option<Start>) -> String {
     let mut words: Vec<String> =
         options.iter().map(|(name, value)| format!("{name}={value}")).collect();
-    if let Some(time) = start {
-        words.insert(words.len() - 1, format!("start={time}"));
+    if let Some(start) = start {
+        words.insert(words.len() - 1, format!("start={start}"));
     }
     format!("```raft\n# embed: {}\n{text}```", words.join(" "))
 }

@@ -55,10 +55,10 @@ pub enum RowEdit {
     Down(bool),
     /// Forget its log, or make it empty.
     Unknown(bool),
-    /// Set `commitIndex`.
-    CommitIndex(u8),
-    /// Set the leader's `nextIndex` for it; none for the default.
-    NextIndex(Option<u8>),
+    /// Set `commitIndex`, as it was typed.
+    CommitIndex(String),
+    /// Set the leader's `nextIndex` for it, as it was typed; empty for the default.
+    NextIndex(String),
     /// Set its name in the source.
     Label(String),
     /// Set the command of the selected entry.
@@ -94,8 +94,8 @@ pub(crate) struct Editor {
     pub(crate) servers: u8,
     /// The server, and the index from 1; 0 is its `currentTerm`.
     pub(crate) cursor: (NodeId, usize),
-    /// True if the next digit continues the number at the cursor.
-    is_typing: bool,
+    /// The digits that the next one continues, until the cursor is moved.
+    typing: Option<Typing>,
     pub(crate) undo: Vec<(InitialLogs, u8)>,
     pub(crate) redo: Vec<(InitialLogs, u8)>,
     /// True if the table came from the run, so that closing it unchanged loses nothing.
@@ -106,6 +106,29 @@ pub(crate) struct Editor {
     pub(crate) text: Option<String>,
     /// The readings of a text that needs a confirmation, or the reason why it has none.
     pub(crate) pasted: Option<Pasted>,
+}
+
+/// The digits that were typed in a row.
+#[derive(Clone, Debug)]
+struct Typing {
+    digits: String,
+    /// The index at which they began.
+    index: usize,
+    /// The server before them.
+    row: InitialRow,
+}
+
+/// The reason why the editor cannot use what was typed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum InputError {
+    /// The digits are no term, and no log.
+    Term(String),
+    /// The text is no index.
+    Index(String),
+    /// The log has no room for another entry.
+    Full,
+    /// A command or a label exceeds a limit.
+    Text,
 }
 
 /// The answers that were computed last.
@@ -149,7 +172,7 @@ impl Editor {
             start,
             servers,
             cursor: (NodeId::new(1)?, 1),
-            is_typing: false,
+            typing: None,
             undo: Vec::new(),
             redo: Vec::new(),
             is_copy: false,
@@ -171,6 +194,11 @@ impl Editor {
             note: note_of(&scenario, Language::ENGLISH),
             ..editor
         }))
+    }
+
+    /// True if closing it would lose something that the user has entered.
+    pub(crate) fn is_edited(&self) -> bool {
+        !self.is_copy || !self.undo.is_empty()
     }
 
     /// The readings from which the user chooses.
@@ -218,8 +246,15 @@ impl Editor {
         self.change(rows)
     }
 
-    /// Applies a change to the selected server. False, without a change, if a text exceeds a limit.
-    pub(crate) fn edit_row(&mut self, edit: RowEdit) -> bool {
+    /// Applies a change to the selected server. After an error, nothing has changed.
+    pub(crate) fn edit_row(&mut self, edit: RowEdit) -> Result<(), InputError> {
+        let mut typed_index = None;
+        if let RowEdit::CommitIndex(text) | RowEdit::NextIndex(text) = &edit
+            && !text.trim().is_empty()
+        {
+            typed_index = Some(text.trim().parse().map_err(|_| InputError::Index(text.clone()))?);
+        }
+
         let (id, index) = self.cursor;
         let is_changed = self.change_row(|row| match edit {
             RowEdit::Leader(is) => row.is_leader = is,
@@ -229,8 +264,8 @@ impl Editor {
                 row.is_leader = false;
                 row.entries = Vec::new();
             }
-            RowEdit::CommitIndex(index) => row.commit_index = index,
-            RowEdit::NextIndex(index) => row.next_index = index,
+            RowEdit::CommitIndex(_) => row.commit_index = typed_index.unwrap_or_default(),
+            RowEdit::NextIndex(_) => row.next_index = typed_index,
             RowEdit::Label(text) => text.trim().clone_into(&mut row.label),
             RowEdit::Command(text) => {
                 if let Some(it) = row.entries.get_mut(index.wrapping_sub(1)) {
@@ -239,7 +274,7 @@ impl Editor {
             }
         });
         self.select(id, index);
-        is_changed
+        if is_changed { Ok(()) } else { Err(InputError::Text) }
     }
 
     pub(crate) fn undo(&mut self) {
@@ -263,7 +298,7 @@ impl Editor {
     pub(crate) fn select(&mut self, id: NodeId, index: usize) {
         let id = NodeId::new(id.number().min(self.servers)).unwrap_or(id);
         self.cursor = (id, index.min(self.start.log(id).len() + 1).min(InitialLogs::MAX_ENTRIES));
-        self.is_typing = false;
+        self.typing = None;
     }
 
     /// Replaces the table.
@@ -281,11 +316,11 @@ impl Editor {
         self.select(self.cursor.0, self.cursor.1);
     }
 
-    pub(crate) fn press(&mut self, key: &str) {
+    pub(crate) fn press(&mut self, key: &str) -> Result<(), InputError> {
         let (id, index) = self.cursor;
         let row = |by: i8| NodeId::new(id.number().saturating_add_signed(by)).unwrap_or(id);
         match (key, key.parse::<u8>()) {
-            (_, Ok(digit @ 0..=9)) => self.type_digit(digit),
+            (_, Ok(0..=9)) => self.type_digit(key)?,
             (" " | "," | "ArrowRight", _) => self.select(id, index + 1),
             ("ArrowLeft", _) => self.select(id, index.saturating_sub(1)),
             ("ArrowUp", _) => self.select(row(-1), index),
@@ -293,25 +328,28 @@ impl Editor {
             ("Enter", _) => self.select(row(1), 1),
             ("Home", _) => self.select(id, 1),
             ("End", _) => self.select(id, usize::MAX),
-            ("?", _) => _ = self.edit_row(RowEdit::Unknown(true)),
+            ("?", _) => self.edit_row(RowEdit::Unknown(true))?,
             ("Backspace" | "Delete", _) => self.delete(key == "Backspace"),
             _ => {}
         }
+        Ok(())
     }
 
-    fn type_digit(&mut self, digit: u8) {
-        let index = self.cursor.1;
-        let is_typing = self.is_typing;
-        let typed = |old: Option<u8>| {
-            let typed = if is_typing { old } else { None };
-            typed.and_then(|it| it.checked_mul(10)?.checked_add(digit)).unwrap_or(digit)
-        };
-        self.is_typing |=
-            self.change_row(|row| match index.checked_sub(1).map(|it| row.entries.get_mut(it)) {
-                None => row.term = Some(typed(row.term)),
-                Some(Some(entry)) => entry.0 = typed(Some(entry.0)),
-                Some(None) => row.entries.push((digit, String::new())),
-            });
+    /// Adds a digit to those that were typed before, and enters them all again. After an error, the server is as
+    /// it was before the first.
+    fn type_digit(&mut self, digit: &str) -> Result<(), InputError> {
+        let (id, index) = self.cursor;
+        let row = self.rows().swap_remove(usize::from(id.number()) - 1);
+        let typing = self.typing.get_or_insert(Typing { digits: String::new(), index, row });
+        typing.digits += digit;
+        let Typing { digits, index, row: before } = typing.clone();
+
+        let entered = with_digits(before.clone(), index, &digits);
+        let (row, last_index) = entered.clone().unwrap_or((before, index));
+        let is_changed = self.change_row(|old| *old = row);
+        self.cursor = (id, last_index);
+        entered?;
+        if is_changed { Ok(()) } else { Err(InputError::Full) }
     }
 
     /// Deletes the entry at the cursor; with Backspace in a free cell, the one before.
@@ -327,6 +365,38 @@ impl Editor {
         });
         self.select(id, index);
     }
+}
+
+/// A server with these digits at an index, and the last index that they fill. Digits that are too large for one term
+/// are a log with a digit for each entry, as in a pasted table.
+fn with_digits(
+    mut row: InitialRow,
+    index: usize,
+    digits: &str,
+) -> Result<(InitialRow, usize), InputError> {
+    let invalid = || InputError::Term(digits.to_owned());
+    let Some(first) = index.checked_sub(1) else {
+        row.term = Some(digits.parse().map_err(|_| invalid())?);
+        return Ok((row, index));
+    };
+
+    let terms: Vec<u8> = match digits.parse() {
+        Ok(term) => vec![term],
+        Err(_) => digits.bytes().map(|digit| digit - b'0').collect(),
+    };
+    if terms.contains(&0) || !terms.is_sorted() {
+        return Err(invalid());
+    }
+    let last = first + terms.len();
+    if last > InitialLogs::MAX_ENTRIES {
+        return Err(InputError::Full);
+    }
+
+    row.entries.resize(row.entries.len().max(last), (0, String::new()));
+    for (entry, term) in row.entries[first..].iter_mut().zip(terms) {
+        entry.0 = term;
+    }
+    Ok((row, last))
 }
 
 /// The note of a table's link: the only one of its run, at the start.

@@ -2,7 +2,7 @@
 
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use crate::tools::table::state::{Claim, Edit, Editor, PRESETS, note_of};
+use crate::tools::table::state::{Claim, Edit, Editor, InputError, PRESETS, note_of};
 use explore::internal::{Fate, Occurrence, Question};
 use playback::Opening;
 use playback::internal::table;
@@ -51,7 +51,10 @@ fn edit_table(store: &mut Store, edit: Edit) {
             let is_typed = false;
             store.resume_search("search.loss", is_typed);
         }
-        Edit::Key(key) => editor.press(&key),
+        Edit::Key(key) => {
+            let result = editor.press(&key);
+            report(store, result);
+        }
         Edit::Select(server, index) => editor.select(server, index),
         Edit::Preset(position) => {
             let Some((_, logs)) = PRESETS.get(position) else { return };
@@ -64,12 +67,8 @@ fn edit_table(store: &mut Store, edit: Edit) {
         Edit::Servers(count) => editor.set_servers(count),
         Edit::Clear => editor.load(vec![InitialRow::default(); editor.servers.into()]),
         Edit::Row(edit) => {
-            if !editor.edit_row(edit) {
-                let most = InitialRow::MAX_TEXT_BYTES;
-                let texts = InitialRow::MAX_TEXTS;
-                let why = say!(store.language, "table-bad-text", most = most, texts = texts);
-                store.notices.show(Notice::Refused(why));
-            }
+            let result = editor.edit_row(edit);
+            report(store, result);
         }
         Edit::Note(text) => {
             editor.note = text;
@@ -92,6 +91,28 @@ fn edit_table(store: &mut Store, edit: Edit) {
             }
         }
     }
+}
+
+/// Shows why an input was not used, or removes the notice about an earlier one.
+fn report(store: &mut Store, result: Result<(), InputError>) {
+    let language = store.language;
+    let why = match result {
+        Ok(()) => return store.notices.dismiss(),
+        Err(InputError::Term(text)) => {
+            say!(language, "table-bad-term", most = u8::MAX, text = text)
+        }
+        Err(InputError::Index(text)) => say!(language, "table-bad-index", text = text),
+        Err(InputError::Full) => say!(language, "table-full", most = InitialLogs::MAX_ENTRIES),
+        Err(InputError::Text) => {
+            say!(
+                language,
+                "table-bad-text",
+                most = InitialRow::MAX_TEXT_BYTES,
+                texts = InitialRow::MAX_TEXTS
+            )
+        }
+    };
+    store.notices.show(Notice::Refused(why));
 }
 
 /// A log of a preset, which has one digit for each term.

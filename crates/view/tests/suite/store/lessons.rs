@@ -46,7 +46,7 @@ fn another_branch_ends_the_passage_of_a_lesson() {
 }
 
 #[test]
-fn a_lesson_is_shared_from_its_beginning_unless_one_chooses_the_moment() {
+fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
     let mut store = open("lesson/cut-off-leader");
     store.dispatch(Msg::NextNote);
     while store.is_moving() {
@@ -57,9 +57,9 @@ fn a_lesson_is_shared_from_its_beginning_unless_one_chooses_the_moment() {
         Some(Dialog::Share { said, .. }) => said,
         other => panic!("{other:?}"),
     };
+    assert_eq!(open(&link(&store)).timeline().now(), store.timeline().now());
+    store.dispatch(view::intent::Intent::ShareFromStart(true));
     assert!(link(&store).ends_with("#lesson/cut-off-leader"));
-    store.dispatch(view::intent::Intent::ShareFromStart(false));
-    assert!(!link(&store).ends_with("#lesson/cut-off-leader"));
     // One's own lesson begins at its first note, too.
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nat 500ms\nnote One.\nat 900ms\nnote Two.\n";
     store.dispatch(Msg::Close);
@@ -70,6 +70,7 @@ fn a_lesson_is_shared_from_its_beginning_unless_one_chooses_the_moment() {
         store.dispatch(Msg::Tick(16.0));
     }
     store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(view::intent::Intent::ShareFromStart(true));
     let begins = open(link(&store).split('#').next_back().expect("a link"));
     assert_eq!(Frame::of(&begins).lesson.map(|it| it.place), Some(1));
 }
@@ -101,9 +102,15 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
             Some(Dialog::Share { text, .. }) => text,
             _ => panic!("{after}: no dialog"),
         };
-        for words in ["title Mine", "note First.", "note Last.", "expect finally S1 is down"] {
+        for words in ["title Mine", "note First.", "expect finally S1 is down"] {
             assert!(text.contains(words), "{after}: {text}");
         }
+        // The last note is about the first branch.
+        assert_eq!(
+            text.contains("note Last."),
+            !store.playback().lesson_is_left(),
+            "{after}: {text}"
+        );
         let link = store.link().expect("a link");
         assert!(Frame::of(&open(&link)).lesson.is_some(), "{after}: the link has no notes");
         let mut again = open("");

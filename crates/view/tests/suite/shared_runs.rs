@@ -1,0 +1,190 @@
+//! Every link and export is the run on screen: its branch, its moment, and that branch's notes.
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
+use crate::support::{act, open, put, seek, server, sharing};
+use sim::{BranchId, ServerAct, Target, Time, TimedAction};
+use view::choice::Opening;
+use view::embed::Embed;
+use view::intent::Intent;
+use view::msg::{DrawerMsg, Msg};
+use view::store::Store;
+use view::words::Language;
+
+fn add_note(store: &mut Store, text: &str) {
+    store.dispatch(Intent::TypeNote(Some(text.to_owned())));
+    store.dispatch(Intent::SaveNote);
+}
+
+fn notes(store: &Store) -> Vec<String> {
+    let notes = store.playback().lesson().map_or(&[][..], |lesson| &lesson.scenario.notes);
+    notes.iter().map(|note| note.text.read(Language::ENGLISH).to_owned()).collect()
+}
+
+fn embedded(query: &str, run: &str) -> Store {
+    let embed = Embed::of(&format!("embed&{query}")).unwrap();
+    assert_eq!(embed.1, []);
+    Store::embedded("https://a.example/", run, embed, Language::ENGLISH)
+}
+
+/// The runs that others see: from the link, the offline file, the element and the code block.
+fn received(store: &Store) -> [Store; 4] {
+    let exports = sharing(store).exports.unwrap();
+    let (_, element) = exports.html.split_once("src=\"https://a.example/#").unwrap();
+    let (options, text) =
+        exports.block.strip_prefix("```raft\n# embed: ").unwrap().split_once('\n').unwrap();
+
+    let mut all = [
+        open(&exports.url),
+        open(&exports.page.run),
+        embedded("", element.split('"').next().unwrap()),
+        embedded(&options.replace(' ', "&"), text.trim_end_matches('`')),
+    ];
+    for store in &mut all {
+        while store.is_on_its_way() {
+            store.dispatch(Msg::Tick(0.0));
+        }
+    }
+    all
+}
+
+fn digest(store: &Store) -> sim::Digest {
+    store.timeline().world().digest()
+}
+
+/// A note as it was written.
+struct Written {
+    text: String,
+    branch: BranchId,
+    time: Time,
+    past: Vec<TimedAction>,
+}
+
+fn actions_before(store: &Store, time: Time) -> Vec<TimedAction> {
+    store
+        .timeline()
+        .branch()
+        .script()
+        .acts
+        .iter()
+        .filter(|timed| timed.at < time)
+        .cloned()
+        .collect()
+}
+
+#[test]
+fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
+    let mut with_other_notes = 0;
+    for seed in 0..scale::count(150) as u64 {
+        let mut state = seed;
+        let mut random = |bound: u64| {
+            state = state
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
+            (state >> 33) % bound
+        };
+
+        let mut store = open(&format!("servers=3&seed={seed}&at=400ms"));
+        let mut written: Vec<Written> = Vec::new();
+        for step in 0..14 {
+            let id = server(1 + random(3) as u8);
+            match random(11) {
+                0 => act(&mut store, ServerAct::Crash(id)),
+                1 => act(&mut store, ServerAct::Restart(id)),
+                2 => act(&mut store, ServerAct::timeout(id, raft::Timer::Election)),
+                3 => act(&mut store, put(Target::Leader, "x")),
+                4 | 5 => seek(&mut store, 50 * random(30)),
+                6 => _ = store.dispatch(Msg::StepBack),
+                7 => {
+                    let branch = random(store.timeline().branches().len() as u64);
+                    store.dispatch(Msg::Branch(BranchId(branch as usize)));
+                }
+                8 => {
+                    let visit = Box::new(store.visit());
+                    store = open("");
+                    store.dispatch(Msg::Reload(visit));
+                }
+                _ => {
+                    let text = format!("Note {step}.");
+                    add_note(&mut store, &text);
+
+                    let branch = store.timeline().current();
+                    let time = store.timeline().now();
+                    written.retain(|note| (note.branch, note.time) != (branch, time));
+                    written.push(Written {
+                        text,
+                        branch,
+                        time,
+                        past: actions_before(&store, time),
+                    });
+                }
+            }
+
+            let place = format!("seed {seed}, step {step}");
+            let all = received(&store);
+            let shared = notes(&all[0]);
+            for other in &all {
+                assert_eq!(
+                    (digest(other), notes(other)),
+                    (digest(&store), shared.clone()),
+                    "{place}"
+                );
+            }
+            if !store.playback().lesson_is_left() {
+                assert_eq!(shared, notes(&store), "{place}");
+            }
+
+            for note in &written {
+                let is_shared = shared.contains(&note.text);
+                assert!(
+                    is_shared || note.branch != store.timeline().current(),
+                    "{place}: {}",
+                    note.text
+                );
+
+                let is_about_other_run = note.past != actions_before(&store, note.time);
+                assert!(!is_shared || !is_about_other_run, "{place}: {}", note.text);
+                with_other_notes += u32::from(is_about_other_run);
+            }
+        }
+    }
+    assert!(with_other_notes > 0);
+}
+
+#[test]
+fn a_branch_inherits_only_the_notes_from_before_it_began() {
+    let mut store = open("raft-scenario 1\nat 300ms\nnote Early.\nat 1s crash S1\nnote Late.\n");
+    seek(&mut store, 500);
+    act(&mut store, ServerAct::Crash(server(3)));
+    assert_eq!(notes(&received(&store)[0]), ["Early."]);
+
+    store.dispatch(Msg::Open(Opening::Share));
+    store.dispatch(Intent::ShareFromStart(true));
+    for other in received(&store) {
+        assert_eq!(other.timeline().now(), Time::ms(300));
+        assert_eq!(other.timeline().branch().script(), store.timeline().branch().script());
+    }
+}
+
+#[test]
+fn a_lesson_of_the_course_is_shared_with_the_readers_actions() {
+    for name in ["cut-off-leader", "cut-off-leader;step.3"] {
+        let mut store = open(&format!("lesson/{name}"));
+        act(&mut store, ServerAct::Crash(server(2)));
+        assert!(received(&store).iter().all(|other| digest(other) == digest(&store)), "{name}");
+    }
+}
+
+#[test]
+fn the_shown_run_of_a_comparison_is_shared() {
+    let mut store = open("raft-scenario 1\ncompare raft pre-vote on\nat 400ms isolate S2\n");
+    seek(&mut store, 1_500);
+    store.dispatch(Msg::Drawer(DrawerMsg::Turn));
+    assert!(received(&store).iter().all(|other| digest(other) == digest(&store)));
+}
+
+#[test]
+fn share_includes_a_note_that_is_typed_but_not_saved() {
+    let mut store = open("servers=3&at=1s");
+    store.dispatch(Intent::TypeNote(Some("Typed.".to_owned())));
+    assert!(received(&store).iter().all(|other| notes(other) == ["Typed."]));
+}
