@@ -6,7 +6,7 @@ mod common;
 use common::{Dice, act, ask, play, put, report};
 use explore::history::{Verdict, judge_all};
 use explore::internal::{Occurrence, Question};
-use sim::internal::{InitialRow, with_needed_revision};
+use sim::internal::InitialRow;
 use sim::{Command, InitialLogs, Script, Settings, Target, Time, Timeline};
 
 /// Rows that are prefixes of one or two logs, with commands, commit indexes and perhaps a leader.
@@ -39,11 +39,7 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
         let dice = &mut Dice(seed);
         let rows = rows(dice);
         let start = InitialLogs::from_rows(&rows).expect("it fits");
-        let settings = with_needed_revision(Settings {
-            servers: rows.len() as u8,
-            start,
-            ..Settings::default()
-        });
+        let settings = Settings { servers: rows.len() as u8, start, ..Settings::default() };
         let mut script = Script { settings, seed, acts: Vec::new() };
         let timeline = Timeline::new(script.clone());
         let occurrence = Question::of(&timeline).expect("a table").occurrence();

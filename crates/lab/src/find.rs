@@ -71,10 +71,6 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
     let mut wanted = search_target(args, script.as_ref().map(|script| script.settings))?;
     check_initial_logs(&wanted.settings)?;
 
-    // A run that is continued keeps its revision of the simulator. New runs get the one that their start needs.
-    if args.at.is_none() {
-        wanted.settings = sim::internal::with_needed_revision(wanted.settings);
-    }
     wanted.settings.own = session.as_ref().map(|session| session.program());
     if let Some(script) = &mut script {
         script.settings.own = wanted.settings.own;
@@ -209,6 +205,10 @@ fn announce(args: &Find, finding: &Finding, elapsed: Duration, code: &str) -> Re
 /// The subject of the search: these settings, or any settings.
 fn search_target(args: &Find, given: Option<Settings>) -> Result<Wanted> {
     let mut settings = given.unwrap_or_default();
+    // Only a run that is continued keeps its revision of the simulator.
+    if args.at.is_none() {
+        settings.revision = Settings::REVISION;
+    }
     for id in &args.off {
         settings.raft.off = settings.raft.off.with(parse_rule(id)?);
     }

@@ -232,7 +232,7 @@ impl Playback {
     pub fn fragment(&self) -> String {
         let lesson = self.shared_lesson();
         let named = lesson.filter(|_| self.is_at_first_note() && self.is_as_written());
-        match named.and_then(|lesson| lesson.name) {
+        match named.and_then(|lesson| lesson.name_in_address()) {
             Some(name) => format!("lesson/{name}"),
             None => self.link().unwrap_or_default(),
         }

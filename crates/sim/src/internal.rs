@@ -8,7 +8,6 @@ pub use crate::check::properties::monitor::Monitor;
 pub use crate::cluster::console::Stamped;
 pub use crate::cluster::edit::{Edit, EditTarget, Field, PastEdit};
 pub use crate::cluster::editing::EditRefusal;
-pub use crate::cluster::initial::{missing_revision, with_needed_revision};
 pub use crate::cluster::manual::STEP;
 pub use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
 pub use crate::network::fault::LinkFault;

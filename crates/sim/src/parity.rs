@@ -45,7 +45,9 @@ const IDEALIZED: u64 = 272;
 const EAGER: u64 = 278;
 /// The last run without one of [`LATER_SWITCHES`]. Each run after it disables the next one.
 const STRICT: u64 = 284;
-const RUNS: u64 = STRICT + LATER_SWITCHES.len() as u64;
+/// The last run of an earlier revision. Those after it have the newest.
+const EARLIER: u64 = STRICT + LATER_SWITCHES.len() as u64;
+const RUNS: u64 = EARLIER + 12;
 const REAL_MECHANISMS: [(&str, Amount); 5] = [
     ("disk tail", Amount::Share(100_000)),
     ("disk tail-length", Amount::Span(Span::ms(120))),
@@ -95,7 +97,7 @@ fn script(seed: u64) -> Script {
                 .checked_sub(80)
                 .and_then(|position| real_mechanisms().nth(position as usize))
             {
-                Some((setting, _)) => crate::internal::set(setting.name, setting.unsaid),
+                Some((setting, _)) => crate::internal::set(setting.name, setting.default),
                 None => any_act(run.world(), count, draw),
             }
         } else if UNEDITED < seed && count % 2 == 0 {
@@ -228,12 +230,16 @@ fn real_mechanisms() -> impl Iterator<Item = (&'static Setting, Amount)> {
 /// Settings of which about every third is not as usual.
 fn any_settings(seed: u64) -> Settings {
     let draw = |what| Draws::new(seed).word(Purpose::Act, what, ACTS);
-    let mut settings = Settings::default();
+    let mut settings = Settings { revision: 0, ..Settings::default() };
     for setting in drawn_settings() {
         let number = u64::from(setting.number);
         if draw(number).is_multiple_of(3) {
             setting.set(&mut settings, any_amount(setting.bounds, draw(64 + number)));
         }
+    }
+    if seed > EARLIER {
+        settings.revision = Settings::REVISION;
+        return settings;
     }
     if seed > STRICT {
         settings.raft.off = RuleSet::NONE.with(LATER_SWITCHES[place(seed, LATER_SWITCHES.len())]);

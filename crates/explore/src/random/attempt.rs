@@ -68,7 +68,7 @@ impl Attempt {
         attempt.begin_at(at);
 
         let rules_setting =
-            Setting::ALL.iter().find(|row| matches!(row.unsaid, Amount::Rules(_)))?;
+            Setting::ALL.iter().find(|row| matches!(row.default, Amount::Rules(_)))?;
         let off_before = attempt.run.world().settings().raft.off;
         let all_off = off_before.iter().chain(off.iter()).collect();
         if all_off != off_before {

@@ -74,7 +74,7 @@ fn with_fewer_servers(script: &Script) -> Option<Script> {
 /// The script in which the changed setting at this position has its default.
 fn with_default_setting(script: &Script, position: usize) -> Option<Script> {
     let mut changed = Setting::ALL.iter().filter(|setting| {
-        let is_rules = matches!(setting.unsaid, Amount::Rules(_));
+        let is_rules = matches!(setting.default, Amount::Rules(_));
         // Actions on clocks rely on the allowance for drift.
         let is_needed = ["servers", "raft clock-drift"].contains(&setting.name);
         !is_rules && !is_needed && !setting.is_usual(&script.settings)
@@ -82,7 +82,7 @@ fn with_default_setting(script: &Script, position: usize) -> Option<Script> {
     let setting = changed.nth(position)?;
 
     let mut plain = script.clone();
-    setting.set(&mut plain.settings, setting.unsaid);
+    setting.set(&mut plain.settings, setting.default);
     Some(plain)
 }
 

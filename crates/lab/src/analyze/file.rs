@@ -53,10 +53,7 @@ pub(super) fn read(
     let start = InitialLogs::from_rows(&rows).unwrap_or_default();
     let settings =
         Settings { start, servers: rows.len() as u8, manual: true, ..Settings::default() };
-    Ok(Some(Script {
-        settings: sim::internal::with_needed_revision(settings),
-        ..Script::default()
-    }))
+    Ok(Some(Script { settings, ..Script::default() }))
 }
 
 /// True if a text has timed lines of a known format, in which servers report their terms.

@@ -85,7 +85,7 @@ fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) ->
                 );
             }
             let settings = if given.is_some() {
-                Settings { manual: true, ..sim::internal::with_needed_revision(settings) }
+                Settings { manual: true, ..settings }
             } else {
                 small_cluster(off)
             };

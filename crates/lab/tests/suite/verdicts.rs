@@ -60,13 +60,12 @@ fn a_violation_with_a_variant_names_it() {
 }
 
 #[test]
-fn an_initial_next_index_of_one_needs_revision_two_and_says_so() {
+fn a_follower_whose_initial_next_index_is_one_is_repaired() {
     let start = "servers 3\nlog S1 1 1 1\nlog S2 1 1 1\nlog S3 1\nleader S1\nnext S3 1\n\
         expect finally all logs equal";
     let (code, text) = on(&["check", "-"], start);
-    assert!(code == 1 && text.contains("line 7: ") && text.contains("revision 2"), "{text}");
-    let (code, text) = on(&["check", "-"], &format!("revision 2\n{start}"));
     assert!(code == 0 && !text.contains("revision"), "{text}");
+    assert_eq!(on(&["check", "-"], &format!("revision 0\n{start}")).0, 1);
     assert_eq!(on(&["find", "-", "--records", "100000", "-j", "1"], start).0, 0);
 }
 
@@ -374,8 +373,8 @@ fn a_get_that_a_stale_read_missed_is_not_called_a_write() {
 }
 
 #[test]
-fn the_exhaustive_search_sets_the_revision_that_its_start_needs() {
-    let lines = "servers 3\nlog S1 1 1\nterm S2 1\nterm S3 1\nleader S1\nnext S2 1";
+fn a_search_from_the_settings_of_an_old_run_has_the_newest_revision() {
+    let lines = "revision 0\nservers 3\nlog S1 1 1\nterm S2 1\nterm S3 1\nleader S1\nnext S2 1";
     let (code, text) = on(&["find", "-", "--exhaustive", "--off", "keeps-vote"], lines);
-    assert!(code == 1 && text.contains("\nrevision 2\n"), "{text}");
+    assert!(code == 1 && !text.contains("revision"), "{text}");
 }

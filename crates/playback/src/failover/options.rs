@@ -175,7 +175,7 @@ fn read_change(text: &str) -> Option<Change> {
     let numbers: Vec<u64> = text.split('.').map(|it| it.parse().ok()).collect::<Option<_>>()?;
     let (number, values) = numbers.split_first()?;
     let setting = Setting::numbered(*number)?;
-    let amount = match (setting.unsaid, values) {
+    let amount = match (setting.default, values) {
         (Amount::Number(_), &[value]) => Amount::Number(value.try_into().ok()?),
         (Amount::Share(_), &[value]) => Amount::Share(value.try_into().ok()?),
         (Amount::Span(_), &[value]) => Amount::Span(Span(value)),
@@ -203,7 +203,7 @@ mod tests {
 
     #[test]
     fn every_difference_survives_an_address() {
-        let settings = Setting::ALL.iter().map(|row| Change::Setting(row, row.unsaid));
+        let settings = Setting::ALL.iter().map(|row| Change::Setting(row, row.default));
         let profiles = Profile::ALL.iter().map(Change::Profile);
         let rules = Change::read("rules off commits up-to-date-log").unwrap();
         for change in settings.chain(profiles).chain([rules]) {

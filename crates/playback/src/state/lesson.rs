@@ -122,6 +122,19 @@ impl Lesson {
         Some(Self::at(Some(lesson.name), lesson.scenario(), place))
     }
 
+    /// The same for a stored run of that lesson, which keeps its revision of the simulator.
+    pub(crate) fn open_for(name: &str, script: &Script, place: usize) -> Option<Self> {
+        let mut lesson = Self::open(name, place)?;
+        lesson.scenario.script.settings.revision = script.settings.revision;
+        Some(lesson)
+    }
+
+    /// The name in its address; none if that address would open another run.
+    #[must_use]
+    pub const fn name_in_address(&self) -> Option<&'static str> {
+        if self.scenario.script.settings.revision == Settings::REVISION { self.name } else { None }
+    }
+
     /// A reader's own scenario at its note `place`; none if it is nothing but its actions.
     #[must_use]
     pub fn of(scenario: Scenario, place: usize) -> Option<Self> {

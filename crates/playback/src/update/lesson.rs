@@ -193,7 +193,8 @@ impl Playback {
     #[must_use]
     pub fn first_fragment(&self) -> Option<String> {
         let lesson = self.lesson().filter(|lesson| !lesson.is_closed)?;
-        if let Some(name) = lesson.name {
+        if lesson.name.is_some() {
+            let name = lesson.name_in_address()?;
             return if self.is_as_written() { Some(format!("lesson/{name}")) } else { None };
         }
 

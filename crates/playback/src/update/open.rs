@@ -106,7 +106,7 @@ impl Opening {
         let mut remark = None;
         if let Some(reading) = &link.lesson {
             let note = reading.note as usize;
-            lesson = Lesson::open(&reading.name, note)
+            lesson = Lesson::open_for(&reading.name, &link.script, note)
                 .or_else(|| Lesson::written(&reading.text, &link.script, note));
             if lesson.is_none() {
                 remark = Some(Remark::LessonGone(reading.name.clone()));

@@ -171,7 +171,7 @@ impl Visit {
     pub fn scenario(&self) -> Option<Scenario> {
         let script = self.branches.get(self.current)?.kept()?.script;
         let lesson = match (&self.lesson, &self.written) {
-            (Some((name, _)), _) => Lesson::open(name, 0),
+            (Some((name, _)), _) => Lesson::open_for(name, &script, 0),
             (None, Some((words, _))) => {
                 Lesson::written(words, &self.branches.get(self.home)?.kept()?.script, 0)
             }
@@ -342,7 +342,9 @@ impl Playback {
         playback.names = names
             .filter_map(|(branch, place)| Some((BranchId(place), branch.name.clone()?)))
             .collect();
-        let named = visit.lesson.as_ref().and_then(|(name, place)| Lesson::open(name, *place));
+        let named = visit.lesson.as_ref().and_then(|(name, place)| {
+            Lesson::open_for(name, playback.timeline.branch().script(), *place)
+        });
         playback.home = BranchId(visit.home);
         let first =
             playback.timeline.branches().get(visit.home).map(|branch| branch.script().clone());

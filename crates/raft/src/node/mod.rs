@@ -127,13 +127,6 @@ impl Node {
         self.appends_noop = is_on;
     }
 
-    /// Lets a second vote of a term become durable whichever server it is for, until the next crash.
-    /// Only a server with a rule switched off votes twice.
-    #[doc(hidden)]
-    pub const fn track_every_vote(&mut self, is_on: bool) {
-        self.durable.tracks_every_vote = is_on;
-    }
-
     /// Sends a message in the current term.
     pub(crate) fn send(&self, to: NodeId, body: Body, out: &mut impl Out) {
         let message = Message { from: self.id, to, term: self.persistent.current_term, body };

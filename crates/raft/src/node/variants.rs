@@ -17,4 +17,7 @@ pub struct Variants {
     /// True if a leader holds back a follower's entries after a failed attempt, as in hashicorp/raft. The caller
     /// reports refused connections before each heartbeat.
     pub back_off: bool,
+    /// True if a second vote in a term counts as durable only if it is for a higher server number. That is a bug, which
+    /// the simulator's stored runs depend on.
+    pub orders_votes: bool,
 }

@@ -36,8 +36,6 @@ pub(crate) struct Durable {
     /// The term in which the log was last truncated. Writes requested in earlier terms no longer
     /// describe the log, even if a later write restores the same entry.
     truncated_in: Term,
-    /// True if a vote replaces any other of its term, and not only one for a lower server number.
-    pub(crate) tracks_every_vote: bool,
 }
 
 impl Durable {
@@ -55,7 +53,6 @@ impl Durable {
             requested_index: last_index,
             unwritten: Entries::None,
             truncated_in: Term(0),
-            tracks_every_vote: false,
         }
     }
 
@@ -141,38 +138,30 @@ impl Durable {
     }
 
     /// Records that the disk completed `write`, and with it all earlier ones. A write that is not
-    /// expected completes only itself.
-    pub(crate) fn completed(&mut self, write: WriteId, log: &Log) {
-        // The usual case is the oldest request.
-        let oldest = self.requested.pop_front_if(|(requested, _)| *requested == write);
-        if let Some((_, valid_up_to)) = oldest {
-            return self.complete(write, valid_up_to, log);
-        }
-
+    /// expected completes only itself. With `orders_votes`, no vote replaces one that sorts after it.
+    pub(crate) fn completed(&mut self, write: WriteId, log: &Log, orders_votes: bool) {
         let is_expected = self.requested.iter().any(|(requested, _)| *requested == write);
         while is_expected && let Some((earlier, valid_up_to)) = self.requested.pop_front() {
-            self.complete(earlier, valid_up_to, log);
+            self.complete(earlier, valid_up_to, log, orders_votes);
             if earlier == write {
                 return;
             }
         }
-        self.complete(write, Index::MAX, log);
+
+        // A late or repeated completion must not restore an older vote.
+        self.complete(write, Index::MAX, log, true);
     }
 
     /// Records one completed write. Its entries count only up to `valid_up_to`.
-    fn complete(&mut self, write: WriteId, valid_up_to: Index, log: &Log) {
+    fn complete(&mut self, write: WriteId, valid_up_to: Index, log: &Log, orders_votes: bool) {
         match write {
             WriteId::Vote { term, voted_for } => {
                 let vote = Vote { term, voted_for };
 
-                // Only a disabled rule causes a second vote in one term. With `tracks_every_vote`, it replaces the
-                // first.
-                if self.tracks_every_vote
-                    && (self.vote.term..=self.requested_vote.term).contains(&term)
-                {
+                // Only a disabled rule causes a second vote in one term. It replaces the first.
+                if !orders_votes && (self.vote.term..=self.requested_vote.term).contains(&term) {
                     self.vote = vote;
                 } else if vote <= self.requested_vote {
-                    // Votes are ordered by term first, so a late completion cannot restore an older one.
                     self.vote = self.vote.max(vote);
                 }
             }

@@ -311,11 +311,9 @@ struct Progress {
 
 impl Default for Reader {
     fn default() -> Self {
-        let mut scenario = Scenario::default();
-        scenario.script.settings = Setting::unsaid();
         Self {
             line_keywords: keyword_table(),
-            scenario,
+            scenario: Scenario::default(),
             lesson: LessonReader::default(),
             buttons: ButtonReader::default(),
             wrong_choices: WrongChoiceReader::default(),

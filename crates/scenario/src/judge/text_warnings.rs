@@ -13,7 +13,7 @@ use crate::{Marked, say};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::internal::{InitialRow, initial_commands, missing_revision};
+use sim::internal::{InitialRow, initial_commands};
 use sim::{ClientOperation, Command, Span, SpanRange};
 
 /// A line of a text, from 1, and the doubt about it without a full stop.
@@ -72,7 +72,7 @@ fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Sev
         all.push(((line, reading.say(language)), severity));
     }
 
-    let mut others = about_initial_state(&initial, &scenario, language);
+    let mut others = about_initial_state(&initial, language);
     others.extend(about_expectations(&scenario, language));
     others.extend(about_second_run(text, &scenario, language));
     others.extend(about_timeouts(text, &scenario, language));
@@ -116,22 +116,12 @@ fn about_second_run(text: &str, scenario: &Scenario, language: Language) -> Opti
     Some((number, say!(language, "warn-no-second-run").to_string()))
 }
 
-fn about_initial_state(
-    initial: &InitialReader,
-    scenario: &Scenario,
-    language: Language,
-) -> Vec<LineWarning> {
+fn about_initial_state(initial: &InitialReader, language: Language) -> Vec<LineWarning> {
     let mut all = Vec::new();
     for (line, row) in initial.lines(InitialLine::Log) {
         let in_commands = || row.entries.iter().find_map(|it| in_command(&it.1, language));
         let doubt = run_together(row, language).or_else(|| pairs(row, language));
         all.extend(doubt.or_else(in_commands).map(|why| (line, why)));
-    }
-    if let Some(revision) = missing_revision(&scenario.script.settings)
-        && let Some((line, _)) =
-            initial.lines(InitialLine::Next).find(|it| it.1.next_index == Some(1))
-    {
-        all.push((line, say!(language, "warn-revision", revision = revision)));
     }
     all
 }

@@ -16,7 +16,7 @@ pub(super) fn amount(
     let out_of_bounds = LinkError::OutOfBounds(OutOfBounds { setting: name, bounds });
 
     // A reader has nothing to write, and looks at no value.
-    let known = known.unwrap_or(setting.unsaid);
+    let known = known.unwrap_or(setting.default);
     let amount = match known {
         Amount::Number(known) => {
             let value = number.code(coder, u64::from(known))?;

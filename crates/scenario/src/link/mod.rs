@@ -284,11 +284,18 @@ fn code_field(coder: &mut dyn Coder, fields: &mut Tree<32>, known: u64) -> Resul
     Ok(LATER_SETTING + coder.even_bits(SETTING_BITS, known.saturating_sub(LATER_SETTING))?)
 }
 
+/// The settings of a link that names none. A link without a revision is older than the second one.
+#[must_use]
+pub fn omitted_settings() -> Settings {
+    Settings { revision: 0, ..Settings::default() }
+}
+
 /// The field that a writer writes after the field `last`: a setting that differs from its default, the sites, the
 /// initial state, or else 0 for the end.
 fn next_field(settings: &Settings, last: u64) -> u64 {
     // Rows are listed by subject, and written by number.
-    let changed = Setting::ALL.iter().filter(|row| row.get(settings) != row.unsaid);
+    let omitted = omitted_settings();
+    let changed = Setting::ALL.iter().filter(|row| row.get(settings) != row.get(&omitted));
     let later = changed.map(|row| u64::from(row.number)).filter(|number| *number > last);
 
     if let Some(number) = later.min() {
@@ -309,7 +316,7 @@ fn code_settings(
     known: Option<&Settings>,
 ) -> Result<Settings, LinkError> {
     let mut fields = Tree::<32>::new(SETTING_BITS, |field| if field == 0 { 64 } else { 4 });
-    let mut settings = Setting::unsaid();
+    let mut settings = omitted_settings();
     let mut last = 0;
 
     loop {

@@ -252,7 +252,7 @@ impl Profile {
             let telling = profile.amounts().filter(|(setting, amount)| {
                 setting.section != Section::Timing
                     && !matches!(amount, Amount::Switch(_))
-                    && *amount != setting.unsaid
+                    && *amount != setting.default
             });
             let mut matches = telling.map(|(setting, amount)| setting.get(settings) == amount);
 
@@ -307,7 +307,7 @@ impl Profile {
     #[doc(hidden)]
     #[must_use]
     pub fn own_warning(&self, language: Language) -> Option<&'static str> {
-        let mut settings = Setting::unsaid();
+        let mut settings = Settings::default();
         for (setting, amount) in self.amounts() {
             setting.set(&mut settings, amount);
         }
@@ -352,7 +352,7 @@ impl Profile {
 
             let own = profile.amounts().find(|(other, _)| *other == setting);
             let is_reset = resets_disk || setting.name != "raft parallel-disk";
-            own.or(is_reset.then_some((setting, setting.unsaid)))
+            own.or(is_reset.then_some((setting, setting.default)))
         })
     }
 
@@ -444,7 +444,7 @@ mod tests {
 
     #[test]
     fn a_cluster_is_of_one_profile_at_most_and_usually_of_none() {
-        let usual = Setting::unsaid();
+        let usual = Settings::default();
         assert!(Profile::ALL.iter().all(|profile| !profile.is_of(&usual)));
         for profile in Profile::ALL {
             let mut settings = usual;

@@ -152,7 +152,7 @@ fn rules(words: &mut Words<'_>) -> Result<RuleSet, ParseError> {
         // Some mechanisms have a rule's name and a switch of their own.
         let name = words.peek().map(|it| alloc::format!("raft {}", it.text.to_ascii_lowercase()));
         let switch = name.filter(|name| {
-            Setting::ALL.iter().any(|it| it.name == name && matches!(it.unsaid, Amount::Switch(_)))
+            Setting::ALL.iter().any(|it| it.name == name && matches!(it.default, Amount::Switch(_)))
         });
         let rule =
             words.choice(&names, Some(phrase!("wants-rule"))).map_err(|error| match switch {

@@ -29,7 +29,7 @@ fn code(text: &str) -> String {
 
 /// A value that shows how this kind is written.
 fn example(setting: &Setting) -> Amount {
-    match setting.unsaid {
+    match setting.default {
         Amount::Share(_) => Amount::Share(10_000),
         Amount::Rules(rules) => Amount::Rules(rules.with(Rule::KeepsVote)),
         usual @ (Amount::Number(_) | Amount::Span(_) | Amount::Range(_) | Amount::Switch(_)) => {
@@ -49,8 +49,8 @@ fn settings() -> String {
         let refers = Language::ENGLISH.part("setting", &row.id(), 2);
         let means = if refers.is_empty() { means } else { format!("{means} ({refers})") };
         let live = if row.change == Mutability::Live { "yes" } else { "" };
-        let (line, unsaid) = (setting(row, example(row)), said(row.unsaid, row));
-        vec![code(&line), unsaid, row.bounds.to_string(), live.into(), means]
+        let (line, default) = (setting(row, example(row)), said(row.default, row));
+        vec![code(&line), default, row.bounds.to_string(), live.into(), means]
     });
     let rows = std::iter::once(seed.map(String::from).to_vec()).chain(rows);
     table(&["Example", "Default", "Allowed values", "Live", "Meaning"], rows)
@@ -63,7 +63,7 @@ fn profiles() -> String {
             let line = format!("{} {}", figure.setting, figure.value);
             let scaled = profile.scaled().figures.iter().find(|it| it.setting == figure.setting);
             let row = Setting::ALL.iter().find(|it| it.name == figure.setting).expect("a setting");
-            let usual = code(&said(row.unsaid, row));
+            let usual = code(&said(row.default, row));
             let (real, source) = (figure.real.to_owned(), figure.source.to_owned());
             rows.push(vec![
                 code(&format!("profile {}", profile.id)),
@@ -171,7 +171,8 @@ fn fields() -> String {
             Bounds::Switch => "even(1)",
             Bounds::Rules => "H for the count, then H for each [rule number](rules.md)",
         };
-        vec![format!("{} {}", row.number, row.name), said(row.unsaid, row), value.into()]
+        let omitted = row.get(&scenario::link::omitted_settings());
+        vec![format!("{} {}", row.number, row.name), said(omitted, row), value.into()]
     });
     table(&["Field", "Default", "Encoding"], rows)
 }

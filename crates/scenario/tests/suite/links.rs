@@ -328,8 +328,9 @@ fn a_link_shows_the_run_that_was_shared_or_says_that_it_cannot() {
 /// The example that `docs/link-encoding.md` works out.
 #[test]
 fn the_example_of_the_specification_is_this_link() {
-    let scenario =
-        parse("raft-scenario 1\nseed 7\nnetwork loss 1%\nat 400ms put x 1\nat 700ms crash S1");
+    let scenario = parse(
+        "raft-scenario 1\nseed 7\nrevision 0\nnetwork loss 1%\nat 400ms put x 1\nat 700ms crash S1",
+    );
     let moment = Reached { time: Time::ms(900), record: 100 };
     let script = scenario.unwrap().script;
     let link = ShareLink { script, moment, engine: 1, digest: 0x0123_abcd, lesson: None };
@@ -364,7 +365,7 @@ fn a_link_holds_who_has_a_role() {
         let world = sim::World::new(scenario.script.settings, 7);
         let link = ShareLink { lesson, ..ShareLink::to(scenario.script.clone(), &world) };
         let text = link::encode(&link).unwrap();
-        assert!(text.starts_with("BA"), "format 4: {text}");
+        assert_eq!(opened(&text)[0], 4, "the format of {text}");
         assert_eq!(link::decode(&text), Ok(link));
     }
     // Another seed has another leader, and the same story.

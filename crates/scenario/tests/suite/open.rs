@@ -94,7 +94,8 @@ fn linked(seed: u64) -> (String, ShareLink) {
 fn a_link_is_mended_where_a_program_cut_its_last_sign_or_broke_its_line() {
     let mut cut = 0;
     for seed in 0..2_000 {
-        let (text, link) = linked(seed);
+        // The seed's length decides whether a link can end with such a sign.
+        let (text, link) = linked(seed << (seed % 24));
         let link = Run::Link(Box::new(link));
         if let Some(short) = text.strip_suffix(['_', '-']) {
             assert_eq!(run(short), link, "{text}");

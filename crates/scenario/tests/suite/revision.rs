@@ -1,7 +1,9 @@
-//! Corrections that change digests apply from `revision 1` on.
+//! Texts get the corrected simulator, and stored runs keep their revision.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use sim::{Property, World};
+use scenario::internal::{Game, Level};
+use sim::{Property, Settings, World};
+use std::rc::Rc;
 
 const LONG_LATENCY: &str = "\
 servers 3
@@ -66,4 +68,34 @@ fn a_second_vote_is_sent_whichever_server_it_is_for() {
     };
     assert_eq!(has_two_leaders(1), [true, true]);
     assert_eq!(has_two_leaders(0), [true, false], "older links keep their run");
+}
+
+#[test]
+fn a_text_without_a_revision_has_the_fixes() {
+    let scenario = scenario::parse(&format!("raft-scenario 1\n{LONG_LATENCY}")).unwrap();
+    assert!(scenario::play(&scenario).world.leader().is_some());
+    assert!(!scenario::print(&scenario).contains("revision"));
+}
+
+/// The link to a built-in puzzle holds only its moves, and the first ones were played in revision 0.
+#[test]
+fn every_game_of_a_built_in_puzzle_has_its_digest_of_revision_zero() {
+    for puzzle in &scenario::internal::LEVELS {
+        let games = [0, Settings::REVISION].map(|revision| {
+            let mut scenario = scenario::parse(puzzle.text).unwrap();
+            scenario.script.settings.revision = revision;
+            Game::new(Rc::new(Level::new(scenario).unwrap()))
+        });
+
+        for seed in 0..scale::count(300) {
+            let [mut old, mut new] = games.clone();
+            let mut chance = crate::common::Chance(seed);
+            while !old.offered().is_empty() && old.turns.len() < 8 {
+                let next = chance.of(&old.offered());
+                old.play(next).unwrap();
+                new.play(next).unwrap();
+            }
+            assert_eq!(old.world().digest(), new.world().digest(), "{:?}", old.moves());
+        }
+    }
 }

@@ -4,30 +4,11 @@ use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
 use crate::server::disk::Disk;
 use crate::settings::initial::InitialRow;
-use crate::settings::values::Settings;
 use raft::internal::{probe_from_start, start_as_leader, start_committed};
 use raft::{Index, Node, NodeId};
 
 /// The revision from which an initial leader sends entries to a follower whose `nextIndex` is 1.
 const PROBES_FROM_START: u32 = 2;
-
-/// The revision that the initial state needs to run correctly, if these settings have an earlier one.
-#[must_use]
-pub fn missing_revision(settings: &Settings) -> Option<u32> {
-    let rows = settings.start.rows(settings.servers);
-    let has_entries_to_send = rows.iter().any(|row| row.is_leader && !row.entries.is_empty());
-    let starts_at_first = rows.iter().any(|row| row.next_index == Some(1));
-    if has_entries_to_send && starts_at_first && settings.revision < PROBES_FROM_START {
-        return Some(PROBES_FROM_START);
-    }
-    None
-}
-
-/// The settings with the revision that their initial state needs, for a run that is new.
-#[must_use]
-pub fn with_needed_revision(settings: Settings) -> Settings {
-    Settings { revision: missing_revision(&settings).unwrap_or(settings.revision), ..settings }
-}
 
 impl Cluster {
     /// Gives the servers their initial logs. The checks take these entries as written.

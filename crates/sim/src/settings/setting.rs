@@ -22,9 +22,9 @@ pub struct Setting {
     pub change: Mutability,
     /// The allowed values.
     pub bounds: Bounds,
-    /// The value in a scenario or link that does not name the setting. It never changes, even if
-    /// the engine's default does; otherwise old links would show another run.
-    pub unsaid: Amount,
+    /// The value in a scenario that does not name the setting. Links omit it too, so a change needs an exception in
+    /// their codec.
+    pub default: Amount,
     get: fn(&Settings) -> Amount,
     set: fn(&mut Settings, Amount) -> bool,
 }
@@ -130,14 +130,14 @@ const MAX_BYTES: u32 = 1 << 30;
 /// Writes down every setting once.
 macro_rules! settings {
     ($($number:literal $name:literal $section:ident $change:ident
-        $kind:ident $(($($bound:expr),+))? = $unsaid:expr => $($field:ident).+;)+) => {
+        $kind:ident $(($($bound:expr),+))? = $default:expr => $($field:ident).+;)+) => {
         &[$(Setting {
             number: $number,
             name: $name,
             section: Section::$section,
             change: Mutability::$change,
             bounds: Bounds::$kind $(($($bound),+))?,
-            unsaid: Amount::$kind($unsaid),
+            default: Amount::$kind($default),
             get: |settings| Amount::$kind(settings.$($field).+.into()),
             set: |settings, amount| match amount {
                 Amount::$kind(value) => match value.try_into() {
@@ -222,19 +222,10 @@ impl Setting {
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
         37 "raft repair-losses" Mechanisms NewRun Switch = false => repairs_losses;
         36 "raft paxos" Mechanisms NewRun Switch = false => raft.paxos;
-        38 "revision" Mechanisms NewRun Number(0, 2) = 0 => revision;
+        38 "revision" Mechanisms NewRun Number(0, Settings::REVISION) = Settings::REVISION
+            => revision;
         14 "rules off" Rules Live Rules = RuleSet::NONE => raft.off;
     };
-
-    /// The settings of scenarios and links of format 1 that name none.
-    #[must_use]
-    pub fn unsaid() -> Settings {
-        let mut settings = Settings::default();
-        for setting in Self::ALL {
-            setting.set(&mut settings, setting.unsaid);
-        }
-        settings
-    }
 
     /// The name in files and tables: `election-timeout`.
     #[must_use]
@@ -273,17 +264,17 @@ impl Setting {
         if !settings.sites.is_empty() && self.name == "network latency" {
             return Amount::Range(Sites::LOCAL_LATENCY);
         }
-        self.unsaid
+        self.default
     }
 
     /// True if a value of a link or a disk differs from the default, other than by being faster.
     #[doc(hidden)]
     #[must_use]
     pub fn is_worse(&self, amount: Amount) -> bool {
-        if let (Amount::Range(range), Amount::Range(usual)) = (amount, self.unsaid) {
+        if let (Amount::Range(range), Amount::Range(usual)) = (amount, self.default) {
             return range.most > usual.most;
         }
-        amount != self.unsaid
+        amount != self.default
     }
 
     /// Checks a value against the limits.
@@ -458,7 +449,8 @@ mod tests {
     #[test]
     fn each_row_changes_a_field_of_its_own_and_reads_back_what_it_wrote() {
         for setting in Setting::ALL {
-            let other = match setting.unsaid {
+            let other = match setting.default {
+                Amount::Number(_) if setting.name == "revision" => Amount::Number(0),
                 Amount::Number(number) => Amount::Number(number + 1),
                 Amount::Share(ppm) => Amount::Share(ppm + 1),
                 Amount::Span(span) => Amount::Span(Span(span.0 + 1)),
@@ -479,9 +471,12 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_said_is_as_it_always_was() {
-        assert_eq!(Setting::unsaid(), Settings::default());
-        assert_eq!(Setting::unsaid().raft, Config::new(NodeSet::EMPTY));
+    fn the_rows_have_the_defaults_of_the_settings() {
+        let settings = Settings::default();
+        for setting in Setting::ALL {
+            assert_eq!(setting.get(&settings), setting.default, "{}", setting.name);
+        }
+        assert_eq!(settings.raft, Config::new(NodeSet::EMPTY));
     }
 
     #[test]

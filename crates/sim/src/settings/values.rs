@@ -38,9 +38,9 @@ pub struct Settings {
     pub raft: Config,
     /// True if a leader sends entries again that a follower acknowledged and then lost.
     pub repairs_losses: bool,
-    /// The corrections that apply although they change digests. From 1 on, a dropped message delays no
-    /// later one, and a second vote in a term is sent whichever server it is for. From 2 on, an initial leader
-    /// sends entries to a follower whose `nextIndex` starts at 1.
+    /// The revision of the simulator. Stored runs have earlier ones, whose bugs their digests depend on. In 0, a
+    /// dropped message delays later ones, and a second vote in a term may not be sent. Before 2, an initial leader
+    /// sends no entries to a follower whose `nextIndex` starts at 1.
     pub revision: u32,
     /// True if messages and timers wait for an action. Disk writes then complete at once.
     pub manual: bool,
@@ -94,7 +94,7 @@ impl Default for Settings {
             clients: ClientSettings::default(),
             raft: Config::new(NodeSet::EMPTY),
             repairs_losses: false,
-            revision: 0,
+            revision: Self::REVISION,
             manual: false,
             leader_noop: true,
             early_step_down: false,
@@ -111,11 +111,13 @@ impl Default for Settings {
 }
 
 impl Settings {
+    /// The revision of new runs.
+    pub const REVISION: u32 = 2;
+
     /// Applies the settings that are not part of a node's `Config`.
     pub(crate) const fn configure(&self, node: &mut raft::Node) {
         node.repair_losses(self.repairs_losses);
         node.use_noop(self.leader_noop);
-        node.track_every_vote(0 < self.revision);
         let variants = Variants {
             early_step_down: self.early_step_down,
             ignore_stale: self.ignore_stale,
@@ -123,6 +125,7 @@ impl Settings {
             polling: self.polling,
             fast_step_down: self.fast_step_down,
             back_off: self.back_off,
+            orders_votes: self.revision == 0,
         };
         use_variants(node, variants);
     }
@@ -173,6 +176,17 @@ impl Settings {
 
         let SpanRange { least: Span(shortest), most: Span(longest) } = self.election_timeout;
         server_count <= MAX_SERVERS && longest > shortest + 3 * self.broadcast_time().0
+    }
+
+    /// True if only rare bad luck lets the election of a new leader take longer than `span`.
+    #[must_use]
+    pub fn elects_within(&self, span: Span) -> bool {
+        /// The number of election timeouts: one to notice the failure, and two for split votes.
+        const TIMEOUTS: u64 = 3;
+
+        self.is_timely()
+            && self.elects_reliably(self.servers.into())
+            && TIMEOUTS * self.longest_timeout().0 <= span.0
     }
 
     /// True if "broadcastTime ≪ electionTimeout" (§5.6) and no message is lost or delayed by chance.

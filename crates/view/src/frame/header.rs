@@ -96,7 +96,7 @@ pub(crate) fn other_settings(settings: &Settings, language: Language) -> Vec<Str
     if let Some(profile) = systems.find(|profile| profile.is_of(settings)) {
         parts.push(profile_name(profile, language));
         for (setting, _) in profile.amounts() {
-            setting.set(&mut others, setting.unsaid);
+            setting.set(&mut others, setting.default);
         }
     }
     if !settings.sites.is_empty() {

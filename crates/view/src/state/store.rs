@@ -341,15 +341,13 @@ impl Store {
         let Editor { start, servers, .. } = **self.editor.as_ref()?;
         let mut settings =
             Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
+        settings.revision = Settings::REVISION;
         settings.raft.paxos = false;
         if settings.sites.servers() != settings.all() {
             // A preset or a pasted table is another cluster.
             settings.sites = Sites::default();
         }
-        Some(Script {
-            settings: sim::internal::with_needed_revision(settings),
-            ..Script::default()
-        })
+        Some(Script { settings, ..Script::default() })
     }
 
     /// That run, with the table's note.

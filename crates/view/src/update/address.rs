@@ -52,7 +52,7 @@ impl Store {
             return None;
         }
         let step = with_value(ViewOption::Step, lesson.place + 1);
-        Some(format!("lesson/{}{BETWEEN}{step}", lesson.name?))
+        Some(format!("lesson/{}{BETWEEN}{step}", lesson.name_in_address()?))
     }
 
     /// The link to the beginning of the open lesson, on the chosen screen.

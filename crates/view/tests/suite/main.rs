@@ -30,6 +30,7 @@ mod questions;
 mod quorum;
 mod recent;
 mod recovery;
+mod revision;
 mod roles;
 mod shared_runs;
 mod shortcuts;

@@ -79,7 +79,7 @@ pub(crate) fn other_value(setting: &'static Setting, settings: &Settings) -> Cha
         Amount::Range(range) => {
             Amount::Range(sim::SpanRange { least: twice(range.least), most: twice(range.most) })
         }
-        Amount::Share(_) | Amount::Rules(_) => setting.unsaid,
+        Amount::Share(_) | Amount::Rules(_) => setting.default,
     };
     let wished = if matches!(now, Amount::Switch(_)) {
         [other, now]

@@ -19,6 +19,7 @@ const BEFORE_AN_ACT: Time = Time::ms(100);
 /// The script of the next run: the current settings with the planned changes.
 pub(super) fn next_run(store: &Store) -> Script {
     let mut settings = *store.timeline().world().settings();
+    settings.revision = Settings::REVISION;
     for (setting, amount) in &store.settings.planned {
         setting.set(&mut settings, *amount);
     }

@@ -83,6 +83,8 @@ impl SettingsView {
         let profile = Profile::ALL.iter().find(|profile| profile.is_of(&settings));
         let group = |section: &Section| {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
+            // A new run always has the newest revision.
+            let rows = rows.filter(|row| row.name != "revision");
             let rows = rows.filter(|row| store.code().is_none() || !is_ours(row));
             let rows = rows.filter(|row| row.name != "servers" || settings.sites.is_empty());
             let mut rows: Vec<RowView> = rows.map(|row| view(store, row, &settings)).collect();

@@ -1,0 +1,55 @@
+//! Stored runs keep their revision of the simulator, and new ones get the newest.
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
+use crate::support::open;
+use scenario::link::{self, Reading, ShareLink};
+use sim::{Run, Settings};
+use view::msg::{DrawerMsg, Msg};
+use view::store::Store;
+
+/// The link that the last release made at a note of a lesson.
+fn old_link(lesson: &scenario::lessons::Lesson, note: usize) -> (String, sim::Digest) {
+    let mut scenario = lesson.scenario();
+    scenario.script.settings.revision = 0;
+    let mut run = Run::new(&scenario.script);
+    while run.step(&scenario.script, scenario.notes[note].moment.at).is_some() {}
+
+    let reading = Reading { name: lesson.name.into(), text: String::new(), note: note as u32 };
+    let link = ShareLink { lesson: Some(reading), ..ShareLink::to(scenario.script, run.world()) };
+    (link::encode(&link).unwrap(), run.world().digest())
+}
+
+fn revision(store: &Store) -> u32 {
+    store.timeline().world().settings().revision
+}
+
+#[test]
+fn an_old_link_to_a_lesson_opens_inside_it_and_stays_there_after_a_reload() {
+    for lesson in scale::sample(scenario::lessons::ALL) {
+        for note in [0, lesson.scenario().notes.len() - 1] {
+            let (link, digest) = old_link(lesson, note);
+            let opened = open(&link);
+            let mut reloaded = open("");
+            assert!(reloaded.return_to(&opened.visit()));
+            let shared = open(&opened.visit().fragment);
+
+            for store in [opened, reloaded, shared] {
+                let playback = store.playback();
+                assert_eq!(playback.lesson().unwrap().name, Some(lesson.name));
+                assert!(playback.is_as_written() && !playback.lesson_is_left(), "{}", lesson.name);
+                assert_eq!((revision(&store), store.timeline().world().digest()), (0, digest));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_new_run_from_the_settings_of_an_old_one_has_the_newest_revision() {
+    let mut store = open("raft-scenario 1\nrevision 0\nat 1s crash S1");
+    assert_eq!(revision(&store), 0);
+
+    store.dispatch(Msg::Drawer(DrawerMsg::Seed(9)));
+    store.dispatch(Msg::Drawer(DrawerMsg::Start));
+    assert_eq!(store.timeline().branch().script().seed, 9);
+    assert_eq!(revision(&store), Settings::REVISION);
+}
