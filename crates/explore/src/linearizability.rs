@@ -116,19 +116,44 @@ fn log_explains(operations: &[Operation]) -> bool {
     }
 
     placed.sort_by_key(|operation| (operation.place, operation.begin));
-    let mut value = None;
-    let mut latest_begin = Time::ZERO;
+    let mut order = Order::default();
+
+    // A read returns the value at the time when it is served, which can be that of a later place than its own.
+    let mut waiting_reads = Vec::new();
     for operation in placed {
-        // An operation cannot come after one that began when it had already ended.
-        if operation.end.is_some_and(|end| end < latest_begin) {
+        if operation.effect == Effect::Read {
+            if !order.push(operation) {
+                waiting_reads.push(operation);
+            }
+        } else if order.push(operation) {
+            waiting_reads.retain(|read| !order.push(read));
+        } else {
             return false;
         }
-        let Some(next) = operation.apply(&value) else { return false };
-
-        latest_begin = latest_begin.max(operation.begin);
-        value = next;
     }
-    true
+    waiting_reads.is_empty()
+}
+
+/// An order of operations that explains their answers.
+#[derive(Default)]
+struct Order {
+    value: Value,
+    latest_begin: Time,
+}
+
+impl Order {
+    /// Appends an operation. False if it cannot come next, which changes nothing.
+    fn push(&mut self, operation: &Operation) -> bool {
+        // An operation cannot come after one that began when it had already ended.
+        if operation.end.is_some_and(|end| end < self.latest_begin) {
+            return false;
+        }
+        let Some(value) = operation.apply(&self.value) else { return false };
+
+        self.value = value;
+        self.latest_begin = self.latest_begin.max(operation.begin);
+        true
+    }
 }
 
 /// Searches depth first for an order that explains all answers (Wing and Gong 1993), and skips visited

@@ -87,3 +87,27 @@ fn an_append_returns_the_value_after_it() {
         assert_eq!(judge(&[append(1, "a"), append(2, wrong)], STEPS), Verdict::Impossible(2));
     }
 }
+
+/// With no steps to search, only the order of the log can explain a history.
+#[test]
+fn reads_that_overlap_writes_need_no_search() {
+    for by in [ReadBy::ReadIndex, ReadBy::Lease] {
+        for (seed, values) in [(1, 400), (2, 2), (3, 7)] {
+            let mut script = Script { seed, ..Script::default() };
+            script.settings.raft.lease_reads = true;
+            script.settings.raft.stickiness = true;
+            for round in 0..400 {
+                let at = Time::ms(1_000 + 5 * round);
+                let put = ClientAct::Put("x".into(), (round % values).to_string(), Target::Leader);
+                let read = ClientAct::Read("x".into(), by, Target::Leader);
+                script.acts.push(TimedAction { at, after: 0, act: put.into() });
+                script.acts.push(TimedAction { at: at + Span::ms(2), after: 0, act: read.into() });
+            }
+
+            let mut run = Run::new(&script);
+            while run.step(&script, Time::ms(4_000)).is_some() {}
+            assert_eq!(run.world().commands_acknowledged(), 400);
+            assert_eq!(judge_all(run.world(), 0), Verdict::Linearizable, "{by:?} {seed}");
+        }
+    }
+}

@@ -7,7 +7,7 @@ use ::own::internal::{Judgement, Outcome, unsupported};
 use explore::internal::is_limit;
 use scenario::Profile;
 use scenario::internal::{
-    CHECKED_MOVES, LineWarning, Proof, Solutions, Warning, blind_spots, has_expectation_for,
+    CHECKED_MOVES, LineWarning, Proof, Solutions, Warning, blind_spot, has_expectation_for,
     line_warnings,
 };
 use scenario::limits::MAX_RECORDS;
@@ -168,10 +168,13 @@ pub(crate) fn examine(
         })?,
         Some(_) => Vec::new(),
     };
-    remarks.extend(text_warnings(source, &scenario, |text| line_warnings(text, language)));
-    if server.is_none() {
-        remarks.extend(text_warnings(source, &scenario, |text| blind_spots(text, language)));
-    }
+    remarks.extend(text_warnings(source, &scenario, |text| {
+        let mut warnings = line_warnings(text, language);
+        if server.is_none() {
+            warnings.extend(blind_spot(text, language));
+        }
+        warnings
+    }));
 
     let solutions = own::with_server(server.as_ref(), &scenario, Solutions::of)?;
     remarks.extend(solutions.iter().flat_map(Solutions::remarks));
@@ -182,16 +185,10 @@ pub(crate) fn examine(
         Some(solutions) => unexpected_in_wins(&scenario, solutions, language),
         None => unexpected_violations(&scenario, &played.world, language),
     };
-    for UnexpectedViolation { property, sentence, fails_scenario } in violations {
-        if fails_scenario {
-            failures.push(Failed::new(None, &format!("always {}", property.id()), sentence));
-        } else {
-            remarks.push(scenario::say!(
-                language,
-                "unlisted-violation",
-                property = property.id(),
-                sentence = sentence
-            ));
+    for UnexpectedViolation { property, sentence } in violations {
+        failures.push(Failed::new(None, &format!("always {}", property.id()), sentence));
+        if server.is_none() {
+            remarks.push(scenario::say!(language, "unlisted-violation", property = property.id()));
         }
     }
     remarks.extend(setting_remarks(&scenario, &played.world, language));
@@ -330,8 +327,6 @@ fn failed_expectations(scenario: &Scenario, played: &Played) -> Vec<Failed> {
 struct UnexpectedViolation {
     property: Property,
     sentence: String,
-    /// True if the scenario fails for it.
-    fails_scenario: bool,
 }
 
 /// The safety properties that a run with all its rules violates, and that its scenario does not name.
@@ -340,28 +335,26 @@ fn unexpected_violations(
     world: &World,
     language: Language,
 ) -> Vec<UnexpectedViolation> {
-    // Without all rules a property may break; that is what such a run shows. A user server has no
-    // rules to switch off.
-    if !world.settings().raft.off.is_empty() && world.settings().own.is_none() {
-        return Vec::new();
-    }
+    // Without all rules a property may break; that is what such a run shows, unless it ends with all of them on. A
+    // user server has no rules to switch off.
+    let is_modified = !world.settings().raft.off.is_empty() && world.settings().own.is_none();
 
     let mut unexpected: Vec<UnexpectedViolation> = Vec::new();
     for (record, violation) in world.broken() {
-        let property = violation.property;
+        if is_modified && world.was_violated_without_rule(*record) {
+            continue;
+        }
+
         // Liveness depends on the network, so only an `expect` line can require it.
+        let property = violation.property;
         let is_known = unexpected.iter().any(|known| known.property == property);
         if property.is_of_time() || is_known || has_expectation_for(scenario, property) {
             continue;
         }
 
-        // A violation in the initial state, or one that is only secondary, is a remark.
-        let mut violations = world.broken().iter().filter(|(_, other)| other.property == property);
-        let fails_scenario =
-            *record > 0 && violations.any(|(_, other)| !sim::internal::is_secondary(world, other));
         let sentence =
             scenario::internal::explain_violation_in(world, *record, violation, language);
-        unexpected.push(UnexpectedViolation { property, sentence, fails_scenario });
+        unexpected.push(UnexpectedViolation { property, sentence });
     }
     unexpected
 }
@@ -375,12 +368,7 @@ fn unexpected_in_wins(
     let mut unexpected: Vec<UnexpectedViolation> = Vec::new();
     for (clicks, win) in solutions.wins() {
         for mut violation in unexpected_violations(scenario, win.world(), language) {
-            // A remark about a short sequence must not hide a failure after a longer one.
-            let is_known = unexpected.iter().any(|known| {
-                known.property == violation.property
-                    && (known.fails_scenario || !violation.fails_scenario)
-            });
-            if !is_known {
+            if !unexpected.iter().any(|known| known.property == violation.property) {
                 violation.sentence += &format!(" Clicks: {clicks}.");
                 unexpected.push(violation);
             }

@@ -74,6 +74,8 @@ impl<T, E: Display> Context<T> for Result<T, E> {
 const FAILED: u8 = 1;
 /// The exit code if an argument, a file or a run cannot be read.
 const UNREADABLE: u8 = 2;
+/// The exit code if a search has stopped before it had an answer.
+const NO_VERDICT: u8 = 2;
 
 fn main() -> ExitCode {
     match run_command(Arguments::parse().command) {

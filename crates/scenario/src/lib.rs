@@ -115,7 +115,7 @@ pub mod internal {
     pub use crate::format::parse::{outline, parse_built_in, requirements};
     pub use crate::format::print::written_among;
     pub use crate::judge::attempt::{Attempt, Obstacle};
-    pub use crate::judge::blind_spots::{blind_spots, has_expectation_for};
+    pub use crate::judge::blind_spots::{blind_spot, has_expectation_for};
     pub use crate::judge::puzzle::game::{BadMove, Game, Turn};
     pub use crate::judge::puzzle::level::Level;
     pub use crate::judge::puzzle::proof::{CHECKED_MOVES, Proof};

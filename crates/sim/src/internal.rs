@@ -315,12 +315,6 @@ pub fn set_manual(is_on: bool) -> Option<Act> {
     set("manual", Amount::Switch(is_on))
 }
 
-/// True if a violation is in the initial state, or only the run's whole history shows it. Scenarios need not list those.
-#[must_use]
-pub fn is_secondary(world: &World, violation: &crate::check::violation::Violation) -> bool {
-    world.cluster.checks.secondary.contains(violation)
-}
-
 /// The entry that was committed first at an index.
 #[must_use]
 pub fn committed_entry(world: &World, index: raft::Index) -> Option<raft::Entry> {

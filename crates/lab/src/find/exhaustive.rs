@@ -4,9 +4,9 @@ use super::finding::Finding;
 use super::report;
 use crate::arguments::Find;
 use crate::exhaustive::{Summary, advance_until_stopped};
-use crate::{FAILED, Result, print};
+use crate::{FAILED, NO_VERDICT, Result, print};
 use explore::internal::{
-    Answer, Bound, Bounds, Exhaustive, Goal, Obstacle, Plan, Report, small_cluster,
+    Answer, Bound, Bounds, Exhaustive, Goal, Halt, Obstacle, Plan, Report, small_cluster,
 };
 use explore::{Failure, Found, Wanted};
 use playback::internal::search as sentences;
@@ -66,10 +66,11 @@ pub(super) fn find(
         print(&report::json(&Summary::of(result, took, timeline.world())))?;
     }
     note!("{}", answer_text(result, timeline.world()));
-    Ok(if matches!(result.answer, Answer::Found(_)) {
-        ExitCode::from(FAILED)
-    } else {
-        ExitCode::SUCCESS
+    Ok(match result.answer {
+        Answer::Found(_) => ExitCode::from(FAILED),
+        // A path that the simulator could not follow may still stand for a violation.
+        Answer::NoneWithin(..) if result.halt != Some(Halt::Replay) => ExitCode::SUCCESS,
+        Answer::NoneWithin(..) | Answer::NotFinished => ExitCode::from(NO_VERDICT),
     })
 }
 
@@ -141,7 +142,7 @@ fn answer_text(result: &Report, world: &World) -> String {
     }
 
     let fix = match result.halt {
-        Some(explore::internal::Halt::Memory) => " Raise --memory to search further.",
+        Some(Halt::Memory) => " Raise --memory to search further.",
         Some(_) => "",
         None => " Raise --seconds to search further.",
     };

@@ -7,14 +7,11 @@ use scenario::internal::all_warnings;
 
 const FOLLOWERS: &str = "servers 3\nat 500ms crash follower follower\nat 600ms put x 1\n\
     expect finally request 1 acknowledged";
-const SHORT: &str = "profile tikv-real\nat 30s crash leader\nexpect finally no leader";
 const MERGED: &str = "at 300ms\ngoal Stop S1.\nbutton ko 중단\ndo crash S1\nbutton Write\n\
     do put x 1\nwhen S1 is down";
 const LOSING: &str = "servers 3\nat 0us timeout S1\nat 100ms crash S3\nat 150ms put y 1\nat 300ms\n\
     goal Bring y to S3.\nbutton Recover\ndo crash S1 S2\ndo force-recovery S3 etcd\n\
     button Restart\ndo restart S3\nwhen S3 has y = 1\nend 900ms\nexpect always all";
-const EXCUSED: &str = "servers 3\nat 0us timeout S1\nat 500ms crash S3\nat 600ms put y 2\n\
-    at 800ms crash S1 S2\nat 1s force-recovery S3 etcd\nat 2s set rules off keeps-vote";
 const SUM: &str = "network latency 1s 1500ms";
 
 fn text(lines: &str) -> String {
@@ -35,9 +32,7 @@ fn suggestion(lines: &str) -> String {
 #[test]
 fn the_editor_and_the_commands_warn_alike_and_keep_their_exit_codes() {
     let page = folder("advisories").join("index.html");
-    for (lines, line) in
-        [(FOLLOWERS, 3), (SHORT, 3), (MERGED, 6), (LOSING, 8), (EXCUSED, 8), (SUM, 2)]
-    {
+    for (lines, line) in [(FOLLOWERS, 3), (MERGED, 6), (LOSING, 8), (SUM, 2)] {
         let (found, warning) = warnings(lines).pop().expect(lines);
         assert_eq!(found, line, "{warning}");
         for command in ["check", "run"] {
@@ -57,8 +52,6 @@ fn the_suggested_lines_turn_a_false_pass_into_a_failure() {
     let before_goal = LOSING.split_once("goal").unwrap().0;
     for corrected in [
         FOLLOWERS.replace("at 500ms crash follower follower", &suggestion(FOLLOWERS)),
-        format!("{SHORT}\n{}", suggestion(SHORT)),
-        format!("{EXCUSED}\n{}", suggestion(EXCUSED)),
         format!("{before_goal}{}", suggestion(LOSING)),
     ] {
         assert_eq!(on(&["check", "-"], &corrected).0, 1, "{corrected}");
@@ -82,12 +75,8 @@ fn similar_scenarios_that_mean_what_they_say_get_no_warning() {
         "at 1s crash leader follower",
         "network latency 1s 500ms",
         "at 1s crash S2\nat 2s restart all",
-        &format!("{SHORT}\nend 31s"),
-        &SHORT.replace("crash leader", "crash follower"),
-        &SHORT.replace("crash leader", "crash S1 S2 S3"),
         &MERGED.replace("do put x 1\n", ""),
         &LOSING.replace("do force-recovery S3 etcd\n", ""),
-        &EXCUSED.replace("servers 3", "servers 3\nrules off vote-on-disk"),
     ] {
         assert_eq!(warnings(lines), [], "{lines}");
     }

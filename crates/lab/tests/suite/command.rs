@@ -485,12 +485,12 @@ fn the_exhaustive_search_has_three_answers_and_names_what_it_lacks() {
     let from_moment = ["-", "--at", "400ms", "--off", "has-entries", "--seconds", "600"];
     let (code, scenario, _) = find(&from_moment, GOOD);
     assert_eq!((code, lab(&["check", "-"], &scenario).0), (1, 0), "{scenario}");
-    for (more, answer) in [
-        (["--bounds", "terms=2", "--seconds", "600"], r#""answer":"none""#),
-        (["--bounds", "terms=9", "--memory", "1"], r#""answer":"not finished""#),
+    for (more, answer, expected_code) in [
+        (["--bounds", "terms=2", "--seconds", "600"], r#""answer":"none""#, 0),
+        (["--bounds", "terms=9", "--memory", "1"], r#""answer":"not finished""#, 2),
     ] {
         let (code, json, _) = find(&[&more[..], &["--json"]].concat(), "");
-        assert!(code == 0 && json.contains(answer), "{json}");
+        assert!(code == expected_code && json.contains(answer), "{json}");
     }
     for (more, expected) in
         [(["--off", "drops-log"], "random search"), (["--bounds", "term=1"], "terms")]

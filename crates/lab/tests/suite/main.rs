@@ -14,6 +14,7 @@ mod emitters;
 mod etcd_outages;
 mod exports;
 mod failover;
+mod false_passes;
 mod faults;
 mod free_form;
 mod grep;

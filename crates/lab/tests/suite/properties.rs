@@ -32,21 +32,13 @@ fn a_write_that_is_lost_behind_a_later_one_violates_the_properties_of_clients() 
 
 #[test]
 fn a_read_that_the_lost_write_does_not_affect_is_current() {
+    let expects = "expect finally acknowledged-is-kept breaks\nexpect always reads-are-current";
     for lines in
         ["at 1.5s get y", "at 1.3s put x 3\nat 1.5s get x", "at 1.3s delete x\nat 1.5s get x"]
     {
-        let (code, text) = check(&format!("{LOST}{lines}\nexpect always reads-are-current"));
+        let (code, text) = check(&format!("{LOST}{lines}\n{expects}"));
         assert_eq!(code, 0, "{lines}: {text}");
     }
-}
-
-#[test]
-fn a_scenario_that_lists_the_violations_of_an_earlier_release_passes_with_a_warning() {
-    let (code, text) = check(LOST);
-    assert!(code == 0 && text.contains("acknowledged-is-kept is violated"), "{text}");
-
-    let (code, text) = check(&LOST.replace("at 900ms put y 2\n", ""));
-    assert!(code == 1 && text.contains("expected always acknowledged-is-kept"), "{text}");
 }
 
 #[test]
@@ -55,7 +47,8 @@ fn initial_entries_that_are_applied_differently_violate_state_machine_safety() {
         let run = format!(
             "servers 3\nlog {new} 1 3:x=new\nlog S2 1 3:x=new\nlog {old} 1 2:x=old\nleader {new}\ncommit S1 2\ncommit S3 2\n"
         );
-        assert_eq!(check(&format!("{run}expect at 0ms state-machine-safety breaks")).0, 0);
+        let (_, text) = check(&format!("{run}expect at 0ms state-machine-safety breaks"));
+        assert!(!text.contains("state-machine-safety"), "{text}");
         assert_eq!(check(&format!("{run}expect always all")).0, 1);
     }
 }

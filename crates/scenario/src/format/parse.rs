@@ -5,6 +5,7 @@ mod setup;
 mod timed;
 
 use crate::format::buttons::ButtonReader;
+use crate::format::default_end::default_end;
 use crate::format::initial::{self, InitialLine, InitialReader};
 use crate::format::lesson_lines::{self, LessonLine, LessonReader};
 use crate::format::outline::Outline;
@@ -71,7 +72,13 @@ impl From<ParseError> for Mistakes {
 /// # Errors
 /// Every mistake, [`Mistakes::MAX`] at most.
 pub fn parse_all(text: &str) -> Result<Scenario, Mistakes> {
-    read_lines(text)?.finish()
+    let reader = read_lines(text)?;
+    let has_end = reader.end.is_some();
+    let mut scenario = reader.finish()?;
+    if !has_end {
+        scenario.end = default_end(&scenario);
+    }
+    Ok(scenario)
 }
 
 /// Reads a scenario for a player that has only the built-in Raft.
@@ -98,8 +105,6 @@ pub(crate) struct Parsed {
     /// The warnings about lines that were read leniently, by line number.
     pub(crate) leniency_warnings: Vec<(u32, Phrase, Severity)>,
     pub(crate) initial: InitialReader,
-    /// True if a line gives the end.
-    pub(crate) has_end: bool,
 }
 
 /// Reads a scenario for its warnings; none if it has a mistake.
@@ -107,8 +112,7 @@ pub(crate) fn parse_for_warnings(text: &str) -> Option<Parsed> {
     let mut reader = read_lines(text).ok()?;
     let leniency_warnings = core::mem::take(&mut reader.leniency_warnings);
     let initial = reader.initial.clone();
-    let has_end = reader.end.is_some();
-    Some(Parsed { scenario: reader.finish().ok()?, leniency_warnings, initial, has_end })
+    Some(Parsed { scenario: reader.finish().ok()?, leniency_warnings, initial })
 }
 
 /// The requirements that the text of a scenario makes of the server under test.

@@ -1,5 +1,6 @@
 //! A scenario as text.
 
+use crate::format::default_end::default_end;
 use crate::format::parse::{PROGRAM_KEYWORD, TEXT_VERSION};
 use crate::language::Language;
 use crate::language::text::Text;
@@ -60,7 +61,7 @@ impl fmt::Display for Scenario {
             writeln!(f, "expect {}", expect.claim)?;
         }
 
-        if self.end != self.usual_end() {
+        if self.end != default_end(self) {
             writeln!(f, "\nend {}", self.end)?;
         }
         if !self.program.is_empty() {

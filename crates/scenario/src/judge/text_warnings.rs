@@ -1,6 +1,6 @@
 //! Valid lines of a text that probably mean something other than their author thinks.
 
-use super::blind_spots::blind_spots;
+use super::blind_spots::blind_spot;
 use super::warnings::{Warning, punctuation, punctuation_in, warnings};
 use crate::format::initial::{InitialLine, InitialReader};
 use crate::format::parse::{Parsed, outline, parse_for_warnings};
@@ -38,7 +38,7 @@ pub fn graded_warnings(text: &str, language: Language) -> Vec<(LineWarning, Seve
         all.push(((line, why), Severity::Strict));
     }
 
-    all.extend(blind_spots(text, language).into_iter().map(|spot| (spot, Severity::Advisory)));
+    all.extend(blind_spot(text, language).into_iter().map(|spot| (spot, Severity::Advisory)));
     sim::ascend(&mut all, |((line, _), _)| *line);
     all
 }
@@ -64,7 +64,7 @@ pub fn line_warnings(text: &str, language: Language) -> Vec<LineWarning> {
 }
 
 fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Severity)> {
-    let Some(Parsed { scenario, leniency_warnings, initial, .. }) = parse_for_warnings(text) else {
+    let Some(Parsed { scenario, leniency_warnings, initial }) = parse_for_warnings(text) else {
         return Vec::new();
     };
     let mut all = Vec::new();

@@ -42,7 +42,7 @@ impl Scenario {
     /// The time after the last named moment at which a scenario without an end stops.
     pub const AFTERMATH: Span = Span::ms(1_000);
 
-    /// The end of a scenario that names none.
+    /// The end of a run that has none of its own. A text's is later if an election is due then.
     #[must_use]
     pub fn usual_end(&self) -> Time {
         self.last_named() + Self::AFTERMATH

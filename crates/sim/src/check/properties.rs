@@ -67,9 +67,6 @@ pub(crate) struct Checks {
     lineages: Lineages,
     /// True for each property that an earlier record has violated.
     violated: [bool; Property::ALL.len()],
-    /// The violations that are in the initial state, or that only a run's whole history shows. Released scenarios
-    /// could not list them, so no scenario has to.
-    pub(crate) secondary: Vec<Violation>,
     /// True once two logs or two state machines have disagreed. A matching entry then no longer implies that those
     /// before it match, and its term no longer identifies its operation.
     has_diverged: bool,

@@ -22,6 +22,7 @@ use crate::settings::link::Link;
 use crate::settings::setting::{Amount, Setting};
 use crate::settings::values::Settings;
 use crate::time::Time;
+use alloc::vec;
 use alloc::vec::Vec;
 use raft::{Configuration, Fired, Index, NodeId, NodeSet, Rule};
 
@@ -33,6 +34,8 @@ pub struct World {
     record: Record,
     /// Every violation so far, with the number of its record.
     violations: Vec<(u64, Violation)>,
+    /// The records with a violation during which a rule was disabled, in order.
+    violated_without_rule: Vec<u64>,
     pub(crate) departures: Reversible,
     /// The counts of each rule, by its number.
     firings: [Firing; Rule::ROOM],
@@ -67,10 +70,16 @@ impl World {
         }
 
         let firings = [Firing::default(); Rule::ROOM];
+        let lacks_rule = !settings.raft.off.is_empty();
         Self {
             cluster,
             digest: Digest::default(),
             record,
+            violated_without_rule: if lacks_rule && !violations.is_empty() {
+                vec![0]
+            } else {
+                vec![]
+            },
             violations: violations.into_iter().map(|violation| (0, violation)).collect(),
             departures: Reversible::default(),
             firings,
@@ -109,6 +118,9 @@ impl World {
 
         self.violations
             .extend(consequences.violations.iter().map(|violation| (*number, *violation)));
+        if !consequences.violations.is_empty() && !self.cluster.settings.raft.off.is_empty() {
+            self.violated_without_rule.push(*number);
+        }
         self.cluster.checks.end_record(&consequences.violations);
         self.count_rules();
         self.digest.record(&self.record, self.cluster.checks.unhashed);
@@ -384,6 +396,12 @@ impl World {
     #[must_use]
     pub fn broken(&self) -> &[(u64, Violation)] {
         &self.violations
+    }
+
+    /// True if a rule was disabled when this record had its violations.
+    #[must_use]
+    pub fn was_violated_without_rule(&self, record: u64) -> bool {
+        self.violated_without_rule.binary_search(&record).is_ok()
     }
 
     /// The number of times this rule has fired.

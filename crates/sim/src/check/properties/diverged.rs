@@ -31,7 +31,7 @@ impl Checks {
         }
     }
 
-    /// Reports a violation that digests ignore and no scenario has to expect, unless its property is violated already.
+    /// Reports a violation that digests ignore, unless its property is violated already.
     pub(crate) fn report_secondary(
         &mut self,
         violation: Violation,
@@ -43,7 +43,6 @@ impl Checks {
         }
 
         self.unhashed += usize::from(violation.property.is_hashed());
-        self.secondary.push(violation);
         violations.push(violation);
     }
 
@@ -125,9 +124,6 @@ impl Checks {
     /// Checks an initial state, whose committed entries have been recorded. Every pair of servers is compared, so
     /// their order does not matter.
     pub(crate) fn check_start(&mut self, servers: &[Server], violations: &mut Vec<Violation>) {
-        // Loading the state discarded its violations, so none of them counts as reported.
-        self.secondary.clear();
-
         for (slot, server) in servers.iter().enumerate() {
             let node = server.node();
             for other in &servers[..slot] {
