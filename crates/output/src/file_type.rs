@@ -50,12 +50,17 @@ impl FileType {
         match root.split([' ', '\n', '\r', '\t', '>', '/']).next()? {
             "svg" => Some(Self::Svg),
             "testsuites" | "testsuite" => Some(Self::JUnit),
-            "html" if root.contains(" data-run=\"") && root.contains(" data-home=\"") => {
-                Some(Self::Page)
-            }
+            "html" if is_export(root) => Some(Self::Page),
             _ => None,
         }
     }
+}
+
+/// True if a page's first tag holds a run or a log. The playground itself has the same attributes, but empty.
+fn is_export(tag: &str) -> bool {
+    let has_value =
+        |name: &str| tag.split_once(name).is_some_and(|(_, rest)| !rest.starts_with('"'));
+    tag.contains(" data-home=\"") && (has_value(" data-run=\"") || has_value(" data-log=\""))
 }
 
 impl fmt::Display for FileType {

@@ -102,9 +102,13 @@ fn no_output_replaces_an_input_or_a_file_of_another_type() {
     }
 
     for command in COMMANDS {
-        for file in
-            others.map(|(path, _)| path).into_iter().chain(["a.raft", "b.raft", "n1.log", "page"])
-        {
+        for file in others.map(|(path, _)| path).into_iter().chain([
+            "a.raft",
+            "b.raft",
+            "n1.log",
+            "page",
+            "page/index.html",
+        ]) {
             workspace.refuses(&format!("{command} {file}"), file);
         }
     }
