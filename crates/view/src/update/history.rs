@@ -121,9 +121,14 @@ impl Store {
             }
         }
         let outdates_draft = is_changed && !matches!(cause, Cause::Typing | Cause::Reload);
-        if outdates_draft && let Some(draft) = &mut self.scenario.draft {
-            draft.is_applied = false;
-            draft.is_outdated = true;
+        if outdates_draft {
+            // A draft that the run has followed lives on as the run's text, which gets the change too.
+            let written = self.scenario.written.as_ref();
+            self.scenario.draft.take_if(|draft| draft.is_applied && written == Some(&draft.text));
+            if let Some(draft) = &mut self.scenario.draft {
+                draft.is_applied = false;
+                draft.is_outdated = true;
+            }
         }
 
         // The browser's current entry may have been added only to open a view. That is forgotten once another view

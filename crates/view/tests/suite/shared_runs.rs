@@ -188,3 +188,18 @@ fn share_includes_a_note_that_is_typed_but_not_saved() {
     store.dispatch(Intent::TypeNote(Some("Typed.".to_owned())));
     assert!(received(&store).iter().all(|other| notes(other) == ["Typed."]));
 }
+
+#[test]
+fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
+    let mut store = open("");
+    let text = "raft-scenario 1\n# Mine\nservers 3\nat 600ms crash S3\n";
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.to_owned(), String::new())));
+    store.dispatch(Intent::SeekToLine(4));
+    seek(&mut store, 700);
+    act(&mut store, ServerAct::Crash(server(2)));
+
+    let effects = store.dispatch(Msg::Drawer(DrawerMsg::Save));
+    let saved = format!("{effects:?}");
+    assert!(saved.contains("# Mine") && saved.contains("crash S2"), "{saved}");
+    assert!(!sharing(&store).has_draft);
+}
