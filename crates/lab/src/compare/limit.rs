@@ -1,25 +1,36 @@
 //! `compare --max-outage`: the check of a procedure in CI.
 
+use crate::parallel::Workers;
 use playback::internal::failover::{
-    Bracket, BracketKind, Failure, Outcome, Series, Study, Trial, exact_time, grouped, skip_reason,
-    step_phrase,
+    Bracket, BracketKind, Check, Failure, Outcome, Series, Study, Trial, exact_time, grouped,
+    skip_reason, step_phrase,
 };
 use scenario::Language;
 use sim::{Property, Span};
 use std::process::ExitCode;
 
-/// Judges the trials of all variants, and reports the worst on standard error.
-pub(super) fn check(study: &Study, limit: Span, home: &str) -> ExitCode {
+/// The failures of each trial, variant after variant.
+pub(super) fn failures(study: &Study, check: &Check<'_>, workers: &Workers) -> Vec<Vec<Failure>> {
+    let mut all = Vec::new();
+    for Series { plan, trials, .. } in study.variants() {
+        all.extend(
+            workers.map(trials.len(), |position| check.failures(plan, position, &trials[position])),
+        );
+    }
+    all
+}
+
+/// Reports the worst of those trials on standard error.
+pub(super) fn report(study: &Study, trials: &[Vec<Failure>], limit: Span, home: &str) -> ExitCode {
     let mut failures = Vec::new();
-    for series in study.variants() {
-        for (position, trial) in series.trials.iter().enumerate() {
-            if let Some(failure) = Failure::all(trial, &series.plan, limit).pop() {
-                failures.push((failure, series, position));
-            }
+    for (series, trials) in study.variants().iter().zip(trials.chunks(study.options.seeds as usize))
+    {
+        for (position, of_trial) in trials.iter().enumerate() {
+            failures.extend(of_trial.last().map(|failure| (failure, series, position)));
         }
     }
 
-    let all = grouped(study.variants().len() * study.options.seeds as usize);
+    let all = grouped(trials.len());
     let worst = failures.iter().rev().max_by_key(|(failure, ..)| *failure);
     let Some(&(failure, series, position)) = worst else {
         note!("--max-outage {limit}: {all} of {all} runs passed");
@@ -40,36 +51,51 @@ pub(super) fn check(study: &Study, limit: Span, home: &str) -> ExitCode {
 }
 
 /// True if a trial fails by a write that is slow, but starts no outage.
-fn is_slow_write(failure: Failure, trial: &Trial) -> bool {
-    matches!(failure, Failure::TooLong(length) if length > trial.wait.length())
+fn is_slow_write(failure: &Failure, trial: &Trial) -> bool {
+    matches!(failure, Failure::TooLong(length) if *length > trial.wait.length())
 }
 
 /// The link to the evidence. Text output keeps no links, so the trial is played again.
-fn fragment(failure: Failure, series: &Series, position: usize) -> Option<String> {
+fn fragment(failure: &Failure, series: &Series, position: usize) -> Option<String> {
     let trial = &series.trials[position];
     if is_slow_write(failure, trial) {
         let bracket = Bracket { kind: BracketKind::Write, period: trial.slowest_write };
         Some(format!("{};{}", series.plan.link_to_end(position)?, bracket.word()))
-    } else if matches!(failure, Failure::Violated | Failure::NoEffect) {
-        series.plan.link_to_end(position)
     } else {
-        series.plan.play(position, true).fragment()
+        match failure {
+            Failure::Unmet { at, .. } => Check::link_to_expectation(&series.plan, position, *at),
+            Failure::NoEffect(..)
+            | Failure::Behind(_)
+            | Failure::RejectedByDisk
+            | Failure::Violated => series.plan.link_to_end(position),
+            Failure::Skipped | Failure::TooLong(_) | Failure::Stuck => {
+                series.plan.play(position, true).fragment()
+            }
+        }
     }
 }
 
-fn describe(failure: Failure, trial: &Trial, series: &Series) -> String {
+fn describe(failure: &Failure, trial: &Trial, series: &Series) -> String {
+    match failure {
+        Failure::Violated => {
+            let (at, property) = trial.violation.expect("the violation by which it fails");
+            let property = Property::ALL[usize::from(property)].id();
+            format!("{property} is violated at {}", exact_time(at))
+        }
+        Failure::NoEffect(time, line) => format!("“{line}” at {time} had no effect"),
+        Failure::Unmet { expected, found, .. } => format!("expected {expected}, found {found}"),
+        Failure::Behind(id) => format!("{id} never catches up"),
+        Failure::RejectedByDisk => {
+            "the leader's disk is full, and only its followers store the writes".to_owned()
+        }
+        Failure::Skipped | Failure::TooLong(_) | Failure::Stuck => {
+            describe_wait(failure, trial, series)
+        }
+    }
+}
+
+fn describe_wait(failure: &Failure, trial: &Trial, series: &Series) -> String {
     let language = Language::ENGLISH;
-    if failure == Failure::Violated
-        && let Some((at, property)) = trial.violation
-    {
-        let property = Property::ALL[usize::from(property)].id();
-        return format!("{property} is violated at {}", exact_time(at));
-    }
-    if failure == Failure::NoEffect
-        && let Some((time, line)) = series.plan.lines_without_effect(trial).first()
-    {
-        return format!("“{line}” at {time} had no effect");
-    }
     if is_slow_write(failure, trial) {
         let write = trial.slowest_write;
         let length = exact_time(write.length().0);

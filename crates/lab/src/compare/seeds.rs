@@ -7,7 +7,7 @@ use crate::parallel::Workers;
 use crate::table::aligned;
 use crate::{Result, print, processors, stream};
 use playback::internal::failover::{
-    Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, failure_headline,
+    Check, Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, failure_headline,
     measure_name, obstacle_reason, step_columns,
 };
 use scenario::internal::typography::join;
@@ -32,19 +32,24 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
     let seeds = options.seeds as usize;
     let (_, trial_count) = study.progress();
     let replay_count = if args.is_text() { seeds } else { 0 };
-    let workers = Workers::new(jobs(args, scenario), trial_count + replay_count).logging();
+    let check = args.max_outage.map(|limit| Check::new(scenario, Span(limit.0)));
+    let check_count = if check.is_some() { study.variants().len() * seeds } else { 0 };
+    let workers =
+        Workers::new(jobs(args, scenario), trial_count + replay_count + check_count).logging();
     let needs_links = args.json || args.csv;
     for series in &mut study.series {
         series.trials = workers.map(seeds, |position| series.plan.play(position, needs_links));
     }
     let replays =
         if args.is_text() { as_written(scenario, &study, &workers, language) } else { None };
+    let checked = check.map(|check| (limit::failures(&study, &check, &workers), check.limit));
     drop(workers);
 
     let report = Report::of(&study, language);
-    let limit = args.max_outage.map(|time| Span(time.0));
     if args.is_text() {
-        if let Some(headline) = limit.and_then(|limit| failure_headline(&study, limit, language)) {
+        if let Some((failures, limit)) = &checked
+            && let Some(headline) = failure_headline(failures, *limit, language)
+        {
             print(&format!("{headline}\n"))?;
         }
         print(&text(&study, &report, replays, home, language))?;
@@ -61,8 +66,8 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
         stream(|out| write(out, &study, home))?;
     }
 
-    Ok(match limit {
-        Some(limit) => limit::check(&study, limit, home),
+    Ok(match checked {
+        Some((failures, limit)) => limit::report(&study, &failures, limit, home),
         None => ExitCode::SUCCESS,
     })
 }

@@ -114,24 +114,6 @@ fn the_story_and_the_state_say_why_a_returned_follower_gets_no_entries() {
 }
 
 #[test]
-fn an_answer_names_what_the_profile_leaves_out() {
-    let limits = ["Use profile vault-1.19", "tripled timeouts", "graceful stop"];
-    for (profile, steps, expected) in [
-        ("hashicorp-1.7", "at 1s crash S2", &limits[..1]),
-        ("vault-1.19", "at 1s crash S2; at 3s restart S2", &[]),
-        ("vault-1.19", "at 1s crash S1; at 3s restart S1", &[]),
-        ("vault-1.19", "at 1s crash all; at 3s restart all", &limits[1..2]),
-        ("vault-1.19", "at 1s crash S1 S2; at 3s restart S2", &limits[1..2]),
-        ("vault-1.19", "at 1s transfer S2", &limits[2..]),
-        ("etcd-3.6", "at 1s transfer S2; at 2s crash all; at 3s restart all", &[]),
-    ] {
-        let text = compare(&format!("profile {profile}; {CLUSTER}; {steps}"), &["--seeds", "2"]);
-        let named: Vec<_> = limits.into_iter().filter(|limit| text.contains(limit)).collect();
-        assert_eq!(named, expected, "{profile}: {steps}");
-    }
-}
-
-#[test]
 fn another_profile_replaces_all_of_vault_but_keeps_a_users_own_disk_setting() {
     let etcd = scenario::Change::Profile(scenario::Profile::named("etcd-3.6").unwrap());
     for (line, resets) in [("profile vault-1.19", true), ("raft parallel-disk off", false)] {

@@ -43,7 +43,12 @@ fn a_line_without_effect_fails_the_check() {
         ("at 2s crash S2; at 3s crash S2", "crash S2"),
         ("at 2s heal", "heal"),
         ("at 2s resume S2", "resume S2"),
-        ("at 2s transfer S1", "transfer S1"),
+        ("at 2s transfer S2; at 2s transfer S1", "transfer S1"),
+        ("at 2s crash S3; at 3s put x 1 to S3", "put x 1 to S3"),
+        ("at 2s crash S3; at 3s put x 1 to S2", "put x 1 to S2"),
+        ("at 2s crash S1; at 2.1s get x", "get x"),
+        ("at 2s isolate S1; at 2.1s put x 1; at 8s heal", "put x 1"),
+        ("at 2s isolate S1; at 2.1s read x read-index; at 8s heal", "read x read-index"),
         ("at 2s crash S2; at 3s transfer S2; end 10s", "transfer S2"),
         ("at 2s add S4; at 2s add S5", "add S5"),
         ("at 2s crash S2 S3; at 2.1s add S4", "add S4"),
@@ -71,11 +76,91 @@ fn a_procedure_whose_lines_all_take_effect_passes() {
         (ETCD, "at 2s add S4; at 4s remove S1; at 9s crash S1"),
         (ETCD, "at 2s add S4 learner; at 3s members S2 S3 S4"),
         (ETCD, "at 2s isolate S1; at 8s heal"),
+        (ETCD, "at 2s transfer S1"),
+        (ETCD, "at 2s crash S1; at 8s restart S1; at 10s transfer S2; at 12s crash S3"),
+        (
+            ETCD,
+            "at 2s crash S2; at 3s put x 1; at 4s get x; at 4s watch x; at 5s read x read-index",
+        ),
+        (ETCD, "at 2s crash S2; at 3s put x 1 to S3; expect finally request 1 failed"),
+        (ETCD, "at 2s crash S2; at 3s wipe S2; at 4s restart S2; at 5s crash S2"),
+        (ETCD, "at 2s crash S2; at 3s restart S2; at 3s isolate S2; at 9s heal"),
+        (ETCD, "at 2s disk S2 full; at 3s disk S1 slow"),
+        (
+            &format!("{ETCD}; client timeout 3s; client retries 5"),
+            "at 2s isolate S1; at 2.1s put x 1",
+        ),
         (sites, "at 2s crash S2; at 3s restart b"),
     ] {
         let checked = Checked::of(&format!("{cluster}; at 0us timeout S1; {steps}"), "10s");
         assert_eq!(checked.code, 0, "{steps}: {}", checked.errors);
         assert_says(&checked.headline, &[], &["check fails"]);
+    }
+}
+
+#[test]
+fn expectations_are_judged_with_each_seed_and_without_the_probes() {
+    let of = |cluster: &str, expect: &str| {
+        let steps = "at 12s put x 1; at 13s crash S1; at 50s restart S1; end 70s";
+        Checked::of(&format!("{cluster}; {steps}; expect {expect}"), "60s")
+    };
+    for profile in ["etcd-3.6", "tikv-real"] {
+        let cluster = format!("profile {profile}; servers 3; at 0us timeout S1");
+        for expect in [
+            "finally S1 has x = 1",
+            "finally request 1 acknowledged",
+            "finally all logs equal",
+            "at 12.5s commit of S1 is 2",
+            "at 13s no leader",
+        ] {
+            let checked = of(&cluster, expect);
+            assert_eq!(checked.code, 0, "{profile}, {expect}: {}", checked.errors);
+        }
+
+        let checked = of(&cluster, "finally S1 has x = 2");
+        assert_says(
+            &checked.headline,
+            &["“expect finally S1 has x = 2” is not met in 4 of 4"],
+            &[],
+        );
+        assert!(checked.errors.contains("found S1 has x = 1"), "{}", checked.errors);
+        assert_eq!(checked.run().world().commands_acknowledged(), 1);
+    }
+
+    // Either server can win the election.
+    let cluster = format!("{ETCD}; at 0us timeout S1");
+    assert_eq!(
+        ["S2", "S3"].map(|id| of(&cluster, &format!("finally {id} is leader")).code),
+        [1, 1]
+    );
+}
+
+#[test]
+fn a_started_or_added_member_must_catch_up() {
+    for (steps, server) in [
+        ("at 5s crash S3; at 6s wipe S3; at 7s restart S3; end 20s", "S3"),
+        ("at 2s crash S2; at 3s isolate S2; at 4s restart S2", "S2"),
+        ("at 2s crash S2; at 3s restart S2; at 3s pause S2", "S2"),
+        ("at 2s crash S2; at 3s corrupt S2 1; at 4s restart S2", "S2"),
+        ("at 2s add S4; at 2s isolate S4", "S4"),
+        ("at 2s add S4 learner; at 2s cut all->S4", "S4"),
+    ] {
+        let checked = Checked::of(&format!("{ETCD}; at 0us timeout S1; {steps}"), "60s");
+        assert_eq!(checked.code, 1, "{steps}");
+        assert_says(&checked.headline, &[&format!("{server} never catches up in 4 of 4")], &[]);
+    }
+
+    // The leader's back-off outlasts the scenario.
+    let late = "profile vault-1.19; servers 3; election timeout 1s..2s; at 0us timeout S1; \
+        at 2s crash S2; at 24s restart S2";
+    assert_eq!(Checked::of(late, "1s").code, 0);
+}
+
+#[test]
+fn a_leader_with_a_full_disk_fails_the_check() {
+    for profile in ["etcd-3.6", "tikv-real", "paper"] {
+        let lines = format!("profile {profile}; servers 3; at 0us timeout S1; at 5s disk S1 full");
+        assert_says(&Checked::of(&lines, "2s").headline, &["full disk rejects writes"], &[]);
     }
 }
 

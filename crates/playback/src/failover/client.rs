@@ -5,8 +5,8 @@
 
 use raft::{NodeId, RequestId};
 use sim::{
-    Act, ClientAct, Digest, DiskState, Outcome, RequestLife, RequestStatus, Response, Span, Target,
-    Time, World,
+    Act, ClientAct, Digest, DiskState, Outcome, RequestLife, RequestStatus, Response, Server, Span,
+    Target, Time, World,
 };
 
 /// The pause after a successful routine write.
@@ -56,6 +56,8 @@ pub(super) struct Client {
     pub(super) writes: Vec<Write>,
     /// True if a server whose disk was stalled or full has acknowledged one of them.
     pub(super) has_bypassed_disk: bool,
+    /// True if that disk was full.
+    pub(super) has_bypassed_full_disk: bool,
     /// The request of each write that reached a server, with the position of that write.
     requests: Vec<(RequestId, usize)>,
     /// The next write, unless the client waits for a reply or a leader.
@@ -76,6 +78,7 @@ impl Client {
         let mut client = Self {
             writes: Vec::new(),
             has_bypassed_disk: false,
+            has_bypassed_full_disk: false,
             requests: Vec::new(),
             next: None,
             leader: None,
@@ -182,10 +185,13 @@ impl Client {
 
         write.is_pending = false;
         if is_acknowledged(request) {
-            self.has_bypassed_disk |= world.server(request.server).is_some_and(|server| {
-                let disk = server.disk();
-                matches!(disk.state(), DiskState::Stalled | DiskState::Full) && disk.waiting() > 0
-            });
+            if let Some(disk) = world.server(request.server).map(Server::disk)
+                && disk.waiting() > 0
+            {
+                self.has_bypassed_disk |=
+                    matches!(disk.state(), DiskState::Stalled | DiskState::Full);
+                self.has_bypassed_full_disk |= disk.state() == DiskState::Full;
+            }
             write.acknowledgement.get_or_insert(Acknowledgement {
                 at: world.now(),
                 server: request.server,

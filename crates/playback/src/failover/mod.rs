@@ -20,6 +20,7 @@
 //! (`lab/tests/suite/failover.rs`). Another client's write fails during an outage, and succeeds at other times
 //! (`downtime.rs` beside it).
 
+mod catch_up;
 mod client;
 mod first_election;
 mod limit;
@@ -35,7 +36,7 @@ mod study;
 mod summary;
 mod trial;
 
-pub use limit::Failure;
+pub use limit::{Check, Failure};
 pub use options::{Measure, Options};
 pub use outages::CLIENT_TIMEOUT;
 pub use plan::{Obstacle, Plan, SiteCrash};

@@ -1,8 +1,7 @@
 //! The fate of a plan's actions in one trial: which are steps, and which had no effect.
 
 use raft::{Fired, NodeId, RequestId};
-use sim::internal::ActKind;
-use sim::{Act, Outcome, Time, World};
+use sim::{Act, Outcome, Refusal, RequestLife, RequestStatus, Response, Time, World};
 
 /// The fate of the plan's actions so far. Positions and times are those in the plan's script.
 #[derive(Default)]
@@ -15,8 +14,8 @@ pub(super) struct Progress {
     pub(super) has_failed_to_add: bool,
     /// The positions of the actions that were impossible, or that the leader rejected or gave up.
     without_effect: Vec<usize>,
-    /// The membership changes that are not known to have succeeded or failed, each with its position.
-    changes: Vec<(RequestId, usize)>,
+    /// The requests of clients and the membership changes, in order, each with its position.
+    requests: Vec<(RequestId, usize)>,
     transfer: Option<Transfer>,
 }
 
@@ -30,13 +29,17 @@ struct Transfer {
 
 impl Progress {
     /// Notes that the next action is impossible.
-    pub(super) fn leave_out(&mut self, act: &Act) {
+    pub(super) fn leave_out(&mut self, act: &Act, refusal: &Refusal) {
+        // A transfer to the server that leads has reached its goal, unless that server is handing over.
+        if matches!(refusal, Refusal::Leads(_)) && self.transfer.is_none() {
+            return;
+        }
         self.has_failed_to_add |= act.joins().is_some();
         self.without_effect.push(self.next);
     }
 
     /// Notes that the world's last record has performed the next action.
-    pub(super) fn on_performed(&mut self, act: &Act, world: &World) {
+    pub(super) fn on_performed(&mut self, world: &World) {
         let followed = &world.record().followed;
         for fired in &followed.rules {
             if let Fired::RefusesTransfer { .. } = fired {
@@ -48,21 +51,15 @@ impl Progress {
             }
         }
 
-        if let ActKind::Member(_) = ActKind::of(act)
-            && let Some(request) = followed.request
-        {
-            self.changes.push((request, self.next));
+        if let Some(request) = followed.request {
+            self.requests.push((request, self.next));
         }
     }
 
     /// Takes in the world's last record.
     pub(super) fn update(&mut self, world: &World) {
-        let followed = &world.record().followed;
-        for (request, outcome) in &followed.settled {
-            self.on_reply(*request, outcome);
-        }
-
         let Some(transfer) = self.transfer else { return };
+        let followed = &world.record().followed;
         let leader = world.leader();
         let is_aborted = followed.rules.iter().any(|it| matches!(it, Fired::AbortsTransfer { .. }));
         if leader == Some(transfer.to) {
@@ -72,13 +69,20 @@ impl Progress {
         }
     }
 
-    /// The positions of the actions without effect at the end of the trial. A change without a reply has had its
-    /// effect if its entry is committed.
+    /// The positions of the actions without effect at the end of the trial.
     pub(super) fn finish(&mut self, world: &World) -> Vec<usize> {
         self.fail_transfer();
-        for (id, position) in &self.changes {
-            let request = world.ended_from(0).find(|request| request.id == *id);
-            if request.is_none_or(|request| world.committed(request).is_none()) {
+
+        let mut has_effect = vec![false; self.requests.len()];
+        for attempt in world.ended_from(0).chain(world.pending()) {
+            let first_attempt = attempt.again.unwrap_or(attempt.id);
+            if let Ok(place) = self.requests.binary_search_by_key(&first_attempt, |(id, _)| *id) {
+                has_effect[place] |= has_taken_effect(attempt, world);
+            }
+        }
+
+        for ((_, position), has_effect) in self.requests.iter().zip(has_effect) {
+            if !has_effect {
                 self.without_effect.push(*position);
             }
         }
@@ -90,16 +94,21 @@ impl Progress {
             self.without_effect.push(transfer.position);
         }
     }
+}
 
-    fn on_reply(&mut self, request: RequestId, outcome: &Outcome) {
-        let Some(place) = self.changes.iter().position(|(id, _)| *id == request) else { return };
-        if *outcome == Outcome::Unknown {
-            return;
+/// True if a request was served. One without a reply has had its effect if its entry is committed.
+fn has_taken_effect(request: &RequestLife, world: &World) -> bool {
+    let outcome = match &request.life {
+        RequestStatus::Watching(_) => return true,
+        RequestStatus::Pending => &Outcome::Unknown,
+        RequestStatus::Settled { outcome, .. } => outcome,
+    };
+    match outcome {
+        Outcome::Acknowledged { response, .. } => {
+            !matches!(response, Response::NoSession | Response::TooLong)
         }
-
-        let (_, position) = self.changes.swap_remove(place);
-        if matches!(outcome, Outcome::Refused | Outcome::Failed { .. }) {
-            self.without_effect.push(position);
-        }
+        Outcome::Read { .. } | Outcome::Closed(_) => true,
+        Outcome::Failed { .. } | Outcome::Refused => false,
+        Outcome::Unknown => world.committed(request).is_some(),
     }
 }

@@ -1,17 +1,16 @@
 //! Plays one trial, and writes its script as it goes.
 
+use super::catch_up::CatchUps;
 use super::client::{Acknowledgement, Client};
 use super::first_election::longest_election;
 use super::needless::{NeedlessElections, is_awaited_step_down};
 use super::outages::{Wait, Waits, writes_around};
-use super::plan::{Plan, loses_most_round_trips, starts_with_leader};
+use super::plan::{Plan, loses_most_round_trips, starts_with_leader, timed};
 use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
-use raft::{NodeId, NodeSet};
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
 use sim::internal::ActKind;
-use sim::internal::quorum::{Count, servers_where};
 use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction};
 
 impl Plan {
@@ -21,6 +20,14 @@ impl Plan {
         let mut runner = Runner::new(self, self.seed(position));
         runner.play();
         runner.into_trial(needs_link)
+    }
+
+    /// Plays the same trial for as long as an outage may last, so that a back-off or a retry has time to end.
+    pub(super) fn play_longer(&self, position: usize) -> Trial {
+        let mut runner = Runner::new(self, self.seed(position));
+        runner.play();
+        runner.play_until(runner.now() + self.longest_wait(), |_| false);
+        runner.into_trial(false)
     }
 
     /// The link to the end of the trial at this position, without its `#`; none if it cannot hold the run.
@@ -38,6 +45,36 @@ impl Plan {
         let end = runner.now();
         (runner.script, end)
     }
+
+    /// The user's own actions at their own times, with the seed and the first leader of the trial at this position.
+    pub(super) fn without_probes(&self, position: usize) -> Script {
+        let mut script = Script { seed: self.seed(position), ..self.script.clone() };
+        if self.adds_fault {
+            let fault = timed(self.last_step, ServerAct::Crash(sim::LEADER).into());
+            script.acts.retain(|timed| *timed != fault);
+        }
+
+        let mut added = Vec::from_iter(self.first_election().map(|act| timed(Time::ZERO, act)));
+        if let Some(act) = postpone_leases(&mut script) {
+            let allowance = longest_election(Run::new(&script).world(), &script.settings);
+            added.push(timed(self.first_election_start() + allowance, act));
+        }
+        for timed in added {
+            let position = script.acts.partition_point(|other| other.at <= timed.at);
+            script.acts.insert(position, timed);
+        }
+        script
+    }
+}
+
+/// Switches lease reads off for the first election, because fresh servers deny all votes with them. Returns the action
+/// that switches them on again.
+fn postpone_leases(script: &mut Script) -> Option<Act> {
+    if !script.settings.raft.lease_reads || starts_with_leader(script) {
+        return None;
+    }
+    script.settings.raft.lease_reads = false;
+    sim::internal::set("raft lease-reads", Amount::Switch(true))
 }
 
 /// The delay of a trial's actions. A fault just after a heartbeat is noticed later than one just before it, so
@@ -52,28 +89,21 @@ struct Runner<'a> {
     /// The actions so far. Impossible ones are left out, because no link can name a server that a variant lacks.
     script: Script,
     run: Run,
-    /// The action that switches lease reads on after the first election. With them, fresh servers deny all votes.
+    /// The action that switches lease reads on after the first election.
     lease_switch: Option<Act>,
     progress: Progress,
     client: Client,
     needless: NeedlessElections,
     violation: Option<(u64, u8)>,
     has_waited_for_step_down: bool,
-    /// The servers that were restarted since there last was a leader.
-    restarted: NodeSet,
-    has_needed_restart: bool,
+    catch_ups: CatchUps,
     skip: Option<Skip>,
 }
 
 impl<'a> Runner<'a> {
     fn new(plan: &'a Plan, seed: u64) -> Self {
         let mut script = Script { settings: plan.script.settings, seed, acts: Vec::new() };
-        let mut lease_switch = None;
-        if script.settings.raft.lease_reads && !starts_with_leader(&script) {
-            script.settings.raft.lease_reads = false;
-            lease_switch = sim::internal::set("raft lease-reads", Amount::Switch(true));
-        }
-
+        let lease_switch = postpone_leases(&mut script);
         let run = Run::new(&script);
         Self {
             plan,
@@ -84,8 +114,7 @@ impl<'a> Runner<'a> {
             needless: NeedlessElections::new(run.world()),
             violation: None,
             has_waited_for_step_down: false,
-            restarted: NodeSet::EMPTY,
-            has_needed_restart: false,
+            catch_ups: CatchUps::default(),
             skip: None,
             script,
             run,
@@ -192,24 +221,13 @@ impl<'a> Runner<'a> {
             self.progress.steps.push(timed.at);
         }
 
-        self.progress.on_performed(&timed.act, self.run.world());
+        self.progress.on_performed(self.run.world());
         if let ActKind::Server(ServerAct::Restart(id)) = ActKind::of(&timed.act) {
-            self.observe_restart(*id);
+            self.catch_ups.on_started(*id, self.run.world());
+        } else if let Some(id) = timed.act.joins() {
+            self.catch_ups.on_started(id, self.run.world());
         }
         self.observe();
-    }
-
-    /// Notes a restart without a leader, and whether the servers that have kept running could elect one.
-    fn observe_restart(&mut self, id: NodeId) {
-        let world = self.run.world();
-        if world.leader().is_some() {
-            return;
-        }
-        self.restarted.insert(id);
-
-        let running = servers_where(world, |server| server.running().is_some());
-        let others = Count::of(world, &world.configuration().0, running.without(self.restarted));
-        self.has_needed_restart |= !others.is_majority();
     }
 
     fn leave_out(&mut self, act: &Act, refusal: &Refusal) {
@@ -218,7 +236,7 @@ impl<'a> Runner<'a> {
         if lacks_server && !self.progress.has_failed_to_add {
             self.skip = Some(Skip::MissingServer);
         }
-        self.progress.leave_out(act);
+        self.progress.leave_out(act, refusal);
     }
 
     fn write(&mut self, at: Time) {
@@ -259,9 +277,7 @@ impl<'a> Runner<'a> {
         self.client.update(world);
         self.has_waited_for_step_down |= is_awaited_step_down(world);
         self.progress.update(world);
-        if !self.restarted.is_empty() && world.leader().is_some() {
-            self.restarted = NodeSet::EMPTY;
-        }
+        self.catch_ups.update(world);
 
         if self.violation.is_none()
             && let Some((_, violation)) = world.broken().first()
@@ -303,7 +319,8 @@ impl<'a> Runner<'a> {
             without_effect: self.progress.finish(self.run.world()),
             has_waited_for_step_down: self.has_waited_for_step_down,
             has_bypassed_disk: self.client.has_bypassed_disk,
-            has_needed_restart: self.has_needed_restart,
+            has_bypassed_full_disk: self.client.has_bypassed_full_disk,
+            behind: self.catch_ups.behind(self.run.world()).map(|id| id.number()),
             needless_elections: self.needless.count,
             first_needless_election: self.needless.first.map(|time| time.0),
             violation: self.violation,

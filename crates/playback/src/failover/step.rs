@@ -9,9 +9,8 @@ use sim::internal::site_folds;
 use sim::{Time, Value};
 
 impl Plan {
-    /// The lines of the step at this time, each with the positions of its actions in the script.
-    #[must_use]
-    pub fn lines_at(&self, time: Time) -> Vec<(String, Range<usize>)> {
+    /// The lines at this time, each with the positions of its actions in the script.
+    fn lines_at(&self, time: Time) -> Vec<(String, Range<usize>)> {
         let acts = &self.script.acts;
         let mut position = acts.partition_point(|timed| timed.at < time);
         let end = acts.partition_point(|timed| timed.at <= time);
@@ -26,9 +25,7 @@ impl Plan {
                 None => (written_among(act, &self.script.settings.sites), 1),
             };
 
-            if act.asks().is_none() {
-                lines.push((text, position..position + count));
-            }
+            lines.push((text, position..position + count));
             position += count;
         }
         lines
@@ -81,6 +78,7 @@ impl Plan {
     #[must_use]
     pub fn step_text(&self, time: Time, max_lines: usize) -> String {
         let mut lines = self.lines_at(time);
+        lines.retain(|(_, actions)| self.script.acts[actions.start].act.asks().is_none());
         if time == Time::ZERO {
             lines.retain(|(_, actions)| self.is_step(&self.script.acts[actions.start]));
         }

@@ -29,8 +29,10 @@ pub struct Trial {
     pub has_waited_for_step_down: bool,
     /// True if a leader acknowledged a write while its own disk took none.
     pub has_bypassed_disk: bool,
-    /// True if an election needed a server that was restarted while nobody led.
-    pub has_needed_restart: bool,
+    /// True if that disk was full.
+    pub has_bypassed_full_disk: bool,
+    /// The number of a member that was started or added, and has not caught up.
+    pub behind: Option<u8>,
     /// The number of times that a working leader was deposed.
     pub needless_elections: u32,
     /// The first of those times.

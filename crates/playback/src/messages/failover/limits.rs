@@ -4,9 +4,7 @@ use crate::failover::{Series, Study};
 use scenario::internal::typography::colon;
 use scenario::{Language, Profile, say};
 use sim::internal::{ALL_LOST_PPM, ActKind};
-use sim::{
-    Act, DiskAct, DiskState, LinkAct, Script, ServerAct, SettingAct, Settings, Span, TimedAction,
-};
+use sim::{Act, DiskAct, DiskState, LinkAct, Script, SettingAct, Settings, Span};
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
 pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {
@@ -36,12 +34,6 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     let mut texts = Vec::from_iter(Profile::too_fast_warning(&settings, language));
     if system == Some("tikv") && has_outage {
         texts.push(say!(language, "trials-hibernation"));
-    }
-    if system == Some("consul") && series.trials.iter().any(|trial| trial.has_needed_restart) {
-        texts.push(say!(language, "trials-vault-restart"));
-    }
-    if system == Some("consul") && series.plan.script.acts.iter().any(is_transfer) {
-        texts.push(say!(language, "trials-vault-stop"));
     }
     if exposure.random_loss {
         texts.push(say!(language, "trials-loss"));
@@ -111,10 +103,6 @@ impl Exposure {
             self.long_sync_without_blocking |= sync > settings.election_timeout.least;
         }
     }
-}
-
-const fn is_transfer(timed: &TimedAction) -> bool {
-    matches!(ActKind::of(&timed.act), ActKind::Server(ServerAct::Transfer(_)))
 }
 
 fn is_lossy(settings: &Settings) -> bool {

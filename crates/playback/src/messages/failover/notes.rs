@@ -175,7 +175,7 @@ impl Subject<'_> {
 }
 
 /// The sentence about a line that had no effect in some trials of a series.
-pub(super) fn no_effect(line: &IdleLine, series: &Series, language: Language) -> String {
+fn no_effect(line: &IdleLine, series: &Series, language: Language) -> String {
     say!(
         language,
         "trials-no-effect",

@@ -1,44 +1,64 @@
 //! The headline of a procedure that fails its check.
 
-use super::notes::no_effect;
 use super::numbers::grouped;
-use crate::failover::{Failure, Study};
+use crate::failover::Failure;
+use core::mem::discriminant;
 use scenario::internal::typography::join;
-use scenario::{Language, key, say};
+use scenario::{Language, say};
 use sim::Span;
 
-/// A sentence for each way in which the trials of a study's variants fail, the worst first; none if all pass.
+/// A sentence for each way in which trials fail, the worst first; none if all pass. Each trial has a list of failures.
 #[must_use]
-pub fn failure_headline(study: &Study, limit: Span, language: Language) -> Option<String> {
-    let mut failures = Vec::new();
-    let mut trial_count = 0;
-    for series in study.variants() {
-        trial_count += series.trials.len();
-        failures.extend(series.trials.iter().flat_map(|it| Failure::all(it, &series.plan, limit)));
-    }
-    if failures.is_empty() {
-        return None;
-    }
+pub fn failure_headline(
+    trials: &[Vec<Failure>],
+    limit: Span,
+    language: Language,
+) -> Option<String> {
+    let mut failures: Vec<&Failure> = trials.iter().flatten().collect();
+    failures.sort();
+    failures.first()?;
 
     let mut sentences = vec![say!(language, "limit-failed").to_owned()];
-    let mut tell = |line, is_of_kind: fn(&Failure) -> bool| {
-        let count = failures.iter().filter(|failure| is_of_kind(failure)).count();
-        if count > 0 {
-            let count = grouped(count);
-            let all = grouped(trial_count);
-            sentences.push(
-                language.say_of(line, &[("count", &count), ("all", &all), ("limit", &limit)]),
-            );
-        }
-    };
-    tell(key!("limit-violated"), |it| *it == Failure::Violated);
-    tell(key!("limit-stuck"), |it| *it == Failure::Stuck);
-    tell(key!("limit-too-long"), |it| matches!(it, Failure::TooLong(_)));
-    tell(key!("limit-skipped"), |it| *it == Failure::Skipped);
-
-    let mut variants = study.variants().iter();
-    sentences.extend(
-        variants.find_map(|series| Some(no_effect(series.idle_lines().first()?, series, language))),
-    );
+    let all = grouped(trials.len());
+    let kinds = failures.chunk_by(|one, other| discriminant(*one) == discriminant(*other));
+    for kind in kinds.rev() {
+        // A sentence that names a line or a server counts only the trials that fail by it.
+        let count = grouped(kind.iter().filter(|other| has_same_subject(kind[0], other)).count());
+        sentences.push(match kind[0] {
+            Failure::Skipped => say!(language, "limit-skipped", count = count, all = all),
+            Failure::NoEffect(time, line) => {
+                say!(
+                    language,
+                    "trials-no-effect",
+                    acts = line,
+                    time = time,
+                    count = count,
+                    all = all
+                )
+            }
+            Failure::Unmet { expected, .. } => {
+                say!(language, "limit-unmet", claim = expected, count = count, all = all)
+            }
+            Failure::Behind(id) => {
+                say!(language, "limit-behind", server = id, count = count, all = all)
+            }
+            Failure::RejectedByDisk => say!(language, "limit-full-disk", count = count, all = all),
+            Failure::TooLong(_) => {
+                say!(language, "limit-too-long", limit = limit, count = count, all = all)
+            }
+            Failure::Stuck => say!(language, "limit-stuck", count = count, all = all),
+            Failure::Violated => say!(language, "limit-violated", count = count, all = all),
+        });
+    }
     Some(join(sentences))
+}
+
+/// True if two failures of one kind get the same sentence.
+fn has_same_subject(one: &Failure, other: &Failure) -> bool {
+    if let (Failure::Unmet { expected: one, .. }, Failure::Unmet { expected: other, .. }) =
+        (one, other)
+    {
+        return one == other;
+    }
+    matches!(one, Failure::TooLong(_)) || one == other
 }
