@@ -10,7 +10,7 @@ import { illegibleText } from './support/legible.mjs';
 const here = together();
 
 const SITES = `#scenario/${encodeURIComponent(`raft-scenario 1
-profile etcd-real
+profile etcd-3.6
 site main S1 S2
 site backup S3
 rtt main backup 20ms

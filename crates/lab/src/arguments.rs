@@ -236,7 +236,7 @@ pub(crate) struct Compare {
     /// A scenario file, a share link, lesson/NAME, or - for standard input.
     pub(crate) run: String,
     /// The setting to change, such as 'raft pre-vote on', 'rules off commits' or 'servers 3', or
-    /// a profile such as 'profile etcd'. Defaults to the scenario's "compare" line. With --seeds, it
+    /// a profile such as 'profile etcd-3.6'. Defaults to the scenario's "compare" line. With --seeds, it
     /// is optional and can be given four times.
     #[arg(long, value_name = "SETTING")]
     pub(crate) with: Vec<String>,

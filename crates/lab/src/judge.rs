@@ -5,7 +5,6 @@ use crate::own::{self, Server};
 use crate::{Result, blame};
 use ::own::internal::{Judgement, Outcome, unsupported};
 use explore::internal::is_limit;
-use scenario::Profile;
 use scenario::internal::{
     CHECKED_MOVES, LineWarning, Proof, Solutions, Warning, blind_spot, has_expectation_for,
     line_warnings,
@@ -249,7 +248,7 @@ impl Examined {
     }
 }
 
-/// The remarks on initial logs and settings under which Raft's guarantees may not hold, or a real system differs.
+/// The remarks on initial logs and settings under which Raft's guarantees may not hold.
 fn setting_remarks(scenario: &Scenario, world: &World, language: Language) -> Vec<String> {
     let settings = &scenario.script.settings;
     let mut remarks = Vec::new();
@@ -269,12 +268,6 @@ fn setting_remarks(scenario: &Scenario, world: &World, language: Language) -> Ve
     let raft = world.settings().raft;
     if raft.lease_reads && !raft.stickiness {
         remarks.push(scenario::say!(language, "lease-needs-stickiness").to_owned());
-    }
-
-    // A scaled profile claims no real times.
-    let has_real_times = Profile::base_of(settings).is_some_and(|profile| profile.slower == 1);
-    if has_real_times {
-        remarks.extend(Profile::too_fast_warning(settings, language).map(str::to_owned));
     }
     remarks
 }

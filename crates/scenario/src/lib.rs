@@ -114,6 +114,7 @@ pub mod internal {
     pub use crate::format::outline::Outline;
     pub use crate::format::parse::{outline, parse_built_in, requirements};
     pub use crate::format::print::written_among;
+    pub use crate::format::unreal_profile::UnrealProfile;
     pub use crate::judge::attempt::{Attempt, Obstacle};
     pub use crate::judge::blind_spots::{blind_spot, has_expectation_for};
     pub use crate::judge::puzzle::game::{BadMove, Game, Turn};

@@ -30,10 +30,12 @@ pub enum Purpose {
     Trouble,
     /// The time until the next random fault.
     TroubleWait,
+    /// The length of a server's slow start, and its first timeout after that.
+    SlowStart,
 }
 
 impl Purpose {
-    const COUNT: usize = Self::TroubleWait as usize + 1;
+    const COUNT: usize = Self::SlowStart as usize + 1;
 }
 
 /// The source of all chance in a world.

@@ -47,13 +47,20 @@ const EAGER: u64 = 278;
 const STRICT: u64 = 284;
 /// The last run of an earlier revision. Those after it have the newest.
 const EARLIER: u64 = STRICT + LATER_SWITCHES.len() as u64;
-const RUNS: u64 = EARLIER + 12;
+/// The last run without [`PROCEDURE_MECHANISMS`]. Those after it start with all of them, and end with none.
+const LONG_RUNNING: u64 = EARLIER + 12;
+const RUNS: u64 = LONG_RUNNING + 6;
 const REAL_MECHANISMS: [(&str, Amount); 5] = [
     ("disk tail", Amount::Share(100_000)),
     ("disk tail-length", Amount::Span(Span::ms(120))),
     ("disk blocking", Amount::Switch(true)),
     ("raft polling", Amount::Switch(true)),
     ("raft fast-step-down", Amount::Switch(true)),
+];
+const PROCEDURE_MECHANISMS: [(&str, Amount); 3] = [
+    ("raft slow-start", Amount::Switch(true)),
+    ("raft transfer-delay", Amount::Span(Span::ms(60))),
+    ("raft strict-reconfig", Amount::Switch(true)),
 ];
 const VARIANTS: [&str; 3] = ["raft early-step-down", "raft ignore-stale", "raft early-vote"];
 const ACTS: u64 = 100;
@@ -88,14 +95,21 @@ fn script(seed: u64) -> Script {
         if draw(1).is_multiple_of(4) {
             run.step(&script, END);
         }
-        let act = if seed <= WRITTEN || seed > STRICT {
+        let act = if seed > LONG_RUNNING {
+            let position = count.checked_sub(90);
+            match position.and_then(|position| named(&PROCEDURE_MECHANISMS).nth(position as usize))
+            {
+                Some((setting, _)) => crate::internal::set(setting.name, setting.default),
+                None => any_act(run.world(), count, draw),
+            }
+        } else if seed <= WRITTEN || seed > STRICT {
             Some(act(run.world(), count, draw))
         } else if seed > EAGER && count == 90 {
             crate::internal::set("raft back-off", Amount::Switch(false))
         } else if seed > IDEALIZED {
             match count
                 .checked_sub(80)
-                .and_then(|position| real_mechanisms().nth(position as usize))
+                .and_then(|position| named(&REAL_MECHANISMS).nth(position as usize))
             {
                 Some((setting, _)) => crate::internal::set(setting.name, setting.default),
                 None => any_act(run.world(), count, draw),
@@ -159,6 +173,9 @@ fn settings(seed: u64) -> Settings {
         polling: false,
         fast_step_down: false,
         back_off: false,
+        slow_start: false,
+        transfer_delay: Span::ZERO,
+        strict_reconfig: false,
         start: InitialLogs::default(),
         raft: Config {
             fast_backtracking: nth(&[1, 0], 1) == 1,
@@ -221,8 +238,8 @@ fn drawn_settings() -> impl Iterator<Item = &'static Setting> + Clone {
     Setting::ALL.iter().filter(|setting| setting.number <= 35)
 }
 
-fn real_mechanisms() -> impl Iterator<Item = (&'static Setting, Amount)> {
-    REAL_MECHANISMS.into_iter().filter_map(|(name, amount)| {
+fn named(amounts: &[(&'static str, Amount)]) -> impl Iterator<Item = (&'static Setting, Amount)> {
+    amounts.iter().filter_map(|&(name, amount)| {
         Some((Setting::ALL.iter().find(|setting| setting.name == name)?, amount))
     })
 }
@@ -239,6 +256,11 @@ fn any_settings(seed: u64) -> Settings {
     }
     if seed > EARLIER {
         settings.revision = Settings::REVISION;
+        if seed > LONG_RUNNING {
+            for (setting, amount) in named(&PROCEDURE_MECHANISMS) {
+                setting.set(&mut settings, amount);
+            }
+        }
         return settings;
     }
     if seed > STRICT {
@@ -248,7 +270,7 @@ fn any_settings(seed: u64) -> Settings {
     if seed > IDEALIZED {
         settings.raft.check_quorum = true;
         settings.back_off = seed > EAGER;
-        for (setting, amount) in real_mechanisms() {
+        for (setting, amount) in named(&REAL_MECHANISMS) {
             setting.set(&mut settings, amount);
         }
         return settings;

@@ -52,8 +52,7 @@ fn result(info: &str, text: &str, line: usize, context: Context<'_>) -> Outcome<
     if let Some(seeds) = info.split_whitespace().find_map(|word| word.strip_prefix("plot=")) {
         let seeds =
             seeds.parse().map_err(|_| located("expected a number of seeds, as in plot=100"))?;
-        let scenario = scenario::parse(&scenario?).map_err(|error| located(&error.to_string()))?;
-        return plot::of_scenario(scenario, seeds, None, context).map_err(|why| located(&why));
+        return plot::of_text(&scenario?, seeds, None, context).map_err(|why| located(&why));
     }
     if !info.split_whitespace().any(|word| word == "live") {
         return Ok(html! {});

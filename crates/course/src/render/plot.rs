@@ -6,6 +6,7 @@ use crate::Outcome;
 use crate::files::{checked_scenario, read_text};
 use maud::{Markup, PreEscaped, html};
 use picture::internal::{bare_plot, plot_description};
+use scenario::internal::UnrealProfile;
 use scenario::{Language, Scenario};
 use std::sync::{Arc, Mutex, PoisonError};
 use view::internal::failover::{Options, Report, Study, obstacle_reason};
@@ -17,17 +18,22 @@ static STUDIES: Mutex<Vec<(Scenario, u32, Arc<Study>)>> = Mutex::new(Vec::new())
 /// The figure for a scenario file. Its `compare` line gives a second curve.
 pub(super) fn figure(file: &str, caption: Option<Markup>, context: Context<'_>) -> Outcome<Markup> {
     let path = context.article.beside(file);
-    let scenario = checked_scenario(&read_text(&path)?, &path, 0)?;
-    of_scenario(scenario, Options::default().seeds, caption, context)
+    let text = read_text(&path)?;
+    checked_scenario(&text, &path, 0)?;
+    of_text(&text, Options::default().seeds, caption, context)
 }
 
 /// The figure for so many runs of a scenario.
-pub(super) fn of_scenario(
-    scenario: Scenario,
+pub(super) fn of_text(
+    text: &str,
     seeds: u32,
     caption: Option<Markup>,
     context: Context<'_>,
 ) -> Outcome<Markup> {
+    if let Some(unreal) = UnrealProfile::in_text(text) {
+        return Err(unreal.refusal(Language::ENGLISH));
+    }
+    let scenario = scenario::parse(text).map_err(|error| error.to_string())?;
     let study = study(scenario, seeds)?;
     let fragment = study.fragment().ok_or("expected a run that fits into a link")?;
 

@@ -86,7 +86,8 @@ fn describe(failure: &Failure, trial: &Trial, series: &Series) -> String {
         Failure::Unmet { expected, found, .. } => format!("expected {expected}, found {found}"),
         Failure::Behind(id) => format!("{id} never catches up"),
         Failure::RejectedByDisk => {
-            "the leader's disk is full, and only its followers store the writes".to_owned()
+            "the leader's disk is full or stalled, and only its followers store the writes"
+                .to_owned()
         }
         Failure::Skipped | Failure::TooLong(_) | Failure::Stuck => {
             describe_wait(failure, trial, series)

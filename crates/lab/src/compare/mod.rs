@@ -10,14 +10,21 @@ use crate::arguments::Compare;
 use crate::input::Source;
 use crate::{Result, own, print};
 use playback::internal::failover::Options;
-use scenario::{Change, Comparison, Scenario};
+use scenario::internal::UnrealProfile;
+use scenario::{Change, Comparison, Profile, Run, Scenario};
 use sim::Settings;
 use std::process::ExitCode;
 
 pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
     let source = Source::read_and_warn(&args.run)?;
-    let scenario = source.scenario()?;
+    let mut scenario = source.scenario()?;
     let options = options(args, &source, &scenario)?;
+
+    // A profile that is named now has its present values, which a stored run's revision would take back.
+    let is_profile = |change: &Change| matches!(change, Change::Profile(_));
+    if !args.with.is_empty() && options.changes.iter().any(is_profile) {
+        scenario.script.settings.revision = Settings::REVISION;
+    }
     let settings = scenario.script.settings;
 
     let server = own::Server::for_scenario(&source, &scenario, None)?;
@@ -29,6 +36,7 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
     }
 
     if let Some(seeds) = args.seeds {
+        require_real_profiles(args, &source, &scenario, &options)?;
         let options = Options { seeds, ..options };
         return own::with_server(server.as_ref(), &scenario, |scenario| {
             seeds::report(args, scenario, options)
@@ -73,6 +81,43 @@ fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Result<Optio
         return Err(format!("--from: {change} needs a new run; omit --from"));
     }
     Ok(options)
+}
+
+/// Refuses to measure outages under the name of a scaled or superseded profile. A link has no such name, so its plot
+/// opens, but it cannot pass `--max-outage`.
+fn require_real_profiles(
+    args: &Compare,
+    source: &Source,
+    scenario: &Scenario,
+    options: &Options,
+) -> Result<()> {
+    let language = args.language.value;
+    let run = source.open()?.run;
+    if let Run::Scenario(_) = run
+        && let Ok(text) = scenario::decode(&source.bytes)
+        && let Some(unreal) = UnrealProfile::in_text(&text)
+    {
+        return Err(format!("{}: line {}: {}", source.name, unreal.line, unreal.refusal(language)));
+    }
+
+    let is_check = args.max_outage.is_some();
+    let mut profiles = Vec::new();
+    if matches!(run, Run::Fresh(_)) || is_check && matches!(run, Run::Link(_)) {
+        let settings = &scenario.script.settings;
+        profiles.extend(Profile::scaled_in(settings).or(Profile::of(settings)));
+    }
+    for change in &options.changes {
+        if let Change::Profile(profile) = change
+            && (is_check || !args.with.is_empty())
+        {
+            profiles.push(profile.meant_in(&scenario.script.settings));
+        }
+    }
+
+    match profiles.iter().find_map(|profile| profile.objection(language)) {
+        Some(objection) => Err(format!("--seeds: {objection}")),
+        None => Ok(()),
+    }
 }
 
 fn read_change(text: &str) -> Result<Change> {

@@ -1,7 +1,7 @@
 //! A leader's back-off, against hashicorp/raft's constants and against procedures on real clusters.
 #![allow(clippy::float_arithmetic, reason = "JSON has milliseconds as floats")]
 
-use crate::failover::{compare, json};
+use crate::failover::json;
 use crate::outages::assert_says;
 use crate::verdicts::on;
 use sim::{Time, Timeline};
@@ -41,7 +41,7 @@ fn a_returned_follower_waits_for_the_next_attempt() {
 #[test]
 fn a_back_off_ends_with_a_success_a_new_leader_or_its_setting() {
     let absence = "at 5s crash S2; at 6s put x 1; at 17s restart S2";
-    assert!(caught_up(&format!("{absence}; at 18s transfer S3")) < 18.5);
+    assert!(caught_up(&format!("{absence}; at 18s transfer S3")) < 19.0);
     assert!(caught_up(&format!("{absence}; at 18s set raft back-off off")) < 18.5);
     let again =
         "at 5s crash S2; at 17s restart S2; at 30s crash S2; at 30.5s put x 1; at 31s restart S2";
@@ -76,7 +76,7 @@ fn the_manual_has_our_outages_beside_the_measured_ones() {
         let numbers: Vec<u64> = cells[2].split(' ').filter_map(|it| it.parse().ok()).collect();
         let steps = match (cells[2], &numbers[..]) {
             (_, [down, gap]) => restart(*down, *gap),
-            ("stop the leader gracefully", _) => "at 5s transfer S2; at 5.2s crash S1".to_owned(),
+            ("stop the leader gracefully", _) => "at 5s transfer S2; at 6s crash S1".to_owned(),
             ("all down for 4 s", _) => "at 5s crash all; at 9s restart all".to_owned(),
             ("rolling restart, a step every 5 s", _) => rolling.to_owned(),
             ("replace a follower", _) => replace("S3"),
@@ -91,8 +91,7 @@ fn the_manual_has_our_outages_beside_the_measured_ones() {
         // Without any fault, writes on the measuring machine waited for up to half a second.
         let measured: f64 = cells[4].parse().unwrap();
         let is_close = (ours - measured).abs() <= 0.5_f64.max(0.15 * measured);
-        let is_left_out = profile == "vault-1.19" && numbers.len() != 2;
-        assert_eq!(is_close, !is_left_out, "{row}");
+        assert!(is_close, "{row}");
     }
 }
 

@@ -62,7 +62,7 @@ fn random_procedure(seed: u64) -> String {
 
     steps.sort_by_key(|(ms, _)| *ms);
     let steps: String = steps.iter().map(|(ms, line)| format!("; at {ms}ms {line}")).collect();
-    let profile = ["etcd-real", "etcd-3.6", "hashicorp-1.7; election timeout 1s..2s"][draw(3)];
+    let profile = ["etcd-3.6; disk blocking off", "etcd-3.6", "nomad-1.10"][draw(3)];
     format!("profile {profile}; servers {servers}; seed {seed}{steps}")
 }
 
@@ -156,7 +156,7 @@ fn another_client_fails_during_the_outages_of_a_random_procedure_and_at_no_other
 fn random_membership(seed: u64) -> (String, Vec<usize>, Vec<usize>) {
     let mut draw = chance(seed);
     let mut lines = format!(
-        "profile etcd-real; seed {seed}; site x0 S1 S2; site x1 S3 S4; site x2 S5; rtt all 10ms; rtt x0 x2 {}ms; \
+        "profile etcd-3.6; seed {seed}; site x0 S1 S2; site x1 S3 S4; site x2 S5; rtt all 10ms; rtt x0 x2 {}ms; \
          at 0us timeout S1; at 0us link S3<->all network latency {}ms",
         20 + draw(60),
         1 + draw(30),

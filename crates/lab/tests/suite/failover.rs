@@ -6,10 +6,10 @@ use crate::outages::assert_says;
 use serde_json::Value;
 use sim::{ClientOperation, Command, Outcome, RequestStatus, Response, Run, Time, World};
 
-const TWO_SITES: &str = "profile etcd-real; site main S1 S2 S3; site backup S4 S5; rtt all 20ms";
-const THREE_SITES: &str = "profile etcd-real; site virginia S1 S2; site ohio S3 S4; site oregon S5; \
+const TWO_SITES: &str = "profile etcd-3.6; site main S1 S2 S3; site backup S4 S5; rtt all 20ms";
+const THREE_SITES: &str = "profile etcd-3.6; site virginia S1 S2; site ohio S3 S4; site oregon S5; \
     rtt virginia ohio 12ms; rtt virginia oregon 70ms; rtt ohio oregon 50ms";
-const THREE_REGIONS: &str = "profile etcd-real; site east S1; site west S2; site europe S3; \
+const THREE_REGIONS: &str = "profile etcd-3.6; site east S1; site west S2; site europe S3; \
     rtt east west 70ms; rtt east europe 80ms; rtt west europe 140ms";
 
 pub(crate) fn compare(lines: &str, options: &[&str]) -> String {
@@ -126,7 +126,7 @@ fn every_link_replays_its_number_with_every_fault_and_setting() {
         "at 400ms clock S2 300%; at 450ms drop-all heartbeat; at 500ms crash S3 S4 S5; at 1s restart S3",
     ];
     let changes = [
-        ["servers 3", "raft paxos on", "profile tikv", "network loss 30%"],
+        ["servers 3", "raft paxos on", "profile tikv-real", "network loss 30%"],
         ["servers 1", "client sessions 1", "client timeout 40ms", "network latency 10ms"],
     ];
 
@@ -237,9 +237,8 @@ fn the_text_hides_nothing_that_changes_the_meaning_of_its_numbers() {
             "follows “crash S1; crash S2; crash S3” at 500ms",
         ),
         ("at 500ms disk leader stalled", "A long sync blocks an etcd server"),
-        ("profile consul", "are scaled"),
         ("heartbeat 150ms", "one lost heartbeat can start an election"),
-        ("profile etcd-real", "the default 10ms..20ms one way"),
+        ("profile etcd-3.6", "the default 10ms..20ms one way"),
         ("at 500ms cut S1->S2; end 2s", "a later end may show more"),
         ("election timeout 200ms; at 0us timeout S1", "not randomized"),
         (

@@ -5,14 +5,14 @@ use crate::command::lab;
 use crate::failover::{compare, json, list};
 use crate::outages::assert_says;
 
-const THREE: &str = "profile etcd-real; servers 3; network latency 500us..1ms; at 0us timeout S1";
-const FIVE: &str = "profile etcd-real; at 0us timeout S1";
+const THREE: &str = "profile etcd-3.6; servers 3; network latency 500us..1ms; at 0us timeout S1";
+const FIVE: &str = "profile etcd-3.6; at 0us timeout S1";
 const CAREFUL: &str = "at 5s crash S2; at 15s restart S2; at 20s crash S3; at 30s restart S3; \
     at 35s transfer S2; at 36s crash S1; at 46s restart S1; end 50s";
 const HASTY: &str =
     "at 5s transfer S2; at 6s crash S1; at 16s restart S1; at 20s crash S3; at 25s crash S2";
 const SITES: &str =
-    "profile etcd-real; site a S1; site b S2; site c S3; rtt all 10ms; at 0us timeout S1";
+    "profile etcd-3.6; site a S1; site b S2; site c S3; rtt all 10ms; at 0us timeout S1";
 
 fn assert_near(value: &serde_json::Value, expected: Option<f64>, lines: &str) {
     match expected {
@@ -68,7 +68,8 @@ fn each_procedure_has_its_longest_outage_after_the_step_to_blame() {
 
 #[test]
 fn the_downtime_adds_up_the_outages_of_a_run() {
-    let lines = "profile consul-real; servers 3; network latency 500us..1ms; at 0s timeout S1; at 30s add S4; \
+    let lines = "election timeout 5s..10s; heartbeat 1s; raft pre-vote on; raft check-quorum on; raft stickiness on; \
+        servers 3; network latency 500us..1ms; at 0s timeout S1; at 30s add S4; \
         at 60s crash S1; at 90s remove S1; at 120s add S5; at 150s crash S2; at 180s remove S2; at 210s add S6; \
         at 240s crash S3; at 270s remove S3; end 300s";
     let variant = &json(lines, &["--seeds", "40"])["variants"][0];
@@ -79,7 +80,7 @@ fn the_downtime_adds_up_the_outages_of_a_run() {
 #[test]
 fn a_learner_saves_no_site_and_a_replacement_saves_its_own() {
     let pairs =
-        "profile etcd-real; site a S1 S2; site b S3 S4; site c S5; rtt all 50ms; at 0us timeout S1";
+        "profile etcd-3.6; site a S1 S2; site b S3 S4; site c S5; rtt all 50ms; at 0us timeout S1";
     for (lines, resumed) in [
         (format!("{pairs}; at 1s members S1 S2 S3 S4 | S5; at 5s crash a"), &[0, 0, 2][..]),
         (format!("{SITES}; at 1s remove S3; at 2s add S4 to c"), &[2, 2, 2]),
@@ -120,7 +121,7 @@ fn max_outage_fails_a_long_stuck_or_skipped_run_and_prints_its_link() {
 fn the_answer_says_where_the_experiment_is_not_the_written_one() {
     for (lines, variant, has, lacks) in [
         ("servers 3; at 1s partition S1 | S2 S3", "servers 5", "does not list S4 S5", "no effect"),
-        ("at 700ms crash leader", "profile etcd-real", "in all runs", "as written"),
+        ("at 700ms crash leader", "profile etcd-3.6", "in all runs", "as written"),
         (
             "at 1s crash leader; at 1.01s crash leader",
             "servers 3",
@@ -151,7 +152,7 @@ fn the_answer_says_where_the_experiment_is_not_the_written_one() {
             "next step, “crash S2”",
             "all skipped",
         ),
-        ("profile consul-real", "servers 7", "up to 20s", "up to 1s"),
+        ("profile consul-1.20", "servers 7", "up to 30s", "up to 1s"),
         ("at 0us crash S1 S2 S3", "servers 4", "no write was ever acknowledged", "as written"),
         (
             "disk sync 1ms; at 3s set network latency 20ms; at 5s crash leader",

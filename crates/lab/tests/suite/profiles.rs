@@ -46,7 +46,7 @@ fn a_hashicorp_leader_steps_down_after_half_a_timeout_without_a_majority() {
         for start in (5_000..7_500).step_by(317) {
             let end = start + cut_ms;
             let text = format!(
-                "raft-scenario 1\nprofile hashicorp-1.7\n{lines}\n{LOOPBACK}\nat 0us timeout S1\n\
+                "raft-scenario 1\nprofile vault-1.19\n{lines}\n{LOOPBACK}\nat 0us timeout S1\n\
                  at {start}ms cut all\nat {end}ms heal\n"
             );
             let mut timeline = sim::Timeline::new(scenario::parse(&text).unwrap().script);
@@ -58,7 +58,7 @@ fn a_hashicorp_leader_steps_down_after_half_a_timeout_without_a_majority() {
 
 #[test]
 fn a_polling_cluster_follows_a_changed_election_timeout() {
-    let lines = format!("profile hashicorp-1.7; servers 3; {LOOPBACK}; at 1s crash leader");
+    let lines = format!("profile vault-1.19; servers 3; {LOOPBACK}; at 1s crash leader");
     let study = json(&lines, &["--seeds", "100", "--with", "election timeout 1s..2s"]);
     for (variant, expected) in list(&study["variants"]).iter().zip([9_900.0, 9_900.0 / 5.0]) {
         assert!((variant["failover"]["p50"].as_f64().unwrap() / expected - 1.0).abs() < 0.1);
@@ -90,7 +90,7 @@ fn a_pause_and_a_long_sync_each_end_by_themselves() {
 
 #[test]
 fn the_explanations_name_the_mechanism_that_decided() {
-    let start = "profile hashicorp-1.7\nservers 3\nat 0us timeout S1\nat 1s isolate S1\nend 20s\n";
+    let start = "profile vault-1.19\nservers 3\nat 0us timeout S1\nat 1s isolate S1\nend 20s\n";
     assert_says(
         &on(&["trace", "-"], start).1,
         &["timer has not fired since it heard from S1", "last half of an election timeout"],
@@ -105,14 +105,12 @@ fn the_explanations_name_the_mechanism_that_decided() {
 #[test]
 fn an_answer_names_the_limits_that_affect_it_and_no_others() {
     let limits = [
-        "is slower",
         "packet loss",
         "blocks an etcd",
         "unmeasured",
         "hibernate",
         "may stop",
         "steps down later",
-        "scaled",
     ];
     for (lines, expected) in [
         ("profile etcd-3.6", &[][..]),
@@ -120,17 +118,24 @@ fn an_answer_names_the_limits_that_affect_it_and_no_others() {
         ("election timeout 500ms..1s; heartbeat 100ms", &[]),
         ("profile etcd-3.6; at 2s link leader<->all network loss 100%", &[]),
         ("profile etcd-3.6; at 2s isolate leader", &[]),
-        ("profile etcd-real; at 2s disk leader full; at 3s disk follower slow", &["may stop"]),
-        ("profile hashicorp-1.7; at 2s disk leader stalled; at 3s cut all->leader", &["may stop"]),
-        ("profile hashicorp-1.7; at 2s disk follower stalled", &[]),
+        ("profile etcd-3.6; at 2s disk leader full; at 3s disk follower slow", &["may stop"]),
+        (
+            "profile consul-1.20; raft parallel-disk on; at 2s disk leader stalled; at 3s cut all->leader",
+            &["may stop"],
+        ),
+        ("profile vault-1.19; at 2s disk follower stalled", &[]),
         ("profile etcd-3.6; at 2s cut all->leader", &["steps down later"]),
-        ("profile consul-real; election timeout 1s..2s", &["is slower"]),
-        ("profile consul", &["is slower", "scaled"]),
         ("profile tikv-real", &["hibernate"]),
         ("network loss 1%", &["packet loss"]),
         ("at 1s link S1->S2 network loss 20%; at 2s heal", &["packet loss"]),
-        ("profile etcd-real; at 2s set disk sync 4s; at 9s set disk sync 1ms", &["blocks an etcd"]),
-        ("profile etcd-real; disk tail 1%; disk tail-length 2s", &["blocks an etcd"]),
+        (
+            "profile etcd-3.6; disk blocking off; at 2s set disk sync 4s; at 9s set disk sync 1ms",
+            &["blocks an etcd"],
+        ),
+        (
+            "profile etcd-3.6; disk blocking off; disk tail 1%; disk tail-length 2s",
+            &["blocks an etcd"],
+        ),
         ("profile etcd-3.6; disk tail 1%", &["unmeasured"]),
     ] {
         let text = compare(lines, &["--seeds", "5"]);
@@ -160,8 +165,131 @@ fn a_setting_just_before_a_fault_is_not_blamed_for_its_outage() {
 }
 
 #[test]
-fn an_answer_marks_a_scaled_variant_and_suggests_a_range_for_a_fixed_timeout() {
-    let lines = "profile etcd-3.6; election timeout 5s";
-    let answer = compare(lines, &["--seeds", "5", "--with", "profile etcd"]);
-    assert_says(&answer, &["etcd 3.6, scaled times", "such as 5s..10s"], &[]);
+fn an_answer_suggests_a_range_for_a_fixed_timeout() {
+    let answer = compare("profile etcd-3.6; election timeout 5s", &["--seeds", "5"]);
+    assert_says(&answer, &["such as 5s..10s"], &[]);
+}
+
+#[test]
+fn a_study_under_the_name_of_a_scaled_or_superseded_profile_is_refused() {
+    for (name, real) in [
+        ("etcd", "etcd-3.6"),
+        ("etcd-real", "etcd-3.6"),
+        ("consul", "consul-1.20"),
+        ("Consul-Real", "consul-1.20"),
+        ("hashicorp-1.7", "vault-1.19"),
+        ("tikv", "tikv-real"),
+    ] {
+        let seeds = ["compare", "-", "--seeds", "2"];
+        let named = format!("profile {name}");
+        let tuned = format!("{named} # ours\nelection timeout 5s..10s");
+        let compared = format!("servers 3\ncompare {named}");
+        let address = format!("profile={name}&servers=3");
+        for (code, text) in [
+            on(&seeds, &named),
+            on(&seeds, &tuned),
+            on(&seeds, &compared),
+            on(&[&seeds[..], &["--json"]].concat(), &named),
+            on(&[&seeds[..], &["--with", &named]].concat(), "servers 3"),
+            on(&["compare", &address, "--seeds", "2"], ""),
+        ] {
+            assert!(code == 2 && text.contains(&format!("write profile {real}")), "{name}: {text}");
+            assert!(!text.contains("typically"), "{text}");
+        }
+
+        assert_eq!(on(&seeds, &format!("profile {real}")).0, 0);
+        assert_eq!(on(&["run", "-"], &named).0, 0);
+
+        let (_, link, _) =
+            crate::command::lab(&["link", "-"], &format!("raft-scenario 1\n{named}"));
+        let of_link = ["compare", link.trim(), "--seeds", "2", "--max-outage", "1000s"];
+        assert_eq!((on(&of_link[..4], "").0, on(&of_link, "").0), (0, 2), "{name}");
+    }
+}
+
+/// The links, and the medians of their variants, are those of release 18f2abe5.
+#[test]
+fn a_stored_plot_keeps_its_figures_and_names_no_product() {
+    for line in include_str!("../plots.txt").lines() {
+        let (link, medians) = line.split_once(' ').unwrap();
+        let (code, out, _) = crate::command::lab(&["compare", link, "--seeds", "20", "--json"], "");
+        assert_eq!(code, 0, "{link}");
+
+        let study: serde_json::Value = serde_json::from_str(&out).unwrap();
+        let ours: Vec<String> =
+            list(&study["variants"]).iter().map(|it| it["failover"]["p50"].to_string()).collect();
+        assert_eq!(ours.join(" "), medians, "{link}");
+
+        let (_, text) = on(&["compare", link, "--seeds", "20"], "");
+        let report = text.split("The plot").next().unwrap().to_lowercase();
+        assert_says(&report, &["median"], &["etcd", "consul", "vault", "tikv"]);
+    }
+}
+
+/// The shortest and the median outage of a procedure, in seconds.
+fn outages(profile: &str, steps: &str) -> (f64, f64) {
+    let lines = format!("profile {profile}; servers 3; {LOOPBACK}; at 0us timeout S1; {steps}");
+    let study = json(&lines, &["--seeds", "40"]);
+    let seconds =
+        |rank: &str| study["variants"][0]["failover"][rank].as_f64().expect(steps) / 1_000.0;
+    (seconds("min"), seconds("p50"))
+}
+
+#[test]
+fn only_a_vault_server_that_has_just_started_has_tripled_timeouts() {
+    // The measured time is 20.0 s.
+    let all_down = "at 5s crash all; at 9s restart all";
+    let (shortest, median) = outages("vault-1.19", all_down);
+    assert!(shortest >= 19.0 && (17.0..23.0).contains(&median), "{shortest} {median}");
+    assert!(outages("consul-1.20", all_down).1 < 11.0);
+    assert!(outages("nomad-1.10", all_down).1 < 6.0);
+
+    // The new server denies pre-votes for at least 15 s from its start.
+    for start in ["at 5s crash S2; at 6s restart S2", "at 5s remove S2; at 6s add S4"] {
+        assert!(outages("vault-1.19", &format!("{start}; at 8s crash S1")).0 >= 13.0, "{start}");
+        assert!(outages("consul-1.20", &format!("{start}; at 8s crash S1")).0 < 10.0, "{start}");
+        assert!(outages("vault-1.19", &format!("{start}; at 50s crash S1")).1 < 12.0, "{start}");
+    }
+    assert!(
+        outages("vault-1.19", "at 1s crash S1").1 < 12.0,
+        "the initial cluster is long running"
+    );
+}
+
+#[test]
+fn a_vault_leader_refuses_writes_before_it_hands_over() {
+    let stop = "at 5s transfer S2; at 6s crash S1";
+    for tuning in
+        ["", "; election timeout 1s..2s", "; election timeout 300ms..400ms; raft check-quorum off"]
+    {
+        let (shortest, median) = outages(&format!("vault-1.19{tuning}"), stop);
+        assert!(shortest >= 0.5 && median < 0.7, "{tuning}: {shortest} {median}");
+    }
+    assert!(outages("consul-1.20", stop).1 < 0.1);
+    assert!(outages("vault-1.19", "at 5s transfer S2; at 5.2s crash S1").0 > 5.0, "it was killed");
+}
+
+#[test]
+fn etcd_adds_a_member_only_after_five_seconds_of_connection_to_every_voter() {
+    for (steps, is_added) in [
+        ("at 2s add S4", true),
+        ("at 5s crash S3; at 15s add S4", false),
+        ("at 5s crash S3; at 15s add S4 learner", false),
+        ("at 5s cut S1->S3; at 15s add S4", false),
+        ("at 5s crash S3; at 11s restart S3; at 15s add S4", false),
+        ("at 5s crash S3; at 9s restart S3; at 15s add S4", true),
+        ("at 5s isolate S3; at 11s heal; at 15s add S4", false),
+        ("at 5s isolate S3; at 9s heal; at 15s add S4", true),
+        ("at 5s cut S2<->S3; at 15s add S4", true),
+        ("at 5s crash S3; at 6s remove S3; at 7s add S4", true),
+        ("at 2s add S4 learner; at 5s crash S3; at 15s add S4", true),
+        ("at 1s set raft strict-reconfig off; at 5s crash S3; at 15s add S4", true),
+    ] {
+        let text =
+            format!("raft-scenario 1; profile etcd-3.6; servers 3; at 0us timeout S1; {steps}");
+        let world = scenario::play(&scenario::parse(&text.replace("; ", "\n")).unwrap()).world;
+        let has_fourth = world.members().contains(raft::NodeId::new(4).unwrap());
+        let has_learner = !world.configuration().0.learners.is_empty();
+        assert_eq!((has_fourth, has_learner), (is_added, false), "{steps}");
+    }
 }

@@ -160,8 +160,12 @@ fn a_started_or_added_member_must_catch_up() {
 fn a_leader_with_a_full_disk_fails_the_check() {
     for profile in ["etcd-3.6", "tikv-real", "paper"] {
         let lines = format!("profile {profile}; servers 3; at 0us timeout S1; at 5s disk S1 full");
-        assert_says(&Checked::of(&lines, "2s").headline, &["full disk rejects writes"], &[]);
+        assert_says(&Checked::of(&lines, "2s").headline, &["disk rejects writes"], &[]);
     }
+
+    let stalled = "servers 3; at 0us timeout S1; at 5s disk S1 stalled; at 9s disk S1 fine";
+    assert_eq!(Checked::of(stalled, "2s").code, 0);
+    assert_eq!(Checked::of(&format!("profile tikv-real; {stalled}"), "2s").code, 1);
 }
 
 #[test]
@@ -314,15 +318,15 @@ fn a_harmless_setting_of_time_0_is_not_blamed() {
 }
 
 #[test]
-fn a_run_without_the_back_off_names_the_profile_that_has_it() {
+fn a_run_of_a_superseded_profile_names_its_successor() {
     for (profile, is_named) in [("hashicorp-1.7", true), ("vault-1.19", false), ("consul", false)] {
         let text = format!("raft-scenario 1\nprofile {profile}\nend 30s\n");
         for command in ["run", "check"] {
             let (code, out, _) = lab(&[command, "-"], &text);
-            assert_eq!((code, out.contains("Use profile vault-1.19")), (0, is_named), "{out}");
+            assert_eq!((code, out.contains("write profile vault-1.19")), (0, is_named), "{out}");
         }
         let (_, _, errors) = lab(&["run", "-", "--json"], &text);
-        assert_eq!(errors.contains("Use profile vault-1.19"), is_named, "{errors}");
+        assert_eq!(errors.contains("write profile vault-1.19"), is_named, "{errors}");
     }
 }
 

@@ -7,7 +7,7 @@ use super::trial::{Outcome, Trial};
 use raft::NodeId;
 use scenario::limits::MAX_RECORDS;
 use scenario::link::{self, ShareLink};
-use scenario::{Claim, Fact, Scenario};
+use scenario::{Claim, Fact, Profile, Scenario};
 use sim::{Run, Span, Time};
 
 /// A way in which a trial fails the check, the mildest first.
@@ -28,7 +28,7 @@ pub enum Failure {
     },
     /// This member was started or added, and never caught up.
     Behind(NodeId),
-    /// The leader's disk rejected a write, which only its followers stored.
+    /// The leader's disk did not take a write, which only its followers stored.
     RejectedByDisk,
     /// An outage or a write took this long.
     TooLong(Span),
@@ -65,7 +65,10 @@ impl<'a> Check<'a> {
             failures.extend(self.unfinished(plan, position, trial));
             failures.extend(self.unmet_expectation(plan, position));
         }
-        if trial.has_bypassed_full_disk {
+
+        // Raft lets a leader commit while its own disk is slow to write, but no real system was measured with that.
+        let is_real_system = Profile::base_of(&plan.settings()).is_some();
+        if trial.has_bypassed_full_disk || trial.has_bypassed_disk && is_real_system {
             failures.push(Failure::RejectedByDisk);
         }
 

@@ -48,22 +48,25 @@ pub fn change_names(
         }
         Change::Profile(profile) => {
             let name = |profile: &Profile| profile_name(profile, language);
-            let own = Profile::ALL.iter().find(|profile| profile.is_of(settings));
+            let own = Profile::of(settings);
             (
                 "",
-                [own.map_or_else(|| say!(language, "compare-own").to_owned(), name), name(profile)],
+                [
+                    own.map_or_else(|| say!(language, "compare-own").to_owned(), name),
+                    name(profile.meant_in(settings)),
+                ],
             )
         }
     }
 }
 
-/// The name of a profile. That of a scaled one says so, because it is also the real system's.
+/// The name of a profile. Only a current one has that of a real system, because only its numbers are that system's.
 #[must_use]
 pub fn profile_name(profile: &Profile, language: Language) -> String {
-    let name = language.part("profile", profile.id, 0);
-    if profile.slower > 1 {
-        say!(language, "badge-scaled", profile = name)
+    if profile.successor.is_none() {
+        language.part("profile", profile.id, 0).to_owned()
     } else {
-        name.to_owned()
+        let timeout = profile.figures().find(|figure| figure.setting == "election timeout");
+        say!(language, "profile-unnamed", range = timeout.map_or("", |figure| figure.value))
     }
 }

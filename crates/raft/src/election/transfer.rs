@@ -24,9 +24,27 @@ impl Node {
         };
 
         out.fired(Fired::BeginsTransfer { target });
-        leader.transfer = Some(Transfer { target, told: false, has_skipped_timeout: false });
+        let delayed_since = if self.variants.transfer_delay.0 > 0 { Some(self.now) } else { None };
+        leader.transfer =
+            Some(Transfer { target, told: false, has_skipped_timeout: false, delayed_since });
 
         // With check-quorum the timer runs already, and resetting it would delay the check.
+        if !self.config.check_quorum {
+            out.effect(Effect::Reset(Timer::Election));
+        }
+        self.maybe_send_timeout_now(out);
+    }
+
+    /// Continues a transfer whose delay has passed. Its election timeout starts only now.
+    pub(crate) fn maybe_end_transfer_delay(&mut self, out: &mut impl Out) {
+        let leader = self.role.expect_leader_mut();
+        let Some(transfer) = &mut leader.transfer else { return };
+        let Some(since) = transfer.delayed_since else { return };
+        if self.now.is_within(self.variants.transfer_delay, since) {
+            return;
+        }
+
+        transfer.delayed_since = None;
         if !self.config.check_quorum {
             out.effect(Effect::Reset(Timer::Election));
         }
@@ -37,9 +55,10 @@ impl Node {
     pub(crate) fn maybe_send_timeout_now(&mut self, out: &mut impl Out) {
         let last_index = self.persistent.log.last_index();
         let leader = self.role.expect_leader_mut();
-        let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.told) else {
+        let Some(transfer) = &mut leader.transfer else { return };
+        if transfer.told || transfer.delayed_since.is_some() {
             return;
-        };
+        }
 
         let target = transfer.target;
         let mut peers = leader.peers.iter();
@@ -57,6 +76,9 @@ impl Node {
         let was_timer_running = self.config.check_quorum;
         let leader = self.role.expect_leader_mut();
         let Some(transfer) = &mut leader.transfer else { return };
+        if transfer.delayed_since.is_some() {
+            return;
+        }
         if was_timer_running && !transfer.has_skipped_timeout {
             transfer.has_skipped_timeout = true;
             return;

@@ -247,6 +247,8 @@ pub struct Transfer {
     pub told: bool,
     /// True if an election timeout has begun since the transfer did.
     pub(crate) has_skipped_timeout: bool,
+    /// The start of the variant's `transfer_delay`, until that has passed.
+    pub(crate) delayed_since: Option<LocalTime>,
 }
 
 /// A server that receives the log before it becomes a voter (thesis §4.2.1).

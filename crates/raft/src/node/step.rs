@@ -261,6 +261,9 @@ impl Node {
                 if let Some(catch_up) = &mut leader.catch_up {
                     catch_up.round_start = now;
                 }
+                if let Some(transfer) = &mut leader.transfer {
+                    transfer.delayed_since = transfer.delayed_since.map(|_| now);
+                }
                 for peer in &mut leader.peers {
                     peer.back_off.on_clock_set_back(now);
                 }

@@ -1,5 +1,7 @@
 //! Departures from Raft that implementations have made. All are off by default, and the first three do harm.
 
+use crate::types::LocalSpan;
+
 /// The departures of one server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Variants {
@@ -17,6 +19,8 @@ pub struct Variants {
     /// True if a leader holds back a follower's entries after a failed attempt, as in hashicorp/raft. The caller
     /// reports refused connections before each heartbeat.
     pub back_off: bool,
+    /// The time for which a leader refuses commands before it hands over, as in Vault. It ends with a heartbeat.
+    pub transfer_delay: LocalSpan,
     /// True if a second vote in a term counts as durable only if it is for a higher server number. That is a bug, which
     /// the simulator's stored runs depend on.
     pub orders_votes: bool,

@@ -69,6 +69,7 @@ impl Node {
                 self.advance_back_offs();
             }
             self.broadcast_heartbeat(out);
+            self.maybe_end_transfer_delay(out);
         }
     }
 

@@ -328,6 +328,7 @@ pub fn why_not(refusal: &Refusal, language: Language) -> String {
         | Refusal::Leads(server)
         | Refusal::SameMember(server)
         | Refusal::NoMember(server)
+        | Refusal::Unhealthy(server)
         | Refusal::HandsOver(server) => values.add("server", server),
         Refusal::NotOnDisk(server, index) | Refusal::Corrupt(server, index) => {
             values.add("server", server);

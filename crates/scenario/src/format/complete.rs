@@ -33,7 +33,7 @@ pub fn complete(line: &str, language: Language) -> Vec<Completion> {
         ["compare"] => settings(&[], false, language),
         ["compare", head] if *head != "profile" => settings(&[head], false, language),
         ["profile"] | ["compare", "profile"] => {
-            Profile::offered().map(|profile| described("profile", profile.id, language)).collect()
+            Profile::current().map(|profile| described("profile", profile.id, language)).collect()
         }
         ["pin", ..] => {
             keywords(Variable::ALL.iter().map(|variable| variable.name()).chain(["reply", "none"]))

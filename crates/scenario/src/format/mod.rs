@@ -14,4 +14,5 @@ mod puzzle;
 pub(crate) mod reading;
 pub(crate) mod sites;
 pub(crate) mod tidy;
+pub(crate) mod unreal_profile;
 mod wrong_choices;

@@ -19,6 +19,7 @@ use crate::model::require::{self, Requirement};
 use crate::model::scenario::Scenario;
 use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::limits::{MAX_BYTES, MAX_LINES};
+use crate::syntax::profile::Profile;
 use crate::syntax::setting;
 use crate::syntax::value;
 use crate::syntax::words::Words;
@@ -105,6 +106,8 @@ pub(crate) struct Parsed {
     /// The warnings about lines that were read leniently, by line number.
     pub(crate) leniency_warnings: Vec<(u32, Phrase, Severity)>,
     pub(crate) initial: InitialReader,
+    /// The profile, with the number of its line.
+    pub(crate) profile: Option<(u32, &'static Profile)>,
 }
 
 /// Reads a scenario for its warnings; none if it has a mistake.
@@ -112,7 +115,8 @@ pub(crate) fn parse_for_warnings(text: &str) -> Option<Parsed> {
     let mut reader = read_lines(text).ok()?;
     let leniency_warnings = core::mem::take(&mut reader.leniency_warnings);
     let initial = reader.initial.clone();
-    Some(Parsed { scenario: reader.finish().ok()?, leniency_warnings, initial })
+    let profile = reader.profile;
+    Some(Parsed { scenario: reader.finish().ok()?, leniency_warnings, initial, profile })
 }
 
 /// The requirements that the text of a scenario makes of the server under test.
@@ -288,6 +292,8 @@ struct Reader {
     /// The mode that the last `set manual` chose.
     manual_override: Option<bool>,
     end: Option<EndLine>,
+    /// The profile, with the number of its line.
+    profile: Option<(u32, &'static Profile)>,
     /// The error of a line `compare servers`, which applies if there are sites.
     compare_servers_error: Option<ParseError>,
     /// The mistakes so far.
@@ -328,6 +334,7 @@ impl Default for Reader {
             joined: NodeSet::EMPTY,
             manual_override: None,
             end: None,
+            profile: None,
             compare_servers_error: None,
             mistakes: Vec::new(),
             leniency_warnings: Vec::new(),

@@ -64,12 +64,20 @@ pub fn line_warnings(text: &str, language: Language) -> Vec<LineWarning> {
 }
 
 fn graded_line_warnings(text: &str, language: Language) -> Vec<(LineWarning, Severity)> {
-    let Some(Parsed { scenario, leniency_warnings, initial }) = parse_for_warnings(text) else {
+    let Some(Parsed { scenario, leniency_warnings, initial, profile }) = parse_for_warnings(text)
+    else {
         return Vec::new();
     };
     let mut all = Vec::new();
     for (line, reading, severity) in leniency_warnings {
         all.push(((line, reading.say(language)), severity));
+    }
+
+    if let Some((line, profile)) = profile
+        && profile.slower == 1
+        && let Some(objection) = profile.objection(language)
+    {
+        all.push(((line, objection), Severity::Advisory));
     }
 
     let mut others = about_initial_state(&initial, language);
@@ -93,7 +101,7 @@ fn about_timeouts(text: &str, scenario: &Scenario, language: Language) -> Option
         let range = SpanRange { least, most: Span(2 * least.0) };
         ("election", say!(language, "warn-fixed-timeout", range = range))
     } else if has_sites {
-        ("profile", Profile::scaled_in(settings)?.scale_warning(language))
+        ("profile", Profile::scaled_in(settings)?.objection(language)?)
     } else {
         return None;
     };

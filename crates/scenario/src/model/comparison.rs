@@ -52,7 +52,9 @@ impl Change {
     pub fn amounts(&self, settings: &Settings) -> Vec<(&'static Setting, Amount)> {
         let all = match self {
             Self::Setting(setting, amount) => [(*setting, *amount)].into(),
-            Self::Profile(profile) => profile.replacing(settings).collect::<Vec<_>>(),
+            Self::Profile(profile) => {
+                profile.meant_in(settings).replacing(settings).collect::<Vec<_>>()
+            }
         };
         if !self.is_possible(settings) {
             return Vec::new();
@@ -67,7 +69,7 @@ impl Change {
         settings.sites.is_empty() || self.setting().is_none_or(|setting| setting.name != "servers")
     }
 
-    /// A warning for each scaled profile whose timers one of the two runs has, and for one that is too fast.
+    /// A warning for each scaled profile whose timers one of the two runs has.
     #[doc(hidden)]
     #[must_use]
     pub fn scale_warnings(&self, settings: &Settings, language: Language) -> Vec<String> {
@@ -79,13 +81,7 @@ impl Change {
         let mut profiles: Vec<&Profile> =
             [settings, &changed].into_iter().filter_map(Profile::scaled_in).collect();
         profiles.dedup();
-        let mut warnings: Vec<String> =
-            profiles.iter().map(|it| it.scale_warning(language)).collect();
-
-        let too_fast =
-            [settings, &changed].into_iter().find_map(|it| Profile::too_fast_warning(it, language));
-        warnings.extend(too_fast.map(String::from));
-        warnings
+        profiles.iter().filter_map(|profile| profile.objection(language)).collect()
     }
 
     /// The same words for the run that does not have it: `raft pre-vote off`.
@@ -94,7 +90,7 @@ impl Change {
         match self {
             Self::Setting(setting, _) => Self::Setting(setting, setting.get(settings)).to_string(),
             Self::Profile(_) => {
-                let profile = Profile::ALL.iter().find(|profile| profile.is_of(settings));
+                let profile = Profile::of(settings).filter(|profile| profile.successor.is_none());
                 profile.map_or_else(|| "as it is".into(), |it| Self::Profile(it).to_string())
             }
         }
@@ -118,7 +114,7 @@ impl Change {
         }
     }
 
-    /// Reads `raft pre-vote on` or `profile etcd`.
+    /// Reads `raft pre-vote on` or `profile etcd-3.6`.
     ///
     /// # Errors
     /// What is wrong with it.
@@ -128,8 +124,7 @@ impl Change {
 
     fn parse(words: &mut Words<'_>) -> Result<Self, ParseError> {
         if words.take("profile") {
-            let names: Vec<_> = Profile::ALL.iter().map(|it| (it.id, it)).collect();
-            let profile = words.choice(&names, None)?;
+            let profile = Profile::read(words)?;
             words.end()?;
             return Ok(Self::Profile(profile));
         }

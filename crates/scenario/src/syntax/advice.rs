@@ -2,6 +2,7 @@
 
 use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
+use crate::syntax::profile::Profile;
 use crate::syntax::value;
 use crate::syntax::words::comment;
 use alloc::format;
@@ -123,11 +124,13 @@ fn limit(line: &str, found: &str) -> Option<Phrase> {
     Some(match first {
         "every" | "repeat" | "loop" => phrase!("hint-repeat"),
         "sleep" | "wait" | "after" => phrase!("hint-absolute"),
-        "profile" if found.starts_with("nomad") => {
-            phrase!("hint-examples", examples = "profile vault-1.19; election timeout 1s..2s")
-        }
-        "profile" if ["consul", "vault", "hashicorp"].iter().any(|it| found.starts_with(it)) => {
+        "profile" if found.starts_with("hashicorp") => {
             phrase!("hint-write", word = "profile vault-1.19")
+        }
+        "profile" => {
+            let product = found.split(['-', '_']).next()?;
+            let profile = Profile::current().find(|it| it.id.split('-').next() == Some(product))?;
+            phrase!("hint-write", word = alloc::format!("profile {}", profile.id))
         }
         "servers" if words.len() > 2 => {
             phrase!("hint-examples", examples = "servers 3; label S1 (a); label S2 (b)")
@@ -182,8 +185,8 @@ mod tests {
             ("at 1s deliver S1->S2 vote-request", "deliver-all"),
             ("at 700ms question Who leads?", "ask Who leads?"),
             ("at 1s reboot S2", "crash S2; at 5s restart S2"),
-            ("profile nomad", "vault-1.19; election timeout 1s..2s"),
-            ("profile consul-1.20", "write profile vault-1.19"),
+            ("profile nomad", "nomad-1.10"),
+            ("profile consul-1.21", "consul-1.20"),
             ("profile vault", "vault-1.19"),
             ("servers A B C", "label S1"),
             ("at 1s add S6 S7", "at 2s add S7"),

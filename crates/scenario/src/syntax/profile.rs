@@ -1,12 +1,17 @@
-//! Profiles of real systems, as far as the settings here can express them. Each has a form with the real
-//! times and counts, and one that is scaled for watching, with the same ratios. Each value has its source.
+//! Profiles of real systems, as far as the settings here can express them. Each value has its source.
 //!
-//! A released profile never changes, because scenarios name it. A correction is a new profile.
+//! A system has one current profile, which is corrected in place: a link holds settings, and not a profile's name. It
+//! may also have one that is scaled for watching, and superseded ones, which texts can still name.
+
+mod table;
 
 use crate::language::Language;
+use crate::syntax::error::ParseError;
 use crate::syntax::setting;
+use crate::syntax::words::Words;
 use crate::{key, say};
 use alloc::string::String;
+use alloc::vec::Vec;
 use sim::{Amount, Section, Setting, Settings};
 
 /// A real system's settings.
@@ -16,8 +21,10 @@ pub struct Profile {
     pub id: &'static str,
     /// The factor by which the real times are longer.
     pub slower: u32,
-    /// The known settings of the real system.
-    pub figures: &'static [Figure],
+    /// The name of the current profile of its system, if this one is scaled or superseded.
+    pub successor: Option<&'static str>,
+    /// The known settings of the real system, in groups that profiles share.
+    groups: &'static [&'static [Figure]],
 }
 
 /// One of its values.
@@ -33,184 +40,9 @@ pub struct Figure {
     pub source: &'static str,
 }
 
-/// Defines the scaled profiles, their forms with `-real`, and the later profiles after the `;`. A value after `=>` is
-/// that of the form with `-real`.
-macro_rules! profiles {
-    (
-        $paper:literal { $($own:tt)+ }
-        $($id:literal slower $slower:literal {
-            $($setting:literal = $value:literal $(=> $unscaled:literal)?, $real:literal, $source:literal;)+
-        })+
-        ; $($versioned:literal { $($figures:tt)+ })+
-    ) => {
-        &[
-            Profile { id: $paper, slower: 1, figures: figures!($($own)+) },
-            $(Profile { id: $id, slower: $slower, figures: figures!($($setting = $value, $real, $source;)+) },)+
-            $(Profile {
-                id: concat!($id, "-real"),
-                slower: 1,
-                figures: figures!($($setting = last!($value $($unscaled)?), $real, $source;)+),
-            },)+
-            $(Profile { id: $versioned, slower: 1, figures: figures!($($figures)+) },)+
-        ]
-    };
-}
-
-macro_rules! figures {
-    ($($setting:literal = $value:expr, $real:literal, $source:literal;)+) => {
-        &[$(Figure { setting: $setting, value: $value, real: $real, source: $source }),+]
-    };
-}
-
-macro_rules! last {
-    ($only:literal) => {
-        $only
-    };
-    ($first:literal $last:literal) => {
-        $last
-    };
-}
-
-/// The profiles of each system, from the scaled one to the most faithful.
-const SYSTEMS: [&[&str]; 3] = [
-    &["etcd", "etcd-real", "etcd-3.6"],
-    &["consul", "consul-real", "hashicorp-1.7", "vault-1.19"],
-    &["tikv", "tikv-real"],
-];
-
 impl Profile {
-    /// All of them.
-    pub const ALL: &'static [Self] = profiles! {
-        "paper" {
-            "election timeout" = "150ms..300ms", "150ms..300ms",
-                "the paper, §9.3";
-            "heartbeat" = "75ms", "75ms, half of the least election timeout",
-                "ongardie/dissertation @0c10ea1 leaderelection/real.tex:38";
-        }
-        "etcd" slower 2 {
-            "election timeout" = "500ms..950ms" => "1s..1.9s", "1000ms..1900ms, ten ticks and up to nine more",
-                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:672; etcd-io/raft @cdfbeed raft.go:2054";
-            "heartbeat" = "50ms" => "100ms", "100ms",
-                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:671";
-            "raft pre-vote" = "on", "on",
-                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:695";
-            "raft check-quorum" = "on", "on",
-                "etcd-io/etcd v3.6.14 @fc04cf70 bootstrap.go:530";
-            "raft stickiness" = "on", "on",
-                "etcd-io/raft @cdfbeed raft.go:1103";
-            "raft batch-bytes" = "1048576", "1 MiB",
-                "etcd-io/etcd v3.6.14 @fc04cf70 raft.go:37";
-            "raft snapshot-every" = "10" => "10000", "10000 entries",
-                "etcd-io/etcd v3.6.14 @fc04cf70 server.go:80";
-            "raft snapshot-tail" = "5" => "5000", "5000 entries",
-                "etcd-io/etcd v3.6.14 @fc04cf70 server.go:87";
-        }
-        "consul" slower 10 {
-            "election timeout" = "500ms..1s" => "5s..10s", "5000ms..10000ms, five times the library's",
-                "hashicorp/raft @1837036 config.go:329; hashicorp/consul agent/consul/config.go";
-            "heartbeat" = "100ms" => "1s", "1000ms at most, drawn from 500ms on",
-                "hashicorp/raft @1837036 replication.go:402, util.go:29";
-            "raft pre-vote" = "on", "on, since hashicorp/raft 1.7.0",
-                "hashicorp/raft @1837036 raft.go:297";
-            "raft check-quorum" = "on", "on",
-                "hashicorp/raft @1837036 raft.go:1037";
-            "raft stickiness" = "on", "on",
-                "hashicorp/raft @1837036 raft.go:1673";
-            "raft batch" = "64", "64 entries",
-                "hashicorp/raft @1837036 config.go";
-            "raft snapshot-every" = "16" => "16384", "16384 entries",
-                "hashicorp/consul agent/consul/config.go";
-            "raft snapshot-tail" = "10" => "10240", "10240 entries",
-                "hashicorp/raft @1837036 config.go";
-        }
-        "tikv" slower 40 {
-            "election timeout" = "250ms..475ms" => "10s..19s", "10000ms..19000ms, ten ticks and up to nine more",
-                "tikv/tikv @8e964719 store/config.rs:536";
-            "heartbeat" = "50ms" => "2s", "2000ms, two ticks",
-                "tikv/tikv @8e964719 store/config.rs:536";
-            "raft pre-vote" = "on", "on",
-                "tikv/tikv @8e964719 store/config.rs:602";
-            "raft check-quorum" = "on", "on",
-                "tikv/tikv @8e964719 peer.rs:1026";
-            "raft stickiness" = "on", "on",
-                "tikv/raft-rs @aafb07c raft.rs:1355";
-            "raft lease-reads" = "on", "on",
-                "tikv/tikv @8e964719 peer.rs:1036";
-            "raft clock-drift" = "11.1111%", "a lease of 9 s in an election timeout of 10 s",
-                "tikv/tikv @8e964719 store/config.rs:865";
-            "raft batch-bytes" = "1048576", "1 MiB",
-                "tikv/tikv @8e964719 store/config.rs:545";
-        }
-        ;
-        "etcd-3.6" {
-            "election timeout" = "1s..1.9s", "1000ms..1900ms, ten ticks and up to nine more",
-                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:672; etcd-io/raft @cdfbeed raft.go:2054";
-            "heartbeat" = "100ms", "100ms",
-                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:671";
-            "raft pre-vote" = "on", "on",
-                "etcd-io/etcd v3.6.14 @fc04cf70 embed/config.go:695";
-            "raft check-quorum" = "on", "on",
-                "etcd-io/etcd v3.6.14 @fc04cf70 bootstrap.go:530";
-            "raft stickiness" = "on", "on",
-                "etcd-io/raft @cdfbeed raft.go:1103";
-            "raft batch-bytes" = "1048576", "1 MiB",
-                "etcd-io/etcd v3.6.14 @fc04cf70 raft.go:37";
-            "raft snapshot-every" = "10000", "10000 entries",
-                "etcd-io/etcd v3.6.14 @fc04cf70 server.go:80";
-            "raft snapshot-tail" = "5000", "5000 entries",
-                "etcd-io/etcd v3.6.14 @fc04cf70 server.go:87";
-            "disk blocking" = "on", "one loop syncs, ticks and sends; its timing is not measured",
-                "etcd-io/etcd @07bebc43 server/etcdserver/raft.go, raftNode.start";
-        }
-        "hashicorp-1.7" {
-            "election timeout" = "5s..10s", "5000ms..10000ms, five times the library's",
-                "hashicorp/raft @1837036 config.go:329; hashicorp/consul agent/consul/config.go";
-            "heartbeat" = "100ms", "100ms at most: an idle leader replicates every 50 to 100 ms",
-                "hashicorp/raft @1837036 replication.go, CommitTimeout";
-            "raft pre-vote" = "on", "on, since hashicorp/raft 1.7.0",
-                "hashicorp/raft @1837036 raft.go:297";
-            "raft check-quorum" = "on", "on",
-                "hashicorp/raft @1837036 raft.go:1037";
-            "raft stickiness" = "on", "on",
-                "hashicorp/raft @1837036 raft.go:1673";
-            "raft batch" = "64", "64 entries",
-                "hashicorp/raft @1837036 config.go";
-            "raft snapshot-every" = "16384", "16384 entries",
-                "hashicorp/consul agent/consul/config.go";
-            "raft snapshot-tail" = "10240", "10240 entries",
-                "hashicorp/raft @1837036 config.go";
-            "raft polling" = "on", "contact does not restart the timer",
-                "hashicorp/raft @1837036 raft.go, runFollower";
-            "raft fast-step-down" = "on", "after 2500ms, the leader lease timeout",
-                "hashicorp/raft @1837036 raft.go:1037";
-        }
-        "vault-1.19" {
-            "election timeout" = "5s..10s", "5000ms..10000ms, five times the library's",
-                "hashicorp/raft @1837036 config.go:329; hashicorp/consul agent/consul/config.go";
-            "heartbeat" = "100ms", "100ms at most: an idle leader replicates every 50 to 100 ms",
-                "hashicorp/raft @1837036 replication.go, CommitTimeout";
-            "raft pre-vote" = "on", "on, since hashicorp/raft 1.7.0",
-                "hashicorp/raft @1837036 raft.go:297";
-            "raft check-quorum" = "on", "on",
-                "hashicorp/raft @1837036 raft.go:1037";
-            "raft stickiness" = "on", "on",
-                "hashicorp/raft @1837036 raft.go:1673";
-            "raft batch" = "64", "64 entries",
-                "hashicorp/raft @1837036 config.go";
-            "raft snapshot-every" = "16384", "16384 entries",
-                "hashicorp/consul agent/consul/config.go";
-            "raft snapshot-tail" = "10240", "10240 entries",
-                "hashicorp/raft @1837036 config.go";
-            "raft polling" = "on", "contact does not restart the timer",
-                "hashicorp/raft @1837036 raft.go, runFollower";
-            "raft fast-step-down" = "on", "after 2500ms, the leader lease timeout",
-                "hashicorp/raft @1837036 raft.go:1037";
-            "raft back-off" = "on", "10ms after a failure, doubling up to 10240ms",
-                "hashicorp/raft @1837036 replication.go:17, 211";
-            "raft parallel-disk" = "off", "the leader stores its entries before it replicates them",
-                "hashicorp/raft @1837036 raft.go:1270";
-        }
-    };
+    /// All of them: the paper's, the current ones, the scaled ones, and the superseded ones.
+    pub const ALL: &'static [Self] = table::ALL;
 
     /// The one of this name.
     #[must_use]
@@ -218,106 +50,107 @@ impl Profile {
         Self::ALL.iter().find(|profile| profile.id == id)
     }
 
-    fn of_same_system(&self) -> impl Iterator<Item = &'static Self> + use<> {
-        let ids = SYSTEMS.into_iter().find(|ids| ids.contains(&self.id));
-        ids.unwrap_or_default().iter().filter_map(|id| Self::named(id))
+    /// Reads a name. Its error suggests only current profiles.
+    pub(crate) fn read(words: &mut Words<'_>) -> Result<&'static Self, ParseError> {
+        if let Some(profile) = Self::ALL.iter().find(|profile| words.take(profile.id)) {
+            return Ok(profile);
+        }
+        let names: Vec<_> = Self::current().map(|profile| (profile.id, profile)).collect();
+        words.choice(&names, None)
     }
 
-    /// The profile of the same system with scaled times, which is this one unless it has the real ones.
-    #[doc(hidden)]
+    /// The profiles whose times are those of their systems.
+    pub fn current() -> impl Iterator<Item = &'static Self> {
+        Self::ALL.iter().filter(|profile| profile.successor.is_none())
+    }
+
+    /// The current profile of the same system, which is this one unless it is scaled or superseded.
     #[must_use]
-    pub fn scaled(&'static self) -> &'static Self {
-        self.of_same_system().next().unwrap_or(self)
+    pub fn real(&'static self) -> &'static Self {
+        self.successor.and_then(Self::named).unwrap_or(self)
     }
 
-    /// The most faithful profile of the same system; none for the paper's.
-    #[doc(hidden)]
+    /// The scaled profile of the same system, if it has one.
     #[must_use]
-    pub fn real(&self) -> Option<&'static Self> {
-        self.of_same_system().last()
+    pub fn scaled(&'static self) -> Option<&'static Self> {
+        Self::ALL.iter().find(|other| other.slower > 1 && other.real() == self.real())
     }
 
-    /// The profiles that are offered to users. The others have a corrected successor.
-    #[doc(hidden)]
-    pub fn offered() -> impl Iterator<Item = &'static Self> {
-        Self::ALL.iter().filter(|it| it.scaled() == *it || it.real() == Some(it))
+    /// The profile that this one's name means in a comparison with these settings. A stored run has an earlier revision,
+    /// and its comparisons keep the values that the name had then.
+    #[must_use]
+    pub fn meant_in(&'static self, settings: &Settings) -> &'static Self {
+        if settings.revision == Settings::REVISION {
+            return self;
+        }
+
+        let earlier = match self.id {
+            "etcd-3.6" => "etcd-blocking",
+            "vault-1.19" => "hashicorp-back-off",
+            id => id,
+        };
+        Self::named(earlier).unwrap_or(self)
     }
 
-    /// The first profile from which a cluster's settings could derive. A run does not store its profile, and users
+    /// The first profile that has exactly a cluster's settings.
+    #[must_use]
+    pub fn of(settings: &Settings) -> Option<&'static Self> {
+        let profile = Self::ALL.iter().find(|profile| profile.is_of(settings))?;
+
+        // Consul's settings are those that Vault's profile had before, so a stored run may mean either.
+        if settings.revision < Settings::REVISION && profile.id == "consul-1.20" {
+            return Self::named("hashicorp-back-off");
+        }
+        Some(profile)
+    }
+
+    /// The current profile from which a new run's settings could derive. A run does not store its profile, and users
     /// tune its timers and switches, so its other unusual values tell it.
-    #[doc(hidden)]
     #[must_use]
     pub fn base_of(settings: &Settings) -> Option<&'static Self> {
-        Self::ALL.iter().find(|profile| {
-            let telling = profile.amounts().filter(|(setting, amount)| {
+        if settings.revision < Settings::REVISION || Self::scaled_in(settings).is_some() {
+            return None;
+        }
+
+        Self::current().find(|profile| {
+            let mut telling = profile.amounts().filter(|(setting, amount)| {
                 setting.section != Section::Timing
                     && !matches!(amount, Amount::Switch(_))
                     && *amount != setting.default
             });
-            let mut matches = telling.map(|(setting, amount)| setting.get(settings) == amount);
-
-            // One small count of a scaled profile could be a coincidence.
-            if profile.slower > 1 {
-                matches.all(|is_same| is_same)
-            } else {
-                matches.any(|is_same| is_same)
-            }
+            telling.any(|(setting, amount)| setting.get(settings) == amount)
         })
     }
 
-    /// The scaled profile from which a cluster's settings derive, if it still has that one's timers.
-    #[doc(hidden)]
+    /// The scaled profile whose timers and counts a cluster has.
     #[must_use]
     pub fn scaled_in(settings: &Settings) -> Option<&'static Self> {
-        let profile = Self::base_of(settings).filter(|profile| profile.slower > 1)?;
-        let mut timers =
-            profile.amounts().filter(|(setting, _)| setting.section == Section::Timing);
-        if timers.all(|(setting, amount)| setting.get(settings) == amount) {
-            Some(profile)
+        Self::ALL.iter().filter(|profile| profile.slower > 1).find(|profile| {
+            let mut values = profile.amounts().filter(|(_, it)| !matches!(it, Amount::Switch(_)));
+            values.all(|(setting, amount)| setting.get(settings) == amount)
+        })
+    }
+
+    /// The reason why its times are not those of a real system, with the line to write, and without a full stop. None
+    /// for a current profile.
+    #[must_use]
+    pub fn objection(&self, language: Language) -> Option<String> {
+        let real = self.successor?;
+        Some(if self.slower > 1 {
+            say!(language, "warn-scaled", profile = self.id, slower = self.slower, real = real)
         } else {
-            None
-        }
+            say!(language, "warn-superseded", profile = self.id, real = real)
+        })
     }
 
-    /// The warning that the times of a scaled profile are not the real ones, without a full stop.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn scale_warning(&self, language: Language) -> String {
-        let real = self.real().unwrap_or(self).id;
-        say!(language, "warn-scaled", profile = self.id, slower = self.slower, real = real)
-    }
-
-    /// The sentence for a cluster that has Consul's settings without its way of detecting a failure, or without its
-    /// back-off.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn too_fast_warning(settings: &Settings, language: Language) -> Option<&'static str> {
-        if Self::base_of(settings)?.scaled().id != "consul" {
-            None
-        } else if !settings.polling {
-            Some(say!(language, "profile-too-fast"))
-        } else if !settings.back_off {
-            Some(say!(language, "profile-no-back-off"))
-        } else {
-            None
-        }
-    }
-
-    /// The same for a cluster that has just this profile's settings.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn own_warning(&self, language: Language) -> Option<&'static str> {
-        let mut settings = Settings::default();
-        for (setting, amount) in self.amounts() {
-            setting.set(&mut settings, amount);
-        }
-        Self::too_fast_warning(&settings, language)
+    /// The known settings of the real system.
+    pub fn figures(&self) -> impl Iterator<Item = &'static Figure> + use<> {
+        self.groups.iter().copied().flatten()
     }
 
     /// The settings.
     pub fn amounts(&self) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
-        let figures = self.figures;
-        figures.iter().filter_map(|figure| {
+        self.figures().filter_map(|figure| {
             let setting = Setting::ALL.iter().find(|setting| setting.name == figure.setting)?;
             Some((setting, setting::read(setting, figure.value).ok()?))
         })
@@ -329,8 +162,8 @@ impl Profile {
         self.with_defaults(false)
     }
 
-    /// The settings that turn a cluster into one of this profile. If it has the back-off of `vault-1.19`, it loses
-    /// that profile's `raft parallel-disk` too.
+    /// The settings that turn a cluster into one of this profile. If it has hashicorp/raft's back-off, it loses
+    /// that library's `raft parallel-disk` too.
     #[doc(hidden)]
     pub fn replacing(
         &self,
@@ -345,7 +178,7 @@ impl Profile {
     ) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
         let profile = *self;
         Setting::ALL.iter().filter_map(move |setting| {
-            let mut figures = Self::ALL.iter().flat_map(|profile| profile.figures);
+            let mut figures = Self::ALL.iter().flat_map(Self::figures);
             if !figures.any(|figure| figure.setting == setting.name) {
                 return None;
             }
@@ -365,11 +198,10 @@ impl Profile {
 
 /// The known differences from etcd, each as its subject, the behaviour here and that of etcd, with ` | ` between.
 #[must_use]
-pub fn etcd_differences(language: Language) -> [&'static str; 8] {
+pub fn etcd_differences(language: Language) -> [&'static str; 7] {
     [
         key!("etcd-step-down"),
         key!("etcd-forwarding"),
-        key!("etcd-add-member"),
         key!("etcd-stalled-disk"),
         key!("etcd-pre-vote"),
         key!("etcd-stickiness"),
@@ -382,16 +214,16 @@ pub fn etcd_differences(language: Language) -> [&'static str; 8] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::vec::Vec;
 
     #[test]
     fn every_value_can_be_said_and_has_its_real_figure_and_its_source() {
         for profile in Profile::ALL {
-            assert_eq!(profile.amounts().count(), profile.figures.len(), "{}", profile.id);
-            for Figure { setting, real, source, .. } in profile.figures {
+            assert_eq!(profile.amounts().count(), profile.figures().count(), "{}", profile.id);
+            for Figure { setting, real, source, .. } in profile.figures() {
                 let names_its_place = source.contains("§")
                     || source.contains(".go")
                     || source.contains(".rs")
+                    || source.contains(".mdx")
                     || source.contains(".tex:");
                 assert!(names_its_place, "{} {setting}: {source}", profile.id);
                 assert!(!real.is_empty(), "{} {setting}", profile.id);
@@ -409,7 +241,7 @@ mod tests {
     fn times_and_counts_keep_their_ratios() {
         for profile in Profile::ALL {
             let mut counts: Vec<u64> = Vec::new();
-            for (figure, (_, amount)) in profile.figures.iter().zip(profile.amounts()) {
+            for (figure, (_, amount)) in profile.figures().zip(profile.amounts()) {
                 let Some(real) = number(figure.real) else { continue };
                 match amount {
                     Amount::Span(span) => {
@@ -443,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_is_of_one_profile_at_most_and_usually_of_none() {
+    fn a_profile_is_recognized_by_its_settings() {
         let usual = Settings::default();
         assert!(Profile::ALL.iter().all(|profile| !profile.is_of(&usual)));
         for profile in Profile::ALL {
@@ -451,8 +283,10 @@ mod tests {
             for (setting, amount) in profile.in_full() {
                 assert!(setting.set(&mut settings, amount));
             }
-            let of: Vec<_> = Profile::ALL.iter().filter(|it| it.is_of(&settings)).collect();
-            assert_eq!(of, [profile]);
+            if profile.id == "hashicorp-back-off" {
+                settings.revision = 0;
+            }
+            assert_eq!(Profile::of(&settings), Some(profile));
             assert_eq!(settings.check(), Ok(()));
         }
     }

@@ -58,17 +58,18 @@ fn settings() -> String {
 
 fn profiles() -> String {
     let mut rows = Vec::new();
-    for profile in Profile::offered().filter(|profile| profile.slower == 1) {
-        for figure in profile.figures {
+    for profile in Profile::current() {
+        for figure in profile.figures() {
             let line = format!("{} {}", figure.setting, figure.value);
-            let scaled = profile.scaled().figures.iter().find(|it| it.setting == figure.setting);
+            let scaled =
+                profile.scaled().map(|it| it.figures().find(|it| it.setting == figure.setting));
             let row = Setting::ALL.iter().find(|it| it.name == figure.setting).expect("a setting");
             let usual = code(&said(row.default, row));
             let (real, source) = (figure.real.to_owned(), figure.source.to_owned());
             rows.push(vec![
                 code(&format!("profile {}", profile.id)),
                 code(&line),
-                scaled.map_or(usual, |it| code(it.value)),
+                scaled.map_or(String::new(), |it| it.map_or(usual, |it| code(it.value))),
                 real,
                 source,
             ]);

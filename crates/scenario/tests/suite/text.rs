@@ -493,7 +493,7 @@ fn a_profile_is_what_no_other_line_says() {
         );
     }
     let wrong = parse("raft-scenario 1\nprofile zab").expect_err("none of that name").to_string();
-    assert!(wrong.contains("one of paper, etcd, consul, tikv"), "{wrong}");
+    assert!(wrong.contains("one of paper, etcd-3.6, vault-1.19, consul-1.20"), "{wrong}");
     let twice =
         parse("raft-scenario 1\nprofile etcd\nprofile tikv").expect_err("twice").to_string();
     assert!(twice.contains("line 3"), "{twice}");

@@ -47,7 +47,13 @@ impl MemberAct {
                         configuration.learners.contains(*id)
                     }
                 };
-                if is_so { Err(Refusal::SameMember(*id)) } else { Ok(()) }
+                if is_so {
+                    Err(Refusal::SameMember(*id))
+                } else if configuration.members().contains(*id) {
+                    Ok(())
+                } else {
+                    cluster.require_healthy_voters(leader)
+                }
             }
             Self::Remove(id) => {
                 server(cluster, *id)?;
@@ -60,7 +66,13 @@ impl MemberAct {
                 let stranger = all.without(cluster.all()).iter().next();
                 stranger.map_or(Ok(()), |id| Err(Refusal::NoSuchServer(id)))?;
                 let is_so = changes(&configuration, voters, learners).is_empty();
-                if is_so { Err(Refusal::SameMembers) } else { Ok(()) }
+                if is_so {
+                    Err(Refusal::SameMembers)
+                } else if all.without(configuration.members()).is_empty() {
+                    Ok(())
+                } else {
+                    cluster.require_healthy_voters(leader)
+                }
             }
         }
     }

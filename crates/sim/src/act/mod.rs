@@ -130,6 +130,9 @@ macro_rules! subjects {
                 cluster: &mut Cluster,
                 consequences: &mut Consequences,
             ) -> Result<(), Refusal> {
+                if cluster.settings.strict_reconfig {
+                    cluster.note_disconnections();
+                }
                 match ActKind::of(self) {
                     $(ActKind::$name(act) => act.perform(cluster, consequences),)+
                     ActKind::Recovery(recovery) => {

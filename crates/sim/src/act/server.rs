@@ -214,7 +214,9 @@ pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Cons
     if let Some(steps) = &mut cluster.captured {
         capture(steps, &server.node, server.clock.shows(cluster.now), None);
     }
+    server.disconnected_at = Some(cluster.now);
 
+    cluster.begin_slow_start(id);
     cluster.start(id, consequences);
     cluster.record_role_change(position, &before, consequences);
 }

@@ -4,7 +4,6 @@
 
 use crate::cluster::state::Cluster;
 use crate::server::state::{Server, peers};
-use crate::settings::link::ALL_LOST_PPM;
 use crate::time::Span;
 use raft::internal::{back_off, report_refusals};
 use raft::{NodeId, NodeSet};
@@ -12,14 +11,9 @@ use raft::{NodeId, NodeSet};
 impl Cluster {
     /// Tells a leader which of its followers are down, and have a host that it can reach.
     pub(super) fn report_refusals(&mut self, leader: NodeId) {
-        let passes = |from, to| {
-            self.connects(from, to)
-                && self.links.of(from, to, &self.settings).loss_ppm < ALL_LOST_PPM
-        };
         let down = self.servers.iter().filter(|server| server.running().is_none());
         let down = down.map(|server| server.node.id());
-        let refusing: NodeSet =
-            down.filter(|id| passes(leader, *id) && passes(*id, leader)).collect();
+        let refusing: NodeSet = down.filter(|id| self.passes_both_ways(leader, *id)).collect();
 
         let slot = self.slot(leader);
         report_refusals(&mut self.servers[slot].node, refusing);

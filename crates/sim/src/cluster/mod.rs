@@ -15,6 +15,7 @@ pub(crate) mod effects;
 mod exceptions;
 pub(crate) mod faults;
 pub(crate) mod freeze;
+mod health_check;
 pub(crate) mod initial;
 mod invariants;
 pub(crate) mod manual;

@@ -30,6 +30,8 @@ pub enum Refusal {
     Leads(NodeId),
     /// The leader is transferring leadership already.
     HandsOver(NodeId),
+    /// The leader accepts no new member, because its connection to this voter is down or new.
+    Unhealthy(NodeId),
     /// The server is such a member already.
     SameMember(NodeId),
     /// The server is not a member.
@@ -124,6 +126,7 @@ impl Refusal {
             Self::NothingToCompact(_) => "nothing-to-compact",
             Self::Leads(_) => "leads",
             Self::HandsOver(_) => "hands-over",
+            Self::Unhealthy(_) => "unhealthy",
             Self::SameMember(_) => "same-member",
             Self::NoMember(_) => "no-member",
             Self::SameMembers => "same-members",

@@ -22,6 +22,7 @@ use crate::network::notes::Notes;
 use crate::network::traffic::Traffic;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::{Running, Server, Status};
+use crate::settings::link::ALL_LOST_PPM;
 use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::sync::Arc;
@@ -185,6 +186,15 @@ impl Cluster {
     /// True if messages from one server can reach the other.
     pub(crate) fn connects(&self, from: NodeId, to: NodeId) -> bool {
         can_reach(&self.partition, &self.links, from, to)
+    }
+
+    /// True if some messages pass between two servers in each direction.
+    pub(crate) fn passes_both_ways(&self, one: NodeId, other: NodeId) -> bool {
+        let passes = |from, to| {
+            self.connects(from, to)
+                && self.links.of(from, to, &self.settings).loss_ppm < ALL_LOST_PPM
+        };
+        one == other || passes(one, other) && passes(other, one)
     }
 }
 

@@ -12,7 +12,30 @@ use crate::time::{Span, SpanRange, Time};
 use raft::internal::Inspect;
 use raft::{Input, Node, NodeId, Role, Timer};
 
+/// The factor for the election timeouts of a slow start: Vault's `initialTimeoutMultiplier`.
+const SLOW_START_FACTOR: u64 = 3;
+
 impl Cluster {
+    /// Begins the slow start of a server that has just been restarted or added. It lasts for one slow timeout. A server
+    /// that is alone has none (`SetupCluster` in Vault's `physical/raft/raft.go`).
+    pub(crate) fn begin_slow_start(&mut self, id: NodeId) {
+        let slot = self.slot(id);
+        let server = &mut self.servers[slot];
+        if !self.settings.slow_start || server.node.configuration().0.members().len() == 1 {
+            return;
+        }
+
+        let range = self.settings.election_timeout;
+        let timeout = self.draws.within(
+            Purpose::SlowStart,
+            id.number().into(),
+            server.elections_drawn,
+            range,
+        );
+        let length = server.clock.until(Span(SLOW_START_FACTOR * timeout.0));
+        server.status.expect_up().slow_until = Some(self.now + length);
+    }
+
     pub(super) fn reset_timer(&mut self, id: NodeId, timer: Timer) {
         let slot = self.slot(id);
         let server = &mut self.servers[slot];
@@ -26,7 +49,28 @@ impl Cluster {
             }
         };
 
-        let ends_at = self.now + server.clock.until(duration);
+        // An election ends a slow start.
+        if !self.settings.slow_start || !matches!(server.node.role(), Role::Follower(_)) {
+            running.slow_until = None;
+        }
+
+        let mut ends_at = self.now + server.clock.until(duration);
+        if let Some(slow_until) = running.slow_until
+            && self.now < slow_until
+        {
+            // At the end of a slow start, the follower checks for silence at once, with its usual timeout.
+            let shortest = server.clock.until(self.settings.election_timeout.least);
+            if self.now + shortest <= slow_until {
+                let slow = server.clock.until(Span(SLOW_START_FACTOR * duration.0));
+                ends_at = slow_until.min(self.now + slow);
+            } else {
+                let count = server.elections_drawn;
+                let range = self.settings.election_timeout;
+                let poll = self.draws.within(Purpose::SlowStart, id.number().into(), count, range);
+                ends_at = slow_until + server.clock.until(poll);
+            }
+        }
+
         self.queue.set(id, Alarm::Timer(timer), ends_at);
         *running.timer(timer) = Some(Countdown { set_at: self.now, ends_at });
     }

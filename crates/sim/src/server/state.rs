@@ -31,6 +31,8 @@ pub struct Server {
     pub(crate) restarts_with: Memory,
     /// [`Self::saved_commit_index`] at the last crash.
     pub(crate) commit_at_crash: Index,
+    /// The last time at which it was started by an action, or was known to be cut off from the leader.
+    pub(crate) disconnected_at: Option<Time>,
 }
 
 /// Up or down.
@@ -59,6 +61,8 @@ impl Status {
 pub struct Running {
     pub(crate) election: Option<Countdown>,
     pub(crate) heartbeat: Option<Countdown>,
+    /// The end of its slow start.
+    pub(crate) slow_until: Option<Time>,
     pub(crate) machine: StateMachine,
     /// True if applied entries must be replayed at a restart, because sessions report the rules
     /// that decided.
@@ -150,6 +154,7 @@ impl Server {
             cached_machine: None,
             restarts_with: None,
             commit_at_crash: Index::ZERO,
+            disconnected_at: None,
         }
     }
 

@@ -211,6 +211,10 @@ impl Setting {
         47 "raft polling" Mechanisms Live Switch = false => polling;
         48 "raft fast-step-down" Mechanisms Live Switch = false => fast_step_down;
         49 "raft back-off" Mechanisms Live Switch = false => back_off;
+        50 "raft slow-start" Mechanisms Live Switch = false => slow_start;
+        51 "raft transfer-delay" Mechanisms Live Span(Span::ZERO, LONGEST) = Span::ZERO
+            => transfer_delay;
+        52 "raft strict-reconfig" Mechanisms Live Switch = false => strict_reconfig;
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
         27 "raft clock-drift" Mechanisms Live Share = 10_000 => raft.clock_drift_ppm;
         28 "raft catch-up-rounds" Mechanisms Live Number(0, 1_000) = 0 => raft.catch_up_rounds;
@@ -410,6 +414,9 @@ mod tests {
             polling: _,
             fast_step_down: _,
             back_off: _,
+            slow_start: _,
+            transfer_delay: _,
+            strict_reconfig: _,
             repairs_losses: _,
             revision: _,
             manual: _,
@@ -443,7 +450,7 @@ mod tests {
                     catch_up_rounds: _,
                 },
         } = Settings::default();
-        assert_eq!(Setting::ALL.len(), 48, "twenty-five of the world and twenty-three of Raft");
+        assert_eq!(Setting::ALL.len(), 51, "twenty-eight of the world and twenty-three of Raft");
     }
 
     #[test]

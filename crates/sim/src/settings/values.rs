@@ -58,6 +58,12 @@ pub struct Settings {
     pub fast_step_down: bool,
     /// True if a leader that fails to reach a follower waits ever longer before it sends it entries again.
     pub back_off: bool,
+    /// True if a server that is restarted or added has tripled election timeouts at first.
+    pub slow_start: bool,
+    /// The time for which a leader refuses writes before it transfers its leadership.
+    pub transfer_delay: Span,
+    /// True if a new member is refused unless the leader has been connected to every voter for five seconds.
+    pub strict_reconfig: bool,
     /// The logs and terms with which the servers start.
     pub start: InitialLogs,
     /// The sites. If there are any, they have exactly the initial servers.
@@ -103,6 +109,9 @@ impl Default for Settings {
             polling: false,
             fast_step_down: false,
             back_off: false,
+            slow_start: false,
+            transfer_delay: Span::ZERO,
+            strict_reconfig: false,
             start: InitialLogs::default(),
             sites: Sites::default(),
             own: None,
@@ -125,6 +134,8 @@ impl Settings {
             polling: self.polling,
             fast_step_down: self.fast_step_down,
             back_off: self.back_off,
+            // Hardly any time passes in manual mode.
+            transfer_delay: LocalSpan(if self.manual { 0 } else { self.transfer_delay.0 }),
             orders_votes: self.revision == 0,
         };
         use_variants(node, variants);
@@ -204,6 +215,9 @@ impl Settings {
             // A blocked server restarts the time limits, and a back-off restarts its follower's.
             disk_blocking: _,
             back_off: _,
+            // These delay an election or a transfer by less than the time limits allow.
+            slow_start: _,
+            transfer_delay: _,
             // These are in the broadcast time.
             disk_sync: _,
             group_wait: _,
@@ -214,6 +228,7 @@ impl Settings {
             batch_wait: _,
             clients: _,
             raft: _,
+            strict_reconfig: _,
             repairs_losses: _,
             revision: _,
             manual: _,

@@ -325,6 +325,9 @@ pub(crate) fn with_real_mechanisms(settings: Settings, seed: u64) -> Settings {
         disk_tail_ppm: dice.one_of(&[0, 20_000, 100_000]),
         disk_tail: Span::ms(dice.one_of(&[30, 80, 400])),
         back_off: dice.below(3) > 0,
+        slow_start: dice.below(3) == 0,
+        transfer_delay: Span::ms(dice.one_of(&[0, 0, 40, 500])),
+        strict_reconfig: dice.below(4) == 0,
         ..settings
     }
 }

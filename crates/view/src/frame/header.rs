@@ -92,8 +92,9 @@ pub(crate) fn other_settings(settings: &Settings, language: Language) -> Vec<Str
 
     // The name of a real system's profile stands for its many settings.
     let mut others = *settings;
-    let mut systems = Profile::ALL.iter().filter(|profile| profile.real().is_some());
-    if let Some(profile) = systems.find(|profile| profile.is_of(settings)) {
+    if let Some(profile) = Profile::of(settings)
+        && profile.id != "paper"
+    {
         parts.push(profile_name(profile, language));
         for (setting, _) in profile.amounts() {
             setting.set(&mut others, setting.default);

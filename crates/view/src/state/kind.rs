@@ -352,7 +352,7 @@ impl TrialsMsg {
             | Self::FailSite(_)
             | Self::FailSelectedSite
             | Self::Remove(_) => RUN.draft(),
-            Self::Open(..) | Self::Return => OPENS,
+            Self::Open(..) | Self::Return | Self::UseRealProfile => OPENS,
         }
     }
 }

@@ -302,15 +302,12 @@ fn a_violation_of_one_run_is_listed() {
 }
 
 #[test]
-fn a_system_is_offered_with_scaled_times_only_beside_another_scaled_one() {
-    for (profile, expected) in [
-        ("hashicorp-1.7", &["etcd 3.6, real times"][..]),
-        ("consul", &["etcd 3.6, scaled times", "etcd 3.6, real times"]),
-    ] {
+fn a_system_is_offered_only_with_its_real_times() {
+    for profile in ["hashicorp-1.7", "consul"] {
         let mut store = open_paused(&format!("raft-scenario 1\nprofile {profile}\n"));
         tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
 
         let names = view(&store).choices.into_iter().flat_map(|(_, of)| of).map(|(_, name)| name);
-        assert_eq!(names.filter(|name| name.contains("etcd")).collect::<Vec<_>>(), expected);
+        assert_eq!(names.filter(|name| name.contains("etcd")).collect::<Vec<_>>(), ["etcd 3.6"]);
     }
 }

@@ -8,7 +8,7 @@ use view::internal::{Page, SiteField, SitesMsg};
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 
-const RUN: &str = "profile etcd-real; site virginia S1 S2; site ohio S3 S4; site oregon S5; \
+const RUN: &str = "profile etcd-3.6; site virginia S1 S2; site ohio S3 S4; site oregon S5; \
     rtt virginia ohio 12ms; rtt virginia oregon 70ms; rtt ohio oregon 50ms; at 0us timeout S1; end 2s";
 
 fn press(store: &mut Store, label: &str) {
@@ -120,7 +120,9 @@ fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
 
 #[test]
 fn real_timeouts_show_a_failover_within_ten_seconds() {
-    for profile in ["etcd-real", "consul-real", "tikv-real"] {
+    for (profile, name) in
+        [("etcd-3.6", "etcd 3.6"), ("consul-1.20", "Consul"), ("tikv-real", "TiKV")]
+    {
         let mut store =
             at_end(&format!("profile {profile}; at 0us timeout S1; at 1s crash S1; end 1s"));
         store.dispatch(Msg::PlayOrPause);
@@ -128,6 +130,6 @@ fn real_timeouts_show_a_failover_within_ten_seconds() {
             store.dispatch(Msg::Tick(100.0));
         }
         assert!(store.timeline().world().leader().is_some(), "{profile}");
-        assert!(Frame::of(&store).header.raft.ends_with("real times"), "{profile}");
+        assert!(Frame::of(&store).header.raft.ends_with(name), "{profile}");
     }
 }

@@ -137,6 +137,7 @@ fn manual_mode_gets_a_reason_until_it_is_undone() {
             .and_then(|it| it.trials.clone())
             .unwrap()
             .obstacle
+            .clone()
             .unwrap()
             .contains("manual mode")
     );
@@ -163,5 +164,36 @@ fn each_row_opens_a_run_that_shows_its_number() {
             Page::of(&mut store, false).run.timeline.measured.clone().expect("a bracket");
         assert_eq!(&view::internal::failover::rounded_time(period.length().0), cell);
         assert_eq!(period.to, store.timeline().now().0);
+    }
+}
+
+#[test]
+fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
+    let text = "raft-scenario 1\nprofile consul # ours\nservers 3\ncompare profile etcd\n\
+        at 0us timeout S1\nat 5s crash S1\n";
+    for has_click in [false, true] {
+        let mut store = open_and_tick("");
+        send(&mut store, Msg::Drawer(DrawerMsg::Write(text.to_owned(), String::new())));
+        send(&mut store, Msg::Drawer(DrawerMsg::Run));
+        if has_click {
+            crate::support::seek(&mut store, 6_000);
+            crate::support::act(&mut store, sim::ServerAct::Restart(crate::support::server(1)));
+        }
+        let acts = store.timeline().branch().script().acts.clone();
+
+        assert_eq!(send(&mut store, TrialsMsg::Show(true)), 0);
+        let trials = Page::of(&mut store, false).drawer.unwrap().trials.clone().unwrap();
+        assert!(trials.study.is_none() && trials.obstacle.clone().unwrap().contains("are scaled"));
+        assert_eq!(trials.correction.as_deref(), Some("Use profile consul-1.20"));
+
+        store.dispatch(TrialsMsg::UseRealProfile);
+        let names: Vec<String> =
+            study(&mut store).report.variants.iter().map(|it| it.name.clone()).collect();
+        assert_eq!(names, ["Consul", "etcd 3.6"]);
+        assert_eq!(store.timeline().branch().script().acts, acts);
+        assert!(store.visit().text.unwrap().contains("profile consul-1.20 # ours"));
+
+        store.dispatch(Msg::Undo);
+        assert_eq!(store.visit().text.as_deref(), Some(text));
     }
 }

@@ -48,7 +48,12 @@ pub(super) fn compare(
                 if panel.study.shows_choices { { panel::choices(view, language, dispatch) } }
                 { panel.results() }
             } else if trials.is_on {
-                <p class="trials-answer" role="status">{ trials.obstacle.unwrap_or_default() }</p>
+                <p class="trials-answer" role="status">{ trials.obstacle.clone().unwrap_or_default() }</p>
+                if let Some(label) = &trials.correction {
+                    <button class="primary" onclick={on_click(dispatch, TrialsMsg::UseRealProfile)}>
+                        { label.clone() }
+                    </button>
+                }
             } else {
                 { panel::one_run(view, language, dispatch) }
             }

@@ -15,10 +15,10 @@ pub(super) fn profiles(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let is_real = chosen.is_none_or(|profile| profile.slower == 1);
-    let button = |scaled: &'static Profile| {
-        let is_on = chosen.map(Profile::scaled) == Some(scaled);
-        let profile = if is_real { scaled.real().unwrap_or(scaled) } else { scaled };
+    let is_scaled = chosen.is_some_and(|profile| profile.slower > 1);
+    let button = |real: &'static Profile| {
+        let is_on = chosen.map(Profile::real) == Some(real);
+        let profile = if is_scaled { real.scaled().unwrap_or(real) } else { real };
         html! {
             <button
                 class={is_on.then_some("is-on")}
@@ -26,18 +26,17 @@ pub(super) fn profiles(
                 translate="no"
                 onclick={choose(profile, dispatch)}
             >
-                { language.part("profile", scaled.id, 0) }
+                { language.part("profile", real.id, 0) }
             </button>
         }
     };
 
-    let systems = Profile::ALL.iter().filter(|profile| profile.scaled() == *profile);
     html! {
         <section class="settings profiles">
             <h3>{ say!(language, "profiles") }</h3>
             <div class="seek">
                 <div role="group" aria-label={say!(language, "profiles")}>
-                    { for systems.map(button) }
+                    { for Profile::current().map(button) }
                 </div>
             </div>
             if let Some(profile) = chosen {
@@ -54,9 +53,9 @@ fn choose(profile: &'static Profile, dispatch: &Dispatch) -> Callback<MouseEvent
 
 /// The switch between a system's scaled and real times.
 fn real_times(profile: &'static Profile, language: Language, dispatch: &Dispatch) -> Html {
-    let Some(real) = profile.real() else { return Html::default() };
+    let Some(scaled) = profile.scaled() else { return Html::default() };
     let is_real = profile.slower == 1;
-    let other = if is_real { profile.scaled() } else { real };
+    let other = if is_real { scaled } else { profile.real() };
     let name = say!(language, "profile-real");
     html! {
         <div class="setting-head">
@@ -68,17 +67,14 @@ fn real_times(profile: &'static Profile, language: Language, dispatch: &Dispatch
 }
 
 fn facts(profile: &'static Profile, language: Language) -> Html {
-    let system = profile.scaled().id;
+    let system = profile.real().id;
     html! {
         <div key={profile.id}>
             if profile.slower > 1 {
                 <p>{ say!(language, "profile-slower", slower = profile.slower) }</p>
             }
-            if let Some(warning) = profile.own_warning(language) {
-                <p>{ warning }</p>
-            }
             <p class="hint">{ language.part("profile", system, 1) }</p>
-            if system == "etcd" {
+            if system == "etcd-3.6" {
                 <details>
                     <summary>{ say!(language, "profile-differences") }</summary>
                     <ul>{ for etcd_differences(language).map(difference) }</ul>
@@ -86,7 +82,7 @@ fn facts(profile: &'static Profile, language: Language) -> Html {
             }
             <details>
                 <summary>{ say!(language, "profile-figures") }</summary>
-                <ul translate="no">{ for profile.figures.iter().map(figure) }</ul>
+                <ul translate="no">{ for profile.figures().map(figure) }</ul>
             </details>
         </div>
     }

@@ -55,14 +55,7 @@ fn unrealistic_settings(series: &Series, language: Language) -> Vec<String> {
     let settings = series.plan.settings();
     let mut texts = Vec::new();
     if let Some(profile) = Profile::scaled_in(&settings) {
-        let real = profile.real().unwrap_or(profile).id;
-        texts.push(say!(
-            language,
-            "trials-scaled",
-            profile = profile.id,
-            slower = profile.slower,
-            real = real
-        ));
+        texts.push(say!(language, "trials-scaled", slower = profile.slower));
     }
 
     let timeout = settings.election_timeout;

@@ -27,12 +27,12 @@ pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec
 
 fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     let settings = series.plan.settings();
-    let system = Profile::base_of(&settings).map(|profile| profile.scaled().id);
+    let system = Profile::base_of(&settings).map(|profile| profile.id);
     let exposure = Exposure::of(&series.plan.script);
     let has_outage = series.trials.iter().any(|trial| !trial.outages.is_empty());
 
-    let mut texts = Vec::from_iter(Profile::too_fast_warning(&settings, language));
-    if system == Some("tikv") && has_outage {
+    let mut texts = Vec::new();
+    if system == Some("tikv-real") && has_outage {
         texts.push(say!(language, "trials-hibernation"));
     }
     if exposure.random_loss {
@@ -40,7 +40,7 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     }
 
     // hashicorp/raft sends its heartbeats apart from its syncs, and TiKV was not checked.
-    if exposure.long_sync_without_blocking && matches!(system, None | Some("etcd")) {
+    if exposure.long_sync_without_blocking && matches!(system, None | Some("etcd-3.6")) {
         texts.push(say!(language, "trials-etcd-disk"));
     } else if system.is_some() && series.trials.iter().any(|trial| trial.has_bypassed_disk) {
         texts.push(say!(language, "trials-bypassed-disk"));
@@ -48,7 +48,9 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     if exposure.blocking_sync {
         texts.push(say!(language, "trials-blocking"));
     }
-    if system == Some("etcd") && series.trials.iter().any(|trial| trial.has_waited_for_step_down) {
+    if system == Some("etcd-3.6")
+        && series.trials.iter().any(|trial| trial.has_waited_for_step_down)
+    {
         texts.push(say!(language, "trials-etcd-step-down"));
     }
     texts

@@ -27,10 +27,9 @@ impl Reader {
             return Err(duplicate_error(&words, "profile"));
         }
 
-        let names: Vec<(&str, &Profile)> =
-            Profile::ALL.iter().map(|profile| (profile.id, profile)).collect();
-        let profile = words.choice(&names, None)?;
+        let profile = Profile::read(&mut words)?;
         words.end()?;
+        self.profile = Some((words.line(), profile));
 
         for (setting, amount) in profile.amounts() {
             if !self.progress.given.contains(&setting) {

@@ -167,10 +167,8 @@ fn choices(
     let mechanisms = rows(Section::Mechanisms).filter(|row| row.bounds == Bounds::Switch);
     let servers =
         Setting::ALL.iter().filter(|row| row.name == "servers" && settings.sites.is_empty());
-    // As in Settings, a system has its real times, unless the cluster itself has scaled ones.
-    let is_scaled = Profile::scaled_in(settings).is_some();
-    let profiles = Profile::offered()
-        .filter(|profile| (is_scaled || profile.slower == 1) && !profile.is_of(settings));
+    let profiles = Profile::current()
+        .filter(|profile| profile.meant_in(settings) == *profile && !profile.is_of(settings));
     let other = |row| other_value(row, settings);
     let mut choices: Vec<(_, Vec<_>)> = vec![
         (
@@ -225,12 +223,9 @@ impl PairView {
         let mut profiles = runs.map(|(_, world)| Profile::scaled_in(world.settings())).to_vec();
         profiles.dedup();
         let scaled = profiles.into_iter().flatten().map(|profile| {
-            let name = language.part("profile", profile.id, 0);
+            let name = language.part("profile", profile.real().id, 0);
             say!(language, "compare-scaled", profile = name, slower = profile.slower)
         });
-        let too_fast =
-            runs.iter().find_map(|(_, it)| Profile::too_fast_warning(it.settings(), language));
-        let scaled = scaled.chain(too_fast.map(str::to_owned));
         Some(Self {
             since,
             first: pair.parting.found().map(|found| first(found, language)),

@@ -218,7 +218,7 @@ fn warning(store: &Store, sites: &Sites) -> Option<String> {
         return None;
     }
     if let Some(profile) = Profile::scaled_in(settings) {
-        let name = store.language.part("profile", profile.id, 0);
+        let name = store.language.part("profile", profile.real().id, 0);
         return Some(say!(
             store.language,
             "compare-scaled",

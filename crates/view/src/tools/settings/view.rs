@@ -80,7 +80,7 @@ impl SettingsView {
 
     pub(crate) fn of(store: &Store) -> Self {
         let settings = next_run(store).settings;
-        let profile = Profile::ALL.iter().find(|profile| profile.is_of(&settings));
+        let profile = Profile::of(&settings).filter(|it| it.successor.is_none() || it.slower > 1);
         let group = |section: &Section| {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
             // A new run always has the newest revision.

@@ -4,6 +4,7 @@ use super::worker::TrialBatch;
 use playback::Visit;
 use playback::internal::failover::{Bracket, Example, Measure, Obstacle, Report, Study};
 use scenario::Language;
+use scenario::internal::UnrealProfile;
 use sim::{BranchId, Script, Time, Timeline};
 use std::rc::Rc;
 
@@ -34,6 +35,8 @@ pub enum TrialsMsg {
     Open(Example, Measure),
     /// Returns from a trial to the user's run.
     Return,
+    /// Replaces the scaled or superseded profiles of the user's text by the current ones.
+    UseRealProfile,
     /// Copies the link to the plot.
     CopyLink,
     /// Saves the trials as CSV.
@@ -62,12 +65,19 @@ pub(crate) struct Results {
     pub(super) script: Script,
     /// The end that the user's scenario names.
     pub(super) written_end: Option<Time>,
-    pub(super) study: Result<Study, Obstacle>,
+    pub(super) study: Result<Study, Refusal>,
     /// The batches that have overtaken an earlier one.
     pub(super) early: Vec<TrialBatch>,
     pub(super) work: Work,
     /// A cache, because the page is computed for each frame while the run plays.
     pub(super) report: Option<(Language, Rc<Report>)>,
+}
+
+/// The reason why a run has no study.
+#[derive(Clone, Debug)]
+pub(super) enum Refusal {
+    Obstacle(Obstacle),
+    Profile(UnrealProfile),
 }
 
 /// The state of the trials that a study lacks.

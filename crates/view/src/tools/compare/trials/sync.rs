@@ -1,6 +1,6 @@
 //! Keeps the results and the workers in line with the options and the user's run.
 
-use super::state::{Results, TrialsState, Work};
+use super::state::{Refusal, Results, TrialsState, Work};
 use super::worker::{TrialBatch, TrialTask};
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
@@ -8,6 +8,8 @@ use crate::state::store::{Effect, Store};
 use crate::state::tool_id::ToolId;
 use playback::internal::failover::{Options, Report, Study};
 use scenario::Language;
+use scenario::internal::UnrealProfile;
+use sim::Settings;
 use std::rc::Rc;
 
 /// Updates the results, and starts or stops the workers. They run only while their results are shown.
@@ -57,7 +59,13 @@ fn update_study(store: &mut Store) {
         }
     }
 
-    let mut study = Study::new(&scenario, options);
+    // A stored run has an earlier revision, and keeps its plot.
+    let is_new = scenario.script.settings.revision == Settings::REVISION;
+    let text = if is_new { store.scenario.written.as_deref() } else { None };
+    let mut study = match text.and_then(UnrealProfile::in_text) {
+        Some(unreal) => Err(Refusal::Profile(unreal)),
+        None => Study::new(&scenario, options).map_err(Refusal::Obstacle),
+    };
     if let Ok(study) = &mut study {
         state.words = study.options.words();
         if let Some(Ok(old)) = old.map(|old| old.study) {

@@ -5,8 +5,9 @@ use crate::state::choice::{Place, Tool};
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::store::{Request, Store};
-use playback::Playback;
 use playback::internal::failover::{Example, Measure, Options, Outage, Study, csv_header, csv_row};
+use playback::{Opening, Playback};
+use scenario::internal::UnrealProfile;
 use scenario::link::{self, LinkError};
 use scenario::{Change, Run};
 use sim::Time;
@@ -41,6 +42,7 @@ pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Op
         }),
         TrialsMsg::Open(example, measure) => open_trial(store, example, measure),
         TrialsMsg::Return => return_to_origin(store),
+        TrialsMsg::UseRealProfile => use_real_profiles(store),
         TrialsMsg::CopyLink => match store.compare.trials.study()?.fragment() {
             Some(fragment) => return Some(Request::Copy(format!("{}#{fragment}", store.address))),
             None => store.notices.show(Notice::NoLink(LinkError::TooLong)),
@@ -88,6 +90,37 @@ pub(in crate::tools::compare) fn add_difference(store: &mut Store, change: Chang
         }
         options.changes.push(change);
         options.from = None;
+    });
+}
+
+/// Corrects the user's text, and opens it in the place of the run.
+fn use_real_profiles(store: &mut Store) {
+    let Some(mut text) = store.scenario.written.clone() else { return };
+    let Ok(written) = scenario::parse(&text) else { return };
+    while let Some(unreal) = UnrealProfile::in_text(&text) {
+        text = unreal.correct(&text);
+    }
+    let Ok(mut corrected) = scenario::parse(&text) else { return };
+
+    // Actions and notes that were added by clicks are not in the text.
+    let mut shown = store.play.scenario();
+    if shown.script != written.script || shown.notes != written.notes {
+        shown.script.settings = corrected.script.settings;
+        shown.teaching.comparison = corrected.teaching.comparison;
+        corrected = shown;
+    }
+
+    store.open_run(Opening::scenario(corrected));
+    store.player.pause();
+    store.scenario.written = Some(text);
+    store.drawer.tool = Some(Tool::Compare);
+    change_options(store, |options| {
+        options.until = None;
+        for change in &mut options.changes {
+            if let Change::Profile(profile) = change {
+                *profile = profile.real();
+            }
+        }
     });
 }
 

@@ -1,7 +1,7 @@
 //! The view model of many runs.
 
 use super::deployment::Deployment;
-use super::state::{TrialsMsg, Work};
+use super::state::{Refusal, TrialsMsg, Work};
 use crate::drawing::PlotPoint;
 use crate::state::choice::Theme;
 use crate::state::store::Store;
@@ -21,7 +21,9 @@ pub struct TrialsView {
     /// The seed of the trial that is open in the place of the user's run.
     pub open_seed: Option<u64>,
     /// The reason why this run has no trials.
-    pub obstacle: Option<&'static str>,
+    pub obstacle: Option<String>,
+    /// The label of the button that removes it, if that is a profile in the user's text.
+    pub correction: Option<String>,
     /// The study.
     pub study: Option<StudyView>,
 }
@@ -67,13 +69,26 @@ impl TrialsView {
     pub(crate) fn of(store: &Store) -> Self {
         let state = &store.compare.trials;
         let (options, _) = Options::from_words(&state.words);
-        let obstacle = state.results.as_ref().and_then(|results| results.study.as_ref().err());
+        let language = store.language;
+        let refusal = state.results.as_ref().and_then(|results| results.study.as_ref().err());
+        let (obstacle, correction) = match refusal {
+            None => (None, None),
+            Some(Refusal::Obstacle(obstacle)) => {
+                (Some(obstacle_reason(*obstacle, language).to_owned()), None)
+            }
+            Some(Refusal::Profile(unreal)) => {
+                let label = say!(language, "trials-use-real", profile = unreal.profile.real().id);
+                (Some(unreal.refusal(language)), Some(label))
+            }
+        };
+
         let seed = store.timeline().branch().script().seed;
         Self {
-            label: say!(store.language, "trials-many", count = grouped(options.seeds as usize)),
+            label: say!(language, "trials-many", count = grouped(options.seeds as usize)),
             is_on: !state.words.is_empty(),
             open_seed: if state.origin.is_some() { Some(seed) } else { None },
-            obstacle: obstacle.map(|obstacle| obstacle_reason(*obstacle, store.language)),
+            obstacle,
+            correction,
             study: StudyView::of(store),
         }
     }
