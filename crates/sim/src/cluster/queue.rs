@@ -121,6 +121,28 @@ impl Queue {
         self.order.push(Reverse((key, position)));
     }
 
+    /// The position at which the next message will be stored.
+    pub(crate) fn next_position(&self) -> usize {
+        self.free.last().copied().unwrap_or(self.flights.len())
+    }
+
+    /// The last arrival among the messages on the link of this one, but at most `latest`. The message at the position
+    /// `likely` usually has it, so that a burst of messages needs no search for each.
+    pub(crate) fn last_arrival(&self, id: MessageId, latest: Time, likely: usize) -> Time {
+        let is_ahead = |flight: &InFlight| {
+            flight.id.from == id.from && flight.id.to == id.to && flight.fate == Fate::Arrives
+        };
+        if let Some(Some(flight)) = self.flights.get(likely)
+            && is_ahead(flight)
+            && flight.arrives_at >= latest
+        {
+            return latest;
+        }
+
+        let ahead = self.flights.iter().flatten().filter(|flight| is_ahead(flight));
+        ahead.map(|flight| flight.arrives_at).max().unwrap_or_default().min(latest)
+    }
+
     /// Sets an alarm, or replaces it.
     pub(crate) fn set(&mut self, server: NodeId, alarm: Alarm, at: Time) {
         self.set_alarm_at(alarm.position(server), at);

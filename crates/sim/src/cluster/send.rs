@@ -1,7 +1,6 @@
 //! Sending messages: their latency, loss, duplication and order.
 
 use crate::cluster::consequences::Consequences;
-use crate::cluster::queue::Queue;
 use crate::cluster::state::Cluster;
 use crate::draw::Purpose;
 use crate::network::flight::{Flight, MessageKind, bytes_of};
@@ -91,10 +90,14 @@ impl Cluster {
 
         // From revision 1 on, a message that is no longer in flight does not hold this one up.
         if self.settings.revision > 0 && earliest < traffic.last_arrival {
-            traffic.last_arrival = traffic.last_arrival.min(last_in_flight(&self.queue, id));
+            traffic.last_arrival =
+                self.queue.last_arrival(id, traffic.last_arrival, traffic.last_position);
         }
         let arrives_at = if link.in_order { earliest.max(traffic.last_arrival) } else { earliest };
-        traffic.last_arrival = arrives_at.max(traffic.last_arrival);
+        if arrives_at >= traffic.last_arrival {
+            traffic.last_arrival = arrives_at;
+            traffic.last_position = self.queue.next_position();
+        }
         arrives_at
     }
 
@@ -151,13 +154,4 @@ impl Cluster {
 /// The number of a link for random draws.
 const fn link_key(id: MessageId) -> u64 {
     (id.from.number() as u64) << 8 | id.to.number() as u64
-}
-
-/// The last arrival among the messages that are still on the link of this one.
-#[inline(never)]
-fn last_in_flight(queue: &Queue, id: MessageId) -> Time {
-    let ahead = queue.messages().filter(|flight| {
-        flight.id.from == id.from && flight.id.to == id.to && flight.fate == Fate::Arrives
-    });
-    ahead.map(|flight| flight.arrives_at).max().unwrap_or_default()
 }
