@@ -129,15 +129,15 @@ test('a cluster is made like a real system, with its figures and what cannot be 
   const profile = (name) => page.locator('.profiles button', { hasText: name });
   await profile('TiKV').click();
   assert.equal(await profile('TiKV').getAttribute('aria-pressed'), 'true');
-  assert.equal(await badge(page), 'standard Raft · TiKV, real times');
+  assert.equal(await badge(page), 'standard Raft · TiKV');
   await page.getByRole('switch', { name: 'Real times' }).click();
-  assert.equal(await badge(page), 'standard Raft · TiKV, scaled times');
+  assert.equal(await badge(page), 'standard Raft · Preset with timeouts of 250ms..475ms');
   assert.match(await page.locator('.profiles').textContent(), /40 times as long/);
   await page.locator('.profiles summary').click();
   assert.match(await page.locator('.profiles ul').textContent(), /heartbeat 50ms: 2000ms, two ticks — tikv/);
   // Another one says nothing of leases: they are as usual again.
   await profile('etcd').click();
-  assert.equal(await badge(page), 'standard Raft · etcd 3.6, scaled times');
+  assert.equal(await badge(page), 'standard Raft · Preset with timeouts of 500ms..950ms');
   // A value of one's own is no system's.
   await page.getByRole('switch', { name: 'Pre-vote' }).click();
   assert.equal(await page.locator('.profiles .is-on').count(), 0);
@@ -456,7 +456,7 @@ for (const locale of LOCALES) {
       await page.keyboard.press('o');
       await page.locator('.drawer').waitFor();
       const rows = page.locator('.setting');
-      assert.equal(await rows.count(), 48);
+      assert.equal(await rows.count(), 50);
       const missed = await rows.evaluateAll((all) => all.filter((row) => {
         row.querySelector('input, .switch').scrollIntoViewIfNeeded();
         const box = row.querySelector('input, .switch').getBoundingClientRect();

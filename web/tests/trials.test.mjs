@@ -104,3 +104,21 @@ test('a step’s row opens its outage, also on a phone', async (t) => {
     await assertClean(watched);
   }
 });
+
+test('a text with a scaled profile is refused, also after a reload, until one click corrects it', async (t) => {
+  const text = 'raft-scenario 1\nprofile consul\nservers 3\nat 0us timeout S1\nat 5s crash S1\n';
+  const { watched, page, button } = await open(t, `#scenario/${encodeURIComponent(text)};compare;seeds.20`);
+  const refusal = page.getByText('Outages are not measured for this text');
+  await refusal.waitFor();
+  assert.deepEqual(await faults(page), []);
+
+  await settles(page);
+  await page.reload();
+  await refusal.waitFor();
+
+  await button('Use profile consul-1.20').click();
+  await results(page);
+  const [, seconds] = (await page.locator('.trials-answer').first().innerText()).match(/resume after ([\d.]+)\ss/);
+  assert.ok(Number(seconds) > 8, seconds);
+  assert.deepEqual([watched.consoleErrors, watched.pageErrors], [[], []]);
+});

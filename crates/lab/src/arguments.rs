@@ -21,7 +21,7 @@ Example: raft-lab find --off up-to-date-log > broken.raft
 Exit codes:
   0  no failing run was found
   1  a failing run was found
-  2  an argument or a file cannot be read";
+  2  an argument or a file cannot be read, or an exhaustive search did not finish";
 
 const SHOW_HELP: &str = "\
 Example: raft-lab show node1.log node2.log node3.log
@@ -35,7 +35,7 @@ const EXIT_CODES: &str = "\
 Exit codes:
   0  success
   1  a scenario failed, a search or a log has a violation, or a figure or a format is wrong
-  2  an argument, a file or a run cannot be read, or an output cannot be written";
+  2  an argument, a file or a run cannot be read, an output cannot be written, or there is no verdict";
 
 /// Run, test and search Raft scenarios in a terminal or in CI.
 #[derive(Debug, Parser)]
@@ -246,8 +246,8 @@ pub(crate) struct Compare {
     /// Measure outages with N consecutive seeds, starting with the scenario's.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub(crate) seeds: Option<u32>,
-    /// Exit with 1 if a run of any variant is stuck, is skipped, or has a longer outage than this,
-    /// such as 2s.
+    /// Exit with 1 if a run of any variant has a longer outage than this, such as 2s, or if the
+    /// procedure fails in another way, such as an unmet expectation or a line without effect.
     #[arg(long, value_name = "TIME", requires = "seeds", value_parser = time)]
     pub(crate) max_outage: Option<Time>,
     /// Print one JSON object.

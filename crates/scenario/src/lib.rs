@@ -111,6 +111,7 @@ pub mod internal {
     pub use crate::explain::rules::did_in;
     pub use crate::explain::sentences::{explain_named, why_not_act};
     pub use crate::explain::sites::{describe_site_act, site_mark};
+    pub use crate::format::default_end::default_end;
     pub use crate::format::outline::Outline;
     pub use crate::format::parse::{outline, parse_built_in, requirements};
     pub use crate::format::print::written_among;

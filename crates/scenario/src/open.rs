@@ -28,6 +28,8 @@ pub struct OpenedRun {
     pub run: Run,
     /// The words behind `;`: servers, tabs and tools that a shared link shows.
     pub shown: Vec<String>,
+    /// The text of a scenario, if that was opened.
+    pub text: Option<String>,
 }
 
 /// The kinds of things that can be opened.
@@ -169,7 +171,9 @@ fn open_with(bytes: &[u8], parse: Parser) -> Result<OpenedRun, OpenError> {
 }
 
 fn open_scenario(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
-    Ok(OpenedRun { run: parse_scenario(text, parse)?, shown: Vec::new() })
+    let scenario = parse(text).map_err(|mistakes| OpenError::Scenario(Box::new(mistakes)))?;
+    let run = Run::Scenario(Box::new(scenario));
+    Ok(OpenedRun { run, shown: Vec::new(), text: Some(text.to_owned()) })
 }
 
 /// Opens a fragment, or an address with one.
@@ -185,7 +189,7 @@ fn open_address(text: &str, parse: Parser) -> Result<OpenedRun, OpenError> {
     let fragment = fragment.replace("&amp;", "&");
     let (run, shown) = fragment.split_once(';').unwrap_or((&fragment, ""));
     let shown = shown.split(';').filter(|word| !word.is_empty()).map(trim_view_option).collect();
-    Ok(OpenedRun { run: run_of_fragment(run)?, shown })
+    Ok(OpenedRun { run: run_of_fragment(run)?, shown, text: None })
 }
 
 /// Opens a percent-encoded scenario, which view options may follow.
@@ -201,7 +205,7 @@ fn open_inline_scenario(mut text: &str, parse: Parser) -> Result<OpenedRun, Open
     // If the whole fragment was encoded, `clean_fragment` has decoded the text already.
     let is_decoded = text.contains(char::is_whitespace) && !text.contains("%20");
     let text = if is_decoded { text.replace("%25", "%") } else { unescaped(text) };
-    Ok(OpenedRun { run: parse_scenario(&text, parse)?, shown })
+    Ok(OpenedRun { shown, ..open_scenario(&text, parse)? })
 }
 
 /// True if an address may end before this character. Mail programs and networks add parameters of their own, and
@@ -245,13 +249,6 @@ fn is_scenario(text: &str) -> bool {
 fn starts_with_keyword(line: &str, keyword: &str) -> bool {
     let first = line.split_whitespace().next().unwrap_or_default();
     first.trim_end_matches(':').eq_ignore_ascii_case(keyword)
-}
-
-fn parse_scenario(text: &str, parse: Parser) -> Result<Run, OpenError> {
-    match parse(text) {
-        Ok(scenario) => Ok(Run::Scenario(Box::new(scenario))),
-        Err(mistakes) => Err(OpenError::Scenario(Box::new(mistakes))),
-    }
 }
 
 /// The fragment of an address: the text after `#`, empty if there is none.

@@ -79,7 +79,7 @@ impl Workshop {
     /// Takes over the code of a share link, and starts to play its run.
     fn open_link(&mut self, text: &str, out: &mut Vec<Request>) -> Result<(), LinkError> {
         let (link, shown) = match scenario::open(text.as_bytes()) {
-            Ok(OpenedRun { run: Run::Link(link), shown }) => (link, shown),
+            Ok(OpenedRun { run: Run::Link(link), shown, .. }) => (link, shown),
             Err(OpenError::Link(error)) => return Err(error),
             Ok(_) | Err(_) => return Err(LinkError::Typo),
         };
@@ -360,7 +360,11 @@ impl Workshop {
             return None;
         }
         let run = scenario::parse(&report.run).ok()?;
-        let is_first = self.exercise.runs().next().is_some_and(|first| first.script == run.script);
+        let is_first = self
+            .exercise
+            .runs()
+            .next()
+            .is_some_and(|first| first.script.is_same_but_for_revision(&run.script));
 
         let (micros, record) = report.stop;
         let end = Time(micros);

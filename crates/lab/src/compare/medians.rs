@@ -29,7 +29,7 @@ const FIGURES: [Figure; 5] = [
 /// One variant with one seed.
 struct Replay {
     figures: Figures,
-    /// True if an action other than a client's request was impossible.
+    /// True if an action was impossible, other than a client's request or a transfer to the leader.
     skips_action: bool,
     /// True if no leader was ever elected, or an action needed one before the first election.
     lacks_leader: bool,
@@ -146,7 +146,7 @@ impl Replay {
 
         Self {
             figures: Figures::of(timeline.branch(), timeline.world(), since),
-            skips_action: skipped.next().is_some(),
+            skips_action: skipped.any(|it| !matches!(it.refusal, Refusal::Leads(_))),
             lacks_leader,
         }
     }

@@ -11,7 +11,7 @@ use crate::input::Source;
 use crate::{Result, own, print};
 use playback::internal::failover::Options;
 use scenario::internal::UnrealProfile;
-use scenario::{Change, Comparison, Profile, Run, Scenario};
+use scenario::{Change, Comparison, OpenedRun, Profile, Run, Scenario};
 use sim::Settings;
 use std::process::ExitCode;
 
@@ -21,8 +21,11 @@ pub(crate) fn compare(args: &Compare) -> Result<ExitCode> {
     let options = options(args, &source, &scenario)?;
 
     // A profile that is named now has its present values, which a stored run's revision would take back.
-    let is_profile = |change: &Change| matches!(change, Change::Profile(_));
-    if !args.with.is_empty() && options.changes.iter().any(is_profile) {
+    let stored = scenario.script.settings;
+    let is_corrected =
+        |change: &Change| matches!(change, Change::Profile(it) if it.meant_in(&stored) != *it);
+    if !args.with.is_empty() && options.changes.iter().any(is_corrected) {
+        note!("note: both runs use the corrected simulator, which this profile needs");
         scenario.script.settings.revision = Settings::REVISION;
     }
     let settings = scenario.script.settings;
@@ -83,8 +86,8 @@ fn options(args: &Compare, source: &Source, scenario: &Scenario) -> Result<Optio
     Ok(options)
 }
 
-/// Refuses to measure outages under the name of a scaled or superseded profile. A link has no such name, so its plot
-/// opens, but it cannot pass `--max-outage`.
+/// Refuses to measure outages under the name of a scaled or superseded profile. A link has only its settings, so
+/// its plot opens, but it cannot pass `--max-outage`.
 fn require_real_profiles(
     args: &Compare,
     source: &Source,
@@ -92,32 +95,35 @@ fn require_real_profiles(
     options: &Options,
 ) -> Result<()> {
     let language = args.language.value;
-    let run = source.open()?.run;
-    if let Run::Scenario(_) = run
-        && let Ok(text) = scenario::decode(&source.bytes)
-        && let Some(unreal) = UnrealProfile::in_text(&text)
-    {
+    let OpenedRun { run, text, .. } = source.open()?;
+    if let Some(unreal) = text.as_deref().and_then(UnrealProfile::in_text) {
         return Err(format!("{}: line {}: {}", source.name, unreal.line, unreal.refusal(language)));
     }
 
     let is_check = args.max_outage.is_some();
-    let mut profiles = Vec::new();
-    if matches!(run, Run::Fresh(_)) || is_check && matches!(run, Run::Link(_)) {
-        let settings = &scenario.script.settings;
-        profiles.extend(Profile::scaled_in(settings).or(Profile::of(settings)));
-    }
     for change in &options.changes {
         if let Change::Profile(profile) = change
             && (is_check || !args.with.is_empty())
+            && let Some(objection) = profile.meant_in(&scenario.script.settings).objection(language)
         {
-            profiles.push(profile.meant_in(&scenario.script.settings));
+            return Err(format!("--with: {objection}"));
         }
     }
 
-    match profiles.iter().find_map(|profile| profile.objection(language)) {
-        Some(objection) => Err(format!("--seeds: {objection}")),
-        None => Ok(()),
+    // A text that switches off one mechanism of a current profile can have the settings of a superseded one.
+    let settings = &scenario.script.settings;
+    let is_new_text = text.is_some() && settings.revision == Settings::REVISION;
+    let exact = if is_new_text { None } else { Profile::of(settings) };
+    if (is_check || matches!(run, Run::Fresh(_)))
+        && let Some(real) = Profile::scaled_in(settings).or(exact).and_then(|it| it.successor)
+    {
+        return Err(format!(
+            "{}: expected the settings of a real system, found scaled or superseded ones; in its scenario, \
+             replace them and any revision line, and write profile {real}",
+            source.name
+        ));
     }
+    Ok(())
 }
 
 fn read_change(text: &str) -> Result<Change> {

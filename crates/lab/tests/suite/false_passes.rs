@@ -74,6 +74,9 @@ fn the_default_end_stays_one_second_if_no_election_is_due_and_in_tasks_and_links
         assert_eq!(parse(lines).end, sim::Time::ms(4_000), "{lines}");
     }
 
+    assert_eq!(parse("at 2000s put x 1").end, sim::Time::ms(2_001_000));
+    assert_eq!(parse("at 2000s crash S1").end, sim::Time::ms(2_020_000));
+
     for lines in ["at 3s crash S1", "at 3s crash S1; end 4s", "at 3s crash S1; end 9s"] {
         let scenario = parse(lines);
         assert_eq!(scenario::parse(&scenario::print(&scenario)), Ok(scenario));

@@ -185,6 +185,7 @@ fn a_study_under_the_name_of_a_scaled_or_superseded_profile_is_refused() {
         let tuned = format!("{named} # ours\nelection timeout 5s..10s");
         let compared = format!("servers 3\ncompare {named}");
         let address = format!("profile={name}&servers=3");
+        let inline = format!("#scenario/raft-scenario%201%0Aprofile%20{name}");
         for (code, text) in [
             on(&seeds, &named),
             on(&seeds, &tuned),
@@ -192,6 +193,7 @@ fn a_study_under_the_name_of_a_scaled_or_superseded_profile_is_refused() {
             on(&[&seeds[..], &["--json"]].concat(), &named),
             on(&[&seeds[..], &["--with", &named]].concat(), "servers 3"),
             on(&["compare", &address, "--seeds", "2"], ""),
+            on(&["compare", &inline, "--seeds", "2"], ""),
         ] {
             assert!(code == 2 && text.contains(&format!("write profile {real}")), "{name}: {text}");
             assert!(!text.contains("typically"), "{text}");
@@ -204,6 +206,11 @@ fn a_study_under_the_name_of_a_scaled_or_superseded_profile_is_refused() {
             crate::command::lab(&["link", "-"], &format!("raft-scenario 1\n{named}"));
         let of_link = ["compare", link.trim(), "--seeds", "2", "--max-outage", "1000s"];
         assert_eq!((on(&of_link[..4], "").0, on(&of_link, "").0), (0, 2), "{name}");
+
+        let (_, spelled_out, _) = crate::command::lab(&["text", link.trim()], "");
+        let of_text = ["compare", "-", "--seeds", "2", "--max-outage", "1000s"];
+        let is_scaled = !name.contains('-');
+        assert_eq!(crate::command::lab(&of_text, &spelled_out).0 == 2, is_scaled, "{name}");
     }
 }
 

@@ -127,6 +127,11 @@ fn expectations_are_judged_with_each_seed_and_without_the_probes() {
         assert_eq!(checked.run().world().commands_acknowledged(), 1);
     }
 
+    // The default end waits for each seed's own election.
+    let text = "raft-scenario 1\nprofile vault-1.19\nservers 3\nat 0us timeout S1\nat 5s crash S1\n\
+        expect finally leader is leader";
+    assert_eq!(lab(&["compare", "-", "--seeds", "12", "--max-outage", "30s"], text).0, 0);
+
     // Either server can win the election.
     let cluster = format!("{ETCD}; at 0us timeout S1");
     assert_eq!(
@@ -142,6 +147,8 @@ fn a_started_or_added_member_must_catch_up() {
         ("at 2s crash S2; at 3s isolate S2; at 4s restart S2", "S2"),
         ("at 2s crash S2; at 3s restart S2; at 3s pause S2", "S2"),
         ("at 2s crash S2; at 3s corrupt S2 1; at 4s restart S2", "S2"),
+        ("at 2s crash S2; at 3s disk S2 full; at 4s restart S2", "S2"),
+        ("at 2s add S4; at 2s disk S4 full", "S4"),
         ("at 2s add S4; at 2s isolate S4", "S4"),
         ("at 2s add S4 learner; at 2s cut all->S4", "S4"),
     ] {

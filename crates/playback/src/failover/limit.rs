@@ -5,6 +5,7 @@
 use super::plan::Plan;
 use super::trial::{Outcome, Trial};
 use raft::NodeId;
+use scenario::internal::default_end;
 use scenario::limits::MAX_RECORDS;
 use scenario::link::{self, ShareLink};
 use scenario::{Claim, Fact, Profile, Scenario};
@@ -44,6 +45,8 @@ pub struct Check<'a> {
     /// The longest wait that passes.
     pub limit: Span,
     scenario: &'a Scenario,
+    /// True if the scenario has its default end, which depends on the seed.
+    has_default_end: bool,
     /// The times and lines of the requests whose fate an `expect` line names. That line alone judges them.
     expected_requests: Vec<(Time, String)>,
 }
@@ -52,7 +55,8 @@ impl<'a> Check<'a> {
     /// Prepares the check of this scenario's trials.
     #[must_use]
     pub fn new(scenario: &'a Scenario, limit: Span) -> Self {
-        Self { limit, scenario, expected_requests: expected_requests(scenario) }
+        let has_default_end = scenario.end == default_end(scenario);
+        Self { limit, scenario, has_default_end, expected_requests: expected_requests(scenario) }
     }
 
     /// All failures of the plan's trial at this position, the mildest first.
@@ -115,7 +119,12 @@ impl<'a> Check<'a> {
         }
 
         let script = plan.without_probes(position);
-        let run = Scenario { script, expects: expects.clone(), end: *end, ..Scenario::default() };
+        let notes = self.scenario.notes.clone();
+        let mut run =
+            Scenario { script, notes, expects: expects.clone(), end: *end, ..Scenario::default() };
+        if self.has_default_end {
+            run.end = default_end(&run);
+        }
         scenario::verdicts(&run).into_iter().find_map(|verdict| {
             Some(Failure::Unmet {
                 at: verdict.at,

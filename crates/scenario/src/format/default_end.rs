@@ -4,7 +4,7 @@ use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::limits::LATEST;
 use sim::internal::{ActKind, WorkingLeader};
-use sim::{Act, LinkAct, Script, Settings, Span, Time};
+use sim::{Act, LinkAct, Script, SettingAct, Settings, Span, Time};
 
 /// The number of election timeouts for which a leader is awaited.
 const AWAITED_TIMEOUTS: u64 = 10;
@@ -13,7 +13,8 @@ const MAX_EVENTS: u64 = 50_000;
 
 /// One second after the last named time, or else the first full second that is so long after an election which is due
 /// then. `expect finally no leader` would otherwise hold only because the run was too short.
-pub(super) fn default_end(scenario: &Scenario) -> Time {
+#[must_use]
+pub fn default_end(scenario: &Scenario) -> Time {
     let end = scenario.usual_end();
 
     // The end of a task is that of each turn.
@@ -29,8 +30,7 @@ pub(super) fn default_end(scenario: &Scenario) -> Time {
     }
 }
 
-/// The time at which a cluster gets a leader, if it has none at `end`. A run that is too long to play is assumed to
-/// need all the time that is awaited.
+/// The time at which a cluster gets a leader, if it has none at `end`.
 fn late_election(script: &Script, end: Time) -> Option<Time> {
     let settings = &script.settings;
     if settings.elects_within(Scenario::AFTERMATH)
@@ -39,17 +39,14 @@ fn late_election(script: &Script, end: Time) -> Option<Time> {
         return None;
     }
 
-    let deadline =
-        |settings: &Settings| end + Span(AWAITED_TIMEOUTS * settings.longest_timeout().0);
     let heartbeat_events = end.0 / settings.heartbeat.0.max(1) * 2 * u64::from(settings.servers);
     if heartbeat_events > MAX_EVENTS {
-        return Some(deadline(settings));
+        return latest_election(script, end);
     }
 
     let mut play = Play::new(script, MAX_EVENTS);
     while play.step(end).is_some() {}
-    let deadline = deadline(play.world().settings());
-
+    let deadline = end + awaited(play.world().settings());
     let mut leader = WorkingLeader::new(play.world());
     while leader.current().is_none() && play.step(deadline).is_some() {
         leader.update(play.world());
@@ -57,12 +54,33 @@ fn late_election(script: &Script, end: Time) -> Option<Time> {
 
     let now = play.world().now();
     if play.is_exhausted() {
-        Some(deadline)
+        latest_election(script, end)
     } else if leader.current().is_some() && now > end {
         Some(now)
     } else {
         None
     }
+}
+
+/// The same for a run that is too long to play: with slow settings, its last fault gets all the time that is awaited.
+fn latest_election(script: &Script, end: Time) -> Option<Time> {
+    let mut settings = script.settings;
+    for timed in &script.acts {
+        if let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(&timed.act) {
+            setting.set(&mut settings, *amount);
+        }
+    }
+    if settings.elects_within(Scenario::AFTERMATH) {
+        return None;
+    }
+
+    let last_fault = script.acts.iter().rfind(|timed| timed.act.asks().is_none())?;
+    let elected = last_fault.at + awaited(&settings);
+    if elected > end { Some(elected) } else { None }
+}
+
+const fn awaited(settings: &Settings) -> Span {
+    Span(AWAITED_TIMEOUTS * settings.longest_timeout().0)
 }
 
 fn changes_timing(act: &Act) -> bool {

@@ -3,7 +3,7 @@
 mod buttons;
 pub(crate) mod comments;
 pub(crate) mod complete;
-mod default_end;
+pub(crate) mod default_end;
 pub(crate) mod initial;
 pub(crate) mod lesson_lines;
 pub(crate) mod outline;

@@ -61,7 +61,7 @@ impl fmt::Display for Scenario {
             writeln!(f, "expect {}", expect.claim)?;
         }
 
-        if self.end != default_end(self) {
+        if self.end < self.usual_end() || self.end != default_end(self) {
             writeln!(f, "\nend {}", self.end)?;
         }
         if !self.program.is_empty() {

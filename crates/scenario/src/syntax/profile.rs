@@ -104,11 +104,11 @@ impl Profile {
         Some(profile)
     }
 
-    /// The current profile from which a new run's settings could derive. A run does not store its profile, and users
+    /// The current profile from which a cluster's settings could derive. A run does not store its profile, and users
     /// tune its timers and switches, so its other unusual values tell it.
     #[must_use]
     pub fn base_of(settings: &Settings) -> Option<&'static Self> {
-        if settings.revision < Settings::REVISION || Self::scaled_in(settings).is_some() {
+        if Self::scaled_in(settings).is_some() {
             return None;
         }
 

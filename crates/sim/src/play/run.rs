@@ -18,6 +18,15 @@ pub struct Script {
     pub acts: Vec<TimedAction>,
 }
 
+impl Script {
+    /// True if both differ at most in their revision, as a stored run and its text do.
+    #[must_use]
+    pub fn is_same_but_for_revision(&self, other: &Self) -> bool {
+        let settings = Settings { revision: other.settings.revision, ..self.settings };
+        settings == other.settings && self.seed == other.seed && self.acts == other.acts
+    }
+}
+
 /// An action with its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimedAction {

@@ -5,7 +5,9 @@ use crate::state::kind::Kind;
 use crate::state::msg::{DrawerMsg, Msg};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
+use crate::tools::compare::trials::state::TrialsMsg;
 use scenario::Scenario;
+use sim::Settings;
 
 impl Store {
     /// The text of a scenario of this run: as the user wrote it if it is still the same, or else with their comments.
@@ -13,9 +15,26 @@ impl Store {
         let printed = scenario::print(scenario);
         let Some(written) = &self.scenario.written else { return printed };
 
-        let is_same = scenario::parse(written)
-            .is_ok_and(|own| scenario::print(&Scenario { end: scenario.end, ..own }) == printed);
-        if is_same { written.clone() } else { scenario::with_comments(&printed, written) }
+        let is_same = |text: &str| {
+            scenario::parse(text)
+                .is_ok_and(|own| scenario::print(&Scenario { end: scenario.end, ..own }) == printed)
+        };
+        if is_same(written) {
+            return written.clone();
+        }
+
+        // The text of a stored run does not name its revision.
+        let revision = scenario.script.settings.revision;
+        if revision < Settings::REVISION
+            && let Some(header) = written.lines().find(|line| line.starts_with("raft-scenario"))
+        {
+            let with_revision =
+                written.replacen(header, &format!("{header}\nrevision {revision}"), 1);
+            if is_same(&with_revision) {
+                return with_revision;
+            }
+        }
+        scenario::with_comments(&printed, written)
     }
 
     /// The draft that this intent may replace. Typing, a correction and Run continue it, and Restore keeps it itself.
@@ -30,13 +49,16 @@ impl Store {
                     DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run
                 ))
         );
-        (!continues && intent.class().kind != Kind::View).then(|| draft.text.clone())
+        let is_corrected = draft.is_applied && *intent == TrialsMsg::UseRealProfile.into();
+        (!continues && !is_corrected && intent.class().kind != Kind::View)
+            .then(|| draft.text.clone())
     }
 
-    /// Keeps an earlier draft, unless the editor still has it or nobody has written it.
+    /// Keeps an earlier draft, unless the editor or the run still has it, or nobody has written it.
     pub(crate) fn keep_draft(&mut self, text: String) {
         let current = self.scenario.draft.as_ref().map(|it| &it.text);
         if current == Some(&text)
+            || self.scenario.written.as_ref() == Some(&text)
             || text.trim().is_empty()
             || text == scenario::template(self.language)
         {

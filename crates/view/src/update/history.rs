@@ -364,7 +364,8 @@ impl Store {
             self.past.drafts.retain(|it| it != text);
             let parsed = scenario::parse(text);
             let script = self.timeline().branch().script();
-            let is_applied = parsed.as_ref().is_ok_and(|it| it.script == *script);
+            let is_applied =
+                parsed.as_ref().is_ok_and(|it| it.script.is_same_but_for_revision(script));
             // A valid text would have been followed. An invalid one may lack any of the actions.
             let is_outdated = !is_applied && (parsed.is_ok() || !script.acts.is_empty());
             self.scenario.draft =

@@ -8,6 +8,7 @@ use crate::state::store::{Store, Toolbox};
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
 use playback::{GREETING_SEED, Opened, Opening, Playback};
+use scenario::internal::UnrealProfile;
 use scenario::{OpenedRun, Run, Scenario};
 use sim::{BranchId, Script};
 
@@ -32,7 +33,7 @@ impl Store {
         match scenario::internal::open_built_in(run) {
             Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
             Err(error) => {
-                let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new() };
+                let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new(), text: None };
                 let mut store = Self::showing_with(address, greeting, language, theme, tools);
                 store.notices.show(Notice::NotOpened(error));
                 store
@@ -59,9 +60,15 @@ impl Store {
         store.begin_run(plays);
         store.notices.remark(remark);
         store.receive();
+        store.keep_unreal_profile(opened.text);
         store.show_words(&opened.shown);
         store.window_shows_now();
         store
+    }
+
+    /// Keeps an opened text that names a scaled or superseded profile. Compare refuses it, and corrects that line.
+    fn keep_unreal_profile(&mut self, text: Option<String>) {
+        self.scenario.written = text.filter(|text| UnrealProfile::in_text(text).is_some());
     }
 
     /// Shows another run in the place of this one.
@@ -118,8 +125,9 @@ impl Store {
     /// reason.
     pub(crate) fn open_fragment(&mut self, fragment: &str) {
         match scenario::internal::open_built_in(fragment.as_bytes()) {
-            Ok(OpenedRun { run, shown }) => {
+            Ok(OpenedRun { run, shown, text }) => {
                 self.open_run(run);
+                self.keep_unreal_profile(text);
                 self.receive();
                 self.show_words(&shown);
             }

@@ -53,3 +53,19 @@ fn a_new_run_from_the_settings_of_an_old_one_has_the_newest_revision() {
     assert_eq!(store.timeline().branch().script().seed, 9);
     assert_eq!(revision(&store), Settings::REVISION);
 }
+
+#[test]
+fn a_stored_run_shows_its_text_as_it_was_typed_with_its_revision() {
+    let typed = "raft-scenario 1\nprofile paper # mine\nat 0.4s crash S1\n";
+    let mut visit = open(&typed.replace("profile", "revision 0\nprofile")).visit();
+    visit.text = Some(typed.to_owned());
+
+    let mut store = open("");
+    assert!(store.return_to(&visit));
+    let saved = format!("{:?}", store.dispatch(Msg::Drawer(DrawerMsg::Save)));
+    assert!(saved.contains(r"1\nrevision 0\nprofile paper # mine\nat 0.4s crash S1"), "{saved}");
+
+    visit.draft = Some(typed.to_owned());
+    assert!(store.return_to(&visit));
+    assert!(!crate::support::sharing(&store).has_draft);
+}

@@ -202,4 +202,5 @@ fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
     let saved = format!("{effects:?}");
     assert!(saved.contains("# Mine") && saved.contains("crash S2"), "{saved}");
     assert!(!sharing(&store).has_draft);
+    assert!(view::internal::Page::of(&mut store, false).chrome.notice.is_none());
 }

@@ -174,7 +174,7 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
     for has_click in [false, true] {
         let mut store = open_and_tick("");
         send(&mut store, Msg::Drawer(DrawerMsg::Write(text.to_owned(), String::new())));
-        send(&mut store, Msg::Drawer(DrawerMsg::Run));
+        send(&mut store, Intent::SeekToLine(6));
         if has_click {
             crate::support::seek(&mut store, 6_000);
             crate::support::act(&mut store, sim::ServerAct::Restart(crate::support::server(1)));
@@ -187,6 +187,7 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
         assert_eq!(trials.correction.as_deref(), Some("Use profile consul-1.20"));
 
         store.dispatch(TrialsMsg::UseRealProfile);
+        assert!(Page::of(&mut store, false).chrome.notice.is_none());
         let names: Vec<String> =
             study(&mut store).report.variants.iter().map(|it| it.name.clone()).collect();
         assert_eq!(names, ["Consul", "etcd 3.6"]);

@@ -48,7 +48,10 @@ fn of_series(series: &Series, language: Language) -> Vec<&'static str> {
     if exposure.blocking_sync {
         texts.push(say!(language, "trials-blocking"));
     }
+
+    // A stored plot lacks mechanisms of etcd, so it is not compared with etcd.
     if system == Some("etcd-3.6")
+        && settings.revision == Settings::REVISION
         && series.trials.iter().any(|trial| trial.has_waited_for_step_down)
     {
         texts.push(say!(language, "trials-etcd-step-down"));

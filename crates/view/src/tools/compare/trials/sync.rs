@@ -9,7 +9,6 @@ use crate::state::tool_id::ToolId;
 use playback::internal::failover::{Options, Report, Study};
 use scenario::Language;
 use scenario::internal::UnrealProfile;
-use sim::Settings;
 use std::rc::Rc;
 
 /// Updates the results, and starts or stops the workers. They run only while their results are shown.
@@ -59,9 +58,11 @@ fn update_study(store: &mut Store) {
         }
     }
 
-    // A stored run has an earlier revision, and keeps its plot.
-    let is_new = scenario.script.settings.revision == Settings::REVISION;
-    let text = if is_new { store.scenario.written.as_deref() } else { None };
+    // A stored run has an earlier revision than its text, and keeps its plot.
+    let revision = scenario.script.settings.revision;
+    let text = store.scenario.written.as_deref().filter(|text| {
+        scenario::parse(text).is_ok_and(|own| own.script.settings.revision == revision)
+    });
     let mut study = match text.and_then(UnrealProfile::in_text) {
         Some(unreal) => Err(Refusal::Profile(unreal)),
         None => Study::new(&scenario, options).map_err(Refusal::Obstacle),
