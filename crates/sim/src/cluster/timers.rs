@@ -21,6 +21,7 @@ impl Cluster {
     pub(crate) fn begin_slow_start(&mut self, id: NodeId) {
         let slot = self.slot(id);
         let server = &mut self.servers[slot];
+        server.slow_until = None;
         if !self.settings.slow_start || server.node.configuration().0.members().len() == 1 {
             return;
         }
@@ -33,7 +34,7 @@ impl Cluster {
             range,
         );
         let length = server.clock.until(Span(SLOW_START_FACTOR * timeout.0));
-        server.status.expect_up().slow_until = Some(self.now + length);
+        server.slow_until = Some(self.now + length);
     }
 
     pub(super) fn reset_timer(&mut self, id: NodeId, timer: Timer) {
@@ -51,11 +52,11 @@ impl Cluster {
 
         // An election ends a slow start.
         if !self.settings.slow_start || !matches!(server.node.role(), Role::Follower(_)) {
-            running.slow_until = None;
+            server.slow_until = None;
         }
 
         let mut ends_at = self.now + server.clock.until(duration);
-        if let Some(slow_until) = running.slow_until
+        if let Some(slow_until) = server.slow_until
             && self.now < slow_until
         {
             // At the end of a slow start, the follower checks for silence at once, with its usual timeout.

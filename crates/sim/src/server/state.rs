@@ -33,6 +33,8 @@ pub struct Server {
     pub(crate) commit_at_crash: Index,
     /// The last time at which it was started by an action, or was known to be cut off from the leader.
     pub(crate) disconnected_at: Option<Time>,
+    /// The end of its slow start.
+    pub(crate) slow_until: Option<Time>,
 }
 
 /// Up or down.
@@ -61,8 +63,6 @@ impl Status {
 pub struct Running {
     pub(crate) election: Option<Countdown>,
     pub(crate) heartbeat: Option<Countdown>,
-    /// The end of its slow start.
-    pub(crate) slow_until: Option<Time>,
     pub(crate) machine: StateMachine,
     /// True if applied entries must be replayed at a restart, because sessions report the rules
     /// that decided.
@@ -155,6 +155,7 @@ impl Server {
             restarts_with: None,
             commit_at_crash: Index::ZERO,
             disconnected_at: None,
+            slow_until: None,
         }
     }
 
