@@ -21,7 +21,7 @@ pub(super) struct EntryReport {
     /// The questions that the logs leave open.
     #[serde(skip)]
     goals: Vec<Goal>,
-    pub(super) searches: Vec<Search>,
+    searches: Vec<Search>,
 }
 
 #[derive(Debug, Serialize)]
@@ -33,9 +33,6 @@ pub(super) struct Search {
     sentences: Vec<String>,
     /// The run that was found, as the fragment of a link.
     link: Option<String>,
-    /// True if it has found a run, or has finished some bounds.
-    #[serde(skip)]
-    pub(super) has_answer: bool,
 }
 
 /// The line about the servers that grant or deny their vote for one reason.
@@ -155,7 +152,6 @@ impl Search {
             summary: Summary::of(report, took, timeline.world()),
             sentences,
             link,
-            has_answer: report.answer != explore::internal::Answer::NotFinished,
         })
     }
 

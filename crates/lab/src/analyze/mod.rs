@@ -77,7 +77,7 @@ pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
     }
 
     // The answers about an entry are printed even if a search is refused.
-    let result = run_searches(args, playback.timeline(), &mut analysis);
+    let result = run_searches(args, playback.timeline(), &mut analysis).map(|()| ExitCode::SUCCESS);
     if result.is_err() && analysis.entry.is_none() {
         return result;
     }
@@ -96,7 +96,7 @@ pub(crate) fn analyze(args: &Analyze) -> Result<ExitCode> {
 }
 
 /// Adds the results of the searches that the options ask for, up to the first that is refused.
-fn run_searches(args: &Analyze, timeline: &Timeline, analysis: &mut Analysis) -> Result<ExitCode> {
+fn run_searches(args: &Analyze, timeline: &Timeline, analysis: &mut Analysis) -> Result<()> {
     let language = args.language.value;
     if let Some(entry) = &mut analysis.entry {
         entry.search(timeline, args.seconds, language)?;
@@ -105,10 +105,7 @@ fn run_searches(args: &Analyze, timeline: &Timeline, analysis: &mut Analysis) ->
         let search = Search::run(timeline, Goal::Violation(None), args.seconds, language)?;
         analysis.violation = Some(search);
     }
-
-    let of_entry = analysis.entry.iter().flat_map(|entry| &entry.searches);
-    let has_answers = of_entry.chain(&analysis.violation).all(|search| search.has_answer);
-    Ok(if has_answers { ExitCode::SUCCESS } else { ExitCode::from(crate::NO_VERDICT) })
+    Ok(())
 }
 
 /// The answers that the options ask for. Without options, the costs of a recovery appear only if one is needed.
