@@ -19,7 +19,7 @@ use yew::prelude::*;
 const PENCIL: &str = "M1 11l.8-3L8.600 1.200a1 1 0 0 1 1.400 0l.8.8a1 1 0 0 1 0 1.400L4 10.200Z";
 
 /// The failover times of etcd in three regions, as in `docs/deployment.md`.
-const DEPLOYMENT: &str = "#AQ-i71GzB2yoOJLjrVZjadX7oRybsjd64bhyimqhLHU0IM0q1Y699zSQW9KXxRyUsNvwBkQEuQ7vLZtUky9bZ8g;compare;seeds.1000;until.4800000";
+const DEPLOYMENT: &str = "#AQ-i71GzB2yoOJLjrVZjadX7oRybsjd64bhZHb9K4iFoyXi1ZIDyglDMo1WgUI552G3gn13AF34PsieoD_0sjWOxoIyG;compare;seeds.1000;until.4800000";
 
 /// The place to which the lab is called.
 #[derive(Properties, PartialEq)]
