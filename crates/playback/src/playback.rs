@@ -230,12 +230,13 @@ impl Playback {
     /// if the run is longer than a link can hold.
     #[must_use]
     pub fn fragment(&self) -> String {
-        let lesson = self.shared_lesson();
-        let named = lesson.filter(|_| self.is_at_first_note() && self.is_as_written());
-        match named.and_then(|lesson| lesson.name_in_address()) {
-            Some(name) => format!("lesson/{name}"),
-            None => self.link().unwrap_or_default(),
+        if self.is_at_first_note()
+            && self.is_as_written()
+            && let Some(name) = self.shared_lesson().and_then(|lesson| lesson.name_in_address())
+        {
+            return format!("lesson/{name}");
         }
+        self.link().unwrap_or_default()
     }
 
     /// The run as a scenario, with the notes about this branch. The title of a built-in lesson belongs to its own

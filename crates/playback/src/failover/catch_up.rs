@@ -14,8 +14,8 @@ impl CatchUps {
         self.0.push((id, world.committed_through()));
     }
 
-    /// Takes in the world's last record. A server has caught up once it has stored and applied an entry that was committed after
-    /// its start, which the probes provide.
+    /// Takes in the world's last record. A server has caught up once it has stored and applied an entry that was
+    /// committed after its start, which the probes provide.
     pub(super) fn update(&mut self, world: &World) {
         self.0.retain(|(id, committed)| {
             world.server(*id).is_some_and(|server| {

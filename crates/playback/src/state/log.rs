@@ -211,5 +211,5 @@ pub fn record_of(broken: &Broken) -> u64 {
 pub(crate) fn title(paths: &[&str]) -> String {
     let first = paths.first().filter(|path| **path != "-").unwrap_or(&"");
     let name = first.rsplit(['/', '\\']).next().unwrap_or(first);
-    if 1 < paths.len() { format!("{name} +{}", paths.len() - 1) } else { name.to_owned() }
+    if paths.len() > 1 { format!("{name} +{}", paths.len() - 1) } else { name.to_owned() }
 }

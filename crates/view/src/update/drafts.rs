@@ -50,8 +50,10 @@ impl Store {
                 ))
         );
         let is_corrected = draft.is_applied && *intent == TrialsMsg::UseRealProfile.into();
-        (!continues && !is_corrected && intent.class().kind != Kind::View)
-            .then(|| draft.text.clone())
+        if continues || is_corrected || intent.class().kind == Kind::View {
+            return None;
+        }
+        Some(draft.text.clone())
     }
 
     /// Keeps an earlier draft, unless the editor or the run still has it, or nobody has written it.
