@@ -85,7 +85,7 @@ impl Played {
 
     /// The time at which a run reaches a target, up to `end`.
     fn reaches(&mut self, script: &Script, target: Target, end: Time) -> Option<Time> {
-        let mut run = Run::new(script);
+        let mut run = Run::for_search(script);
         while !target.is_reached(run.world()) {
             let record = run.step(script, end)?;
             if record.number > self.max_records {
@@ -103,7 +103,7 @@ impl Played {
         property: Option<Property>,
         end: Time,
     ) -> Option<(Failure, Time)> {
-        let mut run = Run::new(script);
+        let mut run = Run::for_search(script);
         self.worlds += 1;
         let is_wanted =
             |broken: &&Violation| property.is_none_or(|wanted| wanted == broken.property);
@@ -141,7 +141,7 @@ impl Played {
 
     /// Plays until the deadline for agreement, and fails if the servers still disagree.
     fn gets_stuck(&mut self, script: &Script) -> Option<(Failure, Time)> {
-        let mut run = Run::new(script);
+        let mut run = Run::for_search(script);
         let end = quiet_end(script);
         let mut records = 0;
         while records < self.max_records + MAX_WAITING {
@@ -156,7 +156,7 @@ impl Played {
 
     /// An exception in a user server up to `end`, or the lack of progress after the last action.
     fn throws_or_stalls(&mut self, script: &Script, end: Time) -> Option<(Failure, Time)> {
-        let mut run = Run::new(script);
+        let mut run = Run::for_search(script);
         let mut watch = None;
         let mut liveness = None;
         self.worlds += 1;

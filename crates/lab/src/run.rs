@@ -17,8 +17,8 @@ use playback::{Destination, Playback};
 use report::{ClusterState, ServerState};
 use scenario::internal::full_state;
 use scenario::internal::typography::join;
-use scenario::{Language, Played, described};
-use sim::internal::{ServerFault, past_departures};
+use scenario::{Language, Played, described, say};
+use sim::internal::{PastDeparture, ServerFault, past_departures};
 use sim::{RequestStatus, Server, Timeline, World};
 use std::process::ExitCode;
 use text::{row, scenario_lines};
@@ -134,6 +134,14 @@ fn summary(
     let mut text = row("time", format!("{} after {} records", world.now(), state.record));
     if let Some(list) = scenario::internal::modifications(world, language) {
         text += &row("modified Raft", list);
+    }
+    for departure in past_departures(world).since_start() {
+        if let PastDeparture::DisabledRule(rule) = departure
+            && world.firing(rule).missed == 0
+            && world.settings().own.is_none()
+        {
+            text += &row("no effect", say!(language, "rule-without-effect", rule = rule.id()));
+        }
     }
     text += &row("state", join([&report.sentence, &report.second_line()]));
     for (label, acts) in &report.remedies {

@@ -55,7 +55,7 @@ pub mod internal {
     };
     pub use crate::messages::activity::activity;
     pub use crate::messages::causal_chain::selected_step;
-    pub use crate::messages::change::{change_names, profile_name};
+    pub use crate::messages::change::{change_names, profile_name, run_names};
     pub use crate::messages::diagnosis::{Diagnosis, Period, lesson};
     pub use crate::messages::fault::{fault_label, network_labels, setting_label};
     pub use crate::messages::file::summary;
@@ -71,7 +71,7 @@ pub mod internal {
     pub use crate::state::log::Position;
     pub use crate::state::reading::{Chunk, Reading, is_tar};
     pub use crate::update::lesson::is_harmful;
-    pub use crate::update::replay::{Correction, FirstDifference};
+    pub use crate::update::replay::Correction;
     pub use crate::update::visit::SavedView;
     /// Failover times over many seeds.
     pub mod failover {

@@ -7,14 +7,9 @@ use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
 use crate::state::seek_target::SeekTarget;
 use crate::state::undo::Deeds;
-use raft::RuleSet;
 use scenario::link::{LinkError, ShareLink};
-use scenario::{Change, Comparison, Moment, Pin, Scenario};
-use sim::internal::ActKind;
-use sim::{
-    Act, Amount, Bounds, BranchId, CausalChain, History, Script, Setting, SettingAct, Sorted, Time,
-    Timeline,
-};
+use scenario::{Moment, Pin, Scenario};
+use sim::{BranchId, CausalChain, History, Script, Sorted, Time, Timeline};
 use std::borrow::Cow;
 
 /// A run at a moment, with its branches, its lesson and the run beside it; or the log of another
@@ -273,15 +268,6 @@ impl Playback {
         scenario
     }
 
-    /// The same actions once more, with every rule on.
-    #[must_use]
-    pub fn with_all_rules(&self) -> Self {
-        let mut script = self.timeline.branch().script().clone();
-        script.settings.raft.off = RuleSet::NONE;
-        script.acts.retain(|timed| !switches_off(&timed.act));
-        self.with_script(script)
-    }
-
     /// The number of edits among the actions of this branch, up to the violation that is being explained.
     #[doc(hidden)]
     #[must_use]
@@ -291,17 +277,8 @@ impl Playback {
         edits.partition_point(|past| past.record <= record)
     }
 
-    /// The same actions once more, without the edits.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn without_edits(&self) -> Self {
-        let mut script = self.timeline.branch().script().clone();
-        script.acts.retain(|timed| sim::internal::Edit::of(&timed.act).is_none());
-        self.with_script(script)
-    }
-
     /// A new run that keeps the reader's own notes, closed.
-    fn with_script(&self, script: Script) -> Self {
+    pub(crate) fn with_script(&self, script: Script) -> Self {
         let written = self.lesson.clone().filter(|lesson| lesson.name.is_none());
         let lesson = written.map(|lesson| Lesson {
             scenario: Scenario { script: script.clone(), ..lesson.scenario },
@@ -309,24 +286,6 @@ impl Playback {
             ..lesson
         });
         Self { lesson, ..Self::new(script) }
-    }
-
-    /// The same run with every rule on, shown beside this one. None if an action switches the rules off: then the
-    /// two have no common beginning.
-    #[must_use]
-    pub fn with_rules_beside(&self) -> Option<Self> {
-        let rules = Setting::ALL.iter().find(|row| row.bounds == Bounds::Rules)?;
-        let acts = &self.timeline.branch().script().acts;
-        if acts.iter().any(|timed| switches_off(&timed.act)) {
-            return None;
-        }
-        let mut beside = self.clone();
-        beside.forget_explanation();
-        beside.undo_stack = Deeds::default();
-        let change = Change::Setting(rules, Amount::Rules(RuleSet::NONE));
-        beside.compare(Comparison { from: None, change }).ok()?;
-        beside.turn();
-        Some(beside)
     }
 
     /// The shown run with the expectations of its scenario, which are judged on any branch.
@@ -338,9 +297,4 @@ impl Playback {
             None => self.scenario(),
         }
     }
-}
-
-/// True if the action switches a rule off.
-pub(crate) fn switches_off(act: &Act) -> bool {
-    matches!(ActKind::of(act), ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) if !off.is_empty())
 }

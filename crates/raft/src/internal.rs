@@ -134,9 +134,9 @@ pub fn dormant(node: &Node, term: Term) -> Node {
     Node { commit_index, last_applied, ..Node::new(node.id, node.config, disk) }
 }
 
-/// Disables a rule without a step, for a copy of a server that shows what the rule decides.
-pub fn disable_rule(node: &mut Node, rule: crate::Rule) {
-    node.config.off = node.config.off.with(rule);
+/// Replaces the disabled rules without a step, for a copy of a server that shows what a rule decides.
+pub const fn set_disabled_rules(node: &mut Node, off: RuleSet) {
+    node.config.off = off;
 }
 
 /// Makes a candidate win without counting its votes. A step must follow, which sends its first requests.

@@ -57,6 +57,7 @@ mod view_option;
 
 pub use explain::departure::{Departure, departures, setting};
 pub use explain::described;
+pub use explain::difference::told_apart;
 pub use explain::rules::{Explained, did, explain, explain_in};
 pub use explain::sentences::{
     bounds, by_weight, explain_link_error, explain_violation, headline, headline_of_program, mark,
@@ -81,7 +82,7 @@ pub use library::lessons;
 pub use library::template::template;
 pub use model::aim::{Aim, server_name};
 pub use model::button::{Button, WrongChoice};
-pub use model::comparison::{Change, Comparison, told_apart};
+pub use model::comparison::{Change, Comparison};
 pub use model::cost::{Cost, Metric, cost_of_one};
 pub use model::expect::{Claim, Expect, Fact, RequestFate, SourceLine};
 pub use model::marked::{Marked, StageDetail};

@@ -94,7 +94,7 @@ pub use check::violation::{Property, Violation};
 pub use client::request::{
     ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
 };
-pub use cluster::consequences::{Consequences, Rerouted};
+pub use cluster::consequences::{Consequences, Rerouted, Unsynced};
 pub use cluster::faults::{Faults, RandomFaults};
 pub use cluster::refusal::Refusal;
 pub use draw::{Draws, Purpose};
@@ -107,6 +107,7 @@ pub use machine::state::{Applied, Asked, StateMachine};
 pub use machine::watch::{Told, Watched};
 pub use network::flight::{Flight, MessageKind};
 pub use network::message::{Fate, InFlight, MessageId};
+pub use play::blame::Mistake;
 pub use play::branch::{Branch, BranchId, Kept};
 pub use play::cause::{CausalChain, Step};
 pub use play::cost::RequestCost;
@@ -114,6 +115,7 @@ pub use play::divergence::{Difference, DivergenceSearch};
 pub use play::figures::{Baseline, Figures};
 pub use play::role::{FOLLOWER, LEADER, roles};
 pub use play::run::{Run, Script, TimedAction};
+pub use play::schedule::Schedule;
 pub use play::timeline::{NotActed, Timeline};
 pub use play::world::{Firing, World};
 pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};

@@ -131,7 +131,7 @@ impl App {
             pair: run.pair.clone(),
             fact,
             tools: self.tools.clone(),
-            is_manual: page.pending.is_some(),
+            hint: panel.hint,
             is_log: run.is_log,
             language: run.language,
             dispatch: self.dispatch.clone(),

@@ -28,7 +28,8 @@ pub(crate) struct Why {
     /// The second fact about the cluster, for a window in which its sentence has no room for it.
     pub(crate) fact: String,
     pub(crate) tools: Tools,
-    pub(crate) is_manual: bool,
+    /// The sentence in place of an empty list.
+    pub(crate) hint: &'static str,
     /// True for an imported log. Its sentences start with a server's name, which keeps its case.
     pub(crate) is_log: bool,
     pub(crate) language: Language,
@@ -110,9 +111,7 @@ impl Why {
             Contents::Story(_) | Contents::Records(..) => html! {
                 <>
                     { fact }
-                    <p class="hint">
-                        { if self.is_manual { say!(language, "why-empty-manual") } else { say!(language, "why-empty") } }
-                    </p>
+                    <p class="hint">{ self.hint }</p>
                 </>
             },
         }

@@ -39,7 +39,7 @@ pub(crate) struct Attempt {
 impl Attempt {
     /// A run at its beginning, which fails by violating this property, or any.
     pub(crate) fn new(script: Script, property: Option<Property>) -> Self {
-        let run = Run::new(&script);
+        let run = Run::for_search(&script);
         let end = Time(0) + LENGTH;
         Self {
             run,

@@ -147,6 +147,11 @@ impl<'a> Question<'a> {
         self.doubt().is_none()
     }
 
+    /// True if the verdict is about the initial state: at the start, and later if that state cannot occur.
+    fn judges_start(&self) -> bool {
+        self.world().record().number == 0 || self.doubt() == Some(Unsupported::ImpossibleStart)
+    }
+
     /// The facts that a history must explain. An initial leader, commit indexes and unknown logs hold only at the start.
     #[must_use]
     pub fn table(&self) -> Table {
@@ -159,6 +164,9 @@ impl<'a> Question<'a> {
 
         if world.record().number == 0 {
             return Table { votes, ..initial }.with_unknown(self.unknown());
+        }
+        if self.judges_start() {
+            return initial.with_unknown(self.unknown());
         }
         Table {
             logs: self.logs.clone(),

@@ -172,7 +172,7 @@ impl Analysis {
         };
 
         let mut reason = table::occurrence(question, &occurrence, language);
-        if let Some(failed) = table::failed_election(logs, &occurrence, language) {
+        if let Some(failed) = table::failed_election(question, &occurrence, language) {
             reason = join([reason, failed.sentence]);
         }
 

@@ -18,6 +18,8 @@ struct Pair {
     change: Change,
     /// The names of the runs.
     names: [String; 2],
+    /// True if the original run has the difference already.
+    is_same_script: bool,
     first: Option<Difference>,
     runs: [RunResult; 2],
     /// The actions whose request number stands for different requests in the two runs.
@@ -79,7 +81,7 @@ impl RunResult {
 /// Plays both runs, and prints their figures and their first difference.
 pub(super) fn report(args: &Compare, scenario: &Scenario, comparison: &Comparison) -> Result<()> {
     let (mut timeline, baseline) = play(scenario.script.clone(), scenario.end, comparison)?;
-    let pair = Pair::of(&mut timeline, comparison.change, &baseline).ok_or("nothing to compare")?;
+    let pair = Pair::of(&mut timeline, comparison, &baseline).ok_or("nothing to compare")?;
     let text =
         if args.json { pair.json(args.language.value) } else { pair.text(args.language.value) };
     print(&text)?;
@@ -118,7 +120,7 @@ pub(super) fn play(
 }
 
 impl Pair {
-    fn of(timeline: &mut Timeline, change: Change, baseline: &Baseline) -> Option<Self> {
+    fn of(timeline: &mut Timeline, comparison: &Comparison, baseline: &Baseline) -> Option<Self> {
         let (other, _) = timeline.beside()?;
         let branches: [BranchId; 2] = [timeline.current(), other];
         let settings = timeline.branch().script().settings;
@@ -132,12 +134,13 @@ impl Pair {
         timeline.turn();
 
         let runs = [original, changed];
-        let names = [change.unchanged(&settings), change.to_string()];
+        let scripts = branches.map(|id| timeline.branches()[id.0].script());
         let renumbered = sim::internal::renumbered(timeline).cloned().collect();
         Some(Self {
-            change,
-            names,
-            first: divergence.found().cloned(),
+            change: comparison.change,
+            names: comparison.names(scripts),
+            is_same_script: scripts[0] == scripts[1],
+            first: divergence.found_at_end(),
             runs,
             renumbered,
             is_user_server: settings.own.is_some(),
@@ -209,6 +212,12 @@ impl Pair {
 
     /// The first difference, and what each server did.
     fn first_difference(&self, language: Language) -> String {
+        if self.is_same_script {
+            return format!(
+                "\nboth runs are the same, because the scenario has {} already\n",
+                self.change
+            );
+        }
         if self.is_user_server {
             return "\nthe first difference is not known, because a user server reports no decisions\n".to_owned();
         }
@@ -219,7 +228,7 @@ impl Pair {
         let Difference { at, server, .. } = first;
         let mut text = format!("\nfirst difference at {at}, {server}:\n");
         for (name, decision) in self.names.iter().zip(told_apart(first, language)) {
-            text += &format!("  {name}: {}\n", decision.as_deref().unwrap_or("nothing"));
+            text += &format!("  {name}: {decision}\n");
         }
         text
     }

@@ -97,9 +97,8 @@ fn a_run_is_compared_with_itself_and_one_difference() {
     let (code, text, _) = compare(&["--with", "raft pre-vote on", "--from", "400ms"]);
     assert_eq!(code, 0);
     let expected = "\nfirst difference at 570.064ms, S3:
-  raft pre-vote off: S3 started an election for term 2.
-  raft pre-vote on: S3 requested pre-votes for term 2.
-skipped with raft pre-vote on: set raft pre-vote on at 1.9s: raft pre-vote already has this value\n";
+  raft pre-vote off until 1.9s, then on: S3 started an election for term 2.
+  raft pre-vote on: S3 requested pre-votes for term 2.\n";
     assert!(text.ends_with(expected), "{text}");
     let (_, json, _) = compare(&["--with", "profile etcd", "--json"]);
     let json: serde_json::Value = serde_json::from_str(&json).expect("an object");

@@ -4,6 +4,7 @@ mod advisories;
 mod algorithm;
 mod answers;
 mod back_off;
+mod causes;
 mod combinations;
 mod command;
 mod diagnosis;

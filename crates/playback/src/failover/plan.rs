@@ -3,8 +3,8 @@
 use super::outages::CLIENT_TIMEOUT;
 use raft::internal::MAX_BACK_OFF;
 use raft::{Configuration, NodeId};
-use scenario::Change;
 use scenario::limits::MAX_RECORDS;
+use scenario::{Change, Comparison};
 use sim::internal::ALL_LOST_PPM;
 use sim::internal::{ActKind, Edit, switches_manual};
 use sim::{
@@ -114,38 +114,14 @@ impl Plan {
 
     /// The same leader, steps and seeds with one difference.
     pub(super) fn with(&self, change: Change, from: Option<Time>) -> Self {
-        let mut plan = self.clone();
-        if let Some(from) = from
-            && from > Time::ZERO
-            && change.is_live()
-        {
-            let amounts = change.amounts(&settings_at(&self.script, from));
-            let acts = amounts.into_iter().map(|it| timed(from, SettingAct::Set(it).into()));
-            let position = plan.script.acts.partition_point(|timed| timed.at < from);
-            plan.script.acts.splice(position..position, acts);
-            return plan;
-        }
-
-        // The page applies a setting as an action, which would undo the difference before it is measured.
-        let mut amounts = change.amounts(&self.script.settings);
-        amounts.extend(change.amounts(&self.settings()));
-        for (setting, amount) in amounts {
-            setting.set(&mut plan.script.settings, amount);
-            plan.script.acts.retain(|timed| {
-                let ActKind::Setting(SettingAct::Set((changed, _))) = ActKind::of(&timed.act)
-                else {
-                    return true;
-                };
-                *changed != setting || timed.at > self.last_step
-            });
-        }
-        plan
+        let from = if change.is_live() { from } else { None };
+        Self { script: Comparison { from, change }.changed(&self.script), ..self.clone() }
     }
 
     /// The settings at the last step.
     #[must_use]
     pub fn settings(&self) -> Settings {
-        settings_at(&self.script, self.last_step)
+        self.script.settings_at(self.last_step)
     }
 
     /// The seed of the trial at this position.
@@ -303,18 +279,8 @@ pub(super) fn starts_with_leader(script: &Script) -> bool {
     !script.settings.start.is_empty() && World::new(script.settings, script.seed).leader().is_some()
 }
 
-fn settings_at(script: &Script, time: Time) -> Settings {
-    let mut settings = script.settings;
-    for timed in script.acts.iter().take_while(|timed| timed.at <= time) {
-        if let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(&timed.act) {
-            setting.set(&mut settings, *amount);
-        }
-    }
-    settings
-}
-
 /// The longer of the election timeouts at this time and at the end of the script.
 fn longest_timeout(script: &Script, time: Time) -> Span {
-    let last = settings_at(script, Time::NEVER).longest_timeout();
-    settings_at(script, time).longest_timeout().max(last)
+    let last = script.settings_at(Time::NEVER).longest_timeout();
+    script.settings_at(time).longest_timeout().max(last)
 }

@@ -1,16 +1,16 @@
 //! The explanation of the property that broke at the moment that is shown.
 
 use super::story::Narrator;
-use super::violation::{BrokenView, Concern, StepKind, StepView};
+use super::violation::{BrokenView, Concern, MistakeView, StepKind, StepView};
 use super::{entry, lines, record, table};
 use crate::clock;
 use crate::playback::Playback;
-use raft::{Index, NodeId, Term};
+use raft::{Fired, Index, NodeId, Term};
 use scenario::internal::did_in;
-use scenario::{Language, say};
+use scenario::{Language, did, say, told_apart};
 use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::internal::{PastDeparture, past_departures};
-use sim::{Act, CausalChain, Step};
+use sim::{Act, CausalChain, Difference, Flight, Mistake, Step};
 
 impl BrokenView {
     /// The explanation of the property that broke here, if it is open.
@@ -78,15 +78,29 @@ fn view(
     language: Language,
 ) -> StepView {
     let told = step.told.as_ref().zip(step.server);
-    let headline = match told {
-        Some((fired, server)) => did_in(&step.record, server, fired, language),
-        None => record::headline(playback.timeline(), &step.record, language),
+    let mut headline = match (told, step.sent) {
+        (Some((fired, server)), _) => did_in(&step.record, server, fired, language),
+        (None, Some(Flight { id, kind, term, .. })) => {
+            let message = language.part("message", kind.id(), 2);
+            say!(
+                language,
+                "story-sent",
+                server = id.from,
+                message = message,
+                other = id.to,
+                term = term
+            )
+        }
+        (None, None) => record::headline(playback.timeline(), &step.record, language),
     };
 
-    let off = step.off.map(|rule| {
-        let is_off = say!(language, "broke-off", rule = rule.id());
-        (is_off, language.part("keeps", rule.id(), 0))
-    });
+    let mistake = mistake_view(step, language);
+    if let Some(mistake) = &mistake
+        && step.record.followed.server.is_some()
+    {
+        headline = mistake.sentence.clone();
+    }
+
     StepView {
         number,
         record: step.record.number,
@@ -97,10 +111,36 @@ fn view(
         kind: kind(account, step),
         headline,
         section: told.map_or("", |(fired, _)| fired.rule().section()),
-        off,
+        mistake,
         line: None,
         is_here: playback.record() == step.record.number,
     }
+}
+
+fn mistake_view(step: &Step, language: Language) -> Option<MistakeView> {
+    let Mistake { rule, corrected } = step.mistake.as_ref()?;
+    let server = step.server?;
+    let records = [Some(step.record.clone()), Some(corrected.clone())];
+    let difference = Difference { at: step.record.time, server, records };
+    let [actual, with_rule] = told_apart(&difference, language);
+
+    // Some decisions have a sentence of their own for this disabled rule, which names what is wrong with them.
+    let wording = |fired: &Fired| did_in(&step.record, server, fired, language);
+    let is_telling = |fired: &&Fired| wording(fired) != did(server, fired, language);
+    let telling = step.record.decisions().find(is_telling).map(wording);
+
+    let mut with = String::new();
+    if !difference.decisions_only_in(1).is_empty() {
+        with = say!(language, "broke-with-rule", sentence = with_rule);
+    }
+    let instead = language.part("off", rule.id(), 0);
+    Some(MistakeView {
+        rule: *rule,
+        is_telling: telling.is_some(),
+        sentence: telling.unwrap_or(actual),
+        without: say!(language, "story-why-off", rule = rule.id(), instead = instead),
+        with,
+    })
 }
 
 fn kind(account: &CausalChain, step: &Step) -> StepKind {

@@ -1,50 +1,81 @@
 //! The difference between compared runs, in words.
 
 use raft::Rule;
-use scenario::{Change, Language, Profile, say, say_amount};
-use sim::{Amount, Setting, Settings};
+use scenario::{Change, Comparison, Language, Profile, say, say_amount};
+use sim::{Amount, Schedule, Script, Setting, Settings, Time};
 
 /// The subject of a difference, and the names of the runs without and with it.
+type Names = (&'static str, [String; 2]);
+
+/// The names of two runs by what their scripts run: `off → on` and `off`.
 #[must_use]
-pub fn change_names(
-    change: Change,
-    settings: &Settings,
-    language: Language,
-) -> (&'static str, [String; 2]) {
-    let switch = |on: bool| if on { say!(language, "is-on") } else { say!(language, "is-off") };
+pub fn run_names(comparison: &Comparison, scripts: [&Script; 2], language: Language) -> Names {
+    let from = comparison.from.unwrap_or_default();
+    if let Some(setting) = comparison.change.setting() {
+        let schedules = scripts.map(|script| script.schedule(setting, from));
+        return setting_names(setting, schedules, language);
+    }
+
+    let (subject, mut names) =
+        change_names(comparison.change, &scripts[0].settings_at(from), language);
+    if comparison.varies_in(scripts[0]) {
+        names[0] = say!(language, "compare-own").to_owned();
+    }
+    (subject, names)
+}
+
+fn setting_names(setting: &Setting, mut schedules: [Schedule; 2], language: Language) -> Names {
+    let mut subject = language.part("setting", &setting.id(), 0);
+    if setting == Setting::rules() {
+        subject = language.part("panel", "rules", 0);
+
+        // A single rule is named like a switch.
+        let of_rule =
+            |rule: Rule| schedules.each_ref().map(|schedule| rule_schedule(rule, schedule));
+        let mut differing = Rule::ALL.iter().copied().filter(|rule| {
+            let [original, changed] = of_rule(*rule);
+            original != changed
+        });
+        if let (Some(rule), None) = (differing.next(), differing.next()) {
+            subject = rule.id();
+            schedules = of_rule(rule);
+        }
+    }
+
+    let is_paxos = setting.name == "raft paxos";
+    let name = |(_, amount): &(Time, Amount)| match *amount {
+        Amount::Switch(true) if is_paxos => "Paxos".to_owned(),
+        Amount::Switch(false) if is_paxos => "Raft".to_owned(),
+        Amount::Switch(true) => say!(language, "is-on").to_owned(),
+        Amount::Switch(false) => say!(language, "is-off").to_owned(),
+        Amount::Number(_)
+        | Amount::Share(_)
+        | Amount::Span(_)
+        | Amount::Range(_)
+        | Amount::Rules(_) => say_amount(*amount),
+    };
+    let names = schedules.map(|schedule| schedule.iter().map(name).collect::<Vec<_>>().join(" → "));
+    (if is_paxos { "" } else { subject }, names)
+}
+
+/// The times at which a rule is switched, from those of all disabled rules.
+fn rule_schedule(rule: Rule, disabled: &Schedule) -> Schedule {
+    let mut schedule = Schedule::new();
+    for &(time, amount) in disabled {
+        let is_off = matches!(amount, Amount::Rules(off) if off.contains(rule));
+        schedule.push((time, Amount::Switch(!is_off)));
+    }
+    schedule.dedup_by_key(|(_, amount)| *amount);
+    schedule
+}
+
+/// The names of a cluster with these settings, and of the same one with a difference.
+#[must_use]
+pub fn change_names(change: Change, settings: &Settings, language: Language) -> Names {
     match change {
-        Change::Setting(_, Amount::Rules(off)) => {
-            let before = settings.raft.off;
-            let mut differ =
-                Rule::ALL.iter().filter(|rule| before.contains(**rule) != off.contains(**rule));
-            match (differ.next(), differ.next()) {
-                (Some(rule), None) => (
-                    rule.id(),
-                    [!before.contains(*rule), !off.contains(*rule)].map(|on| switch(on).to_owned()),
-                ),
-                _ => (
-                    language.part("panel", "rules", 0),
-                    [before, off].map(|off| say_amount(Amount::Rules(off))),
-                ),
-            }
-        }
-        Change::Setting(Setting { name: "raft paxos", .. }, Amount::Switch(to)) => {
-            let name = |paxos: bool| if paxos { "Paxos" } else { "Raft" };
-            ("", [name(!to), name(to)].map(str::to_owned))
-        }
         Change::Setting(setting, amount) => {
-            let describe = |amount| match amount {
-                Amount::Switch(on) => switch(on).to_owned(),
-                Amount::Number(_)
-                | Amount::Share(_)
-                | Amount::Span(_)
-                | Amount::Range(_)
-                | Amount::Rules(_) => say_amount(amount),
-            };
-            (
-                language.part("setting", &setting.id(), 0),
-                [setting.get(settings), amount].map(describe),
-            )
+            let schedules = [setting.get(settings), amount].map(|it| vec![(Time::ZERO, it)]);
+            setting_names(setting, schedules, language)
         }
         Change::Profile(profile) => {
             let name = |profile: &Profile| profile_name(profile, language);

@@ -50,7 +50,7 @@ fn step(log: &OpenLog, number: usize, it: &Evidence, language: Language) -> Opti
         kind: kind(log, it),
         headline: sentence(moment, it.fact, &|id| drawn(&log.trace, id), language),
         section: "",
-        off: None,
+        mistake: None,
         line: Some(line(&log.trace, moment.line, it.fact, language)),
         is_here: log.record == it.record,
     })

@@ -16,7 +16,6 @@ mod lines;
 pub(crate) mod paste;
 pub(crate) mod quote;
 pub(crate) mod record;
-mod replay;
 pub(crate) mod report;
 pub(crate) mod search;
 mod servers;

@@ -72,8 +72,12 @@ pub fn flaw(logs: &Logs, flaw: Flaw, language: Language) -> String {
 /// The answer to whether a table can occur.
 #[must_use]
 pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Language) -> String {
-    let logs = &question.logs;
+    let logs = &question.table().logs;
     match answer {
+        // The present logs may be possible, as after a repair.
+        Occurrence::Impossible(why) if *logs != question.logs => {
+            join([say!(language, "table-start-impossible"), &flaw(logs, *why, language)])
+        }
         Occurrence::Possible(witness)
             if witness.reigns.last().is_some_and(|(_, it)| logs.highest() < it.term) =>
         {
@@ -114,7 +118,7 @@ pub fn followers(question: &Question<'_>, answer: &Occurrence, language: Languag
         Occurrence::Possible(_) => say!(language, "table-follower-possible", server = server),
         Occurrence::Impossible(why) => {
             let verdict = say!(language, "table-follower-impossible", server = server);
-            join([verdict, flaw(&question.logs, *why, language)])
+            join([verdict, flaw(&question.table().logs, *why, language)])
         }
         Occurrence::Unknown => say!(language, "table-follower-unknown", server = server),
     };
@@ -168,11 +172,12 @@ pub struct FailedElection {
 /// The election that shows why a table cannot occur, if there is one.
 #[must_use]
 pub fn failed_election(
-    logs: &Logs,
+    question: &Question<'_>,
     answer: &Occurrence,
     language: Language,
 ) -> Option<FailedElection> {
     let Occurrence::Impossible(flaw) = answer else { return None };
+    let logs = &question.table().logs;
     let (candidate, before) = logs.failed_election(*flaw)?;
     let all = logs.servers();
     let voters = before.voters(candidate, logs.servers());

@@ -1,7 +1,7 @@
 //! The explanation of a broken property, as plain values: the violation, the affected entries, and the
 //! steps that led to it.
 
-use raft::{NodeId, Term};
+use raft::{NodeId, Rule, Term};
 
 /// A property that broke.
 #[derive(Clone, Debug, PartialEq)]
@@ -58,12 +58,27 @@ pub struct StepView {
     pub headline: String,
     /// The section of the paper.
     pub section: &'static str,
-    /// The rule that is off and was passed over here, with its protection.
-    pub off: Option<(String, &'static str)>,
+    /// The disabled rule that caused the violation here.
+    pub mistake: Option<MistakeView>,
     /// In a log: the line that states it.
     pub line: Option<LineView>,
     /// True if the run is at this step.
     pub is_here: bool,
+}
+
+/// A step at which a disabled rule caused a violation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MistakeView {
+    /// The rule.
+    pub rule: Rule,
+    /// The server's step.
+    pub sentence: String,
+    /// True if that sentence names the mistake, as in `S1 counted S3's vote from an older term`.
+    pub is_telling: bool,
+    /// `Without one-vote-per-term, a server votes again for another candidate.`
+    pub without: String,
+    /// `With the rule: S4 denied S3 its vote`; empty if the step then only lacks the mistake.
+    pub with: String,
 }
 
 /// The kind of a step.

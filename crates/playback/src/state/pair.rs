@@ -2,16 +2,14 @@
 
 use scenario::Comparison;
 use serde::{Deserialize, Serialize};
-use sim::{Baseline, BranchId, DivergenceSearch, Settings, Timeline};
+use sim::{Baseline, BranchId, DivergenceSearch, Timeline};
 
 /// The comparison of the run that is shown with the one beside it.
 #[derive(Clone, Debug)]
 pub struct Pair {
     /// The difference.
     pub comparison: Comparison,
-    /// The settings of the run without the difference, at the moment from which they differ.
-    pub settings: Settings,
-    /// The counts at that moment.
+    /// The counts at the moment from which they differ.
     pub since: Baseline,
     /// True if the run with the difference is shown.
     pub is_changed: bool,

@@ -32,10 +32,11 @@ impl Playback {
 
             match result {
                 Ok(()) => {
-                    performed.push((self.timeline.record(), act));
-                    if let Err(refusal) = self.repeat_in_compared_run() {
+                    let record = self.timeline.record();
+                    if let Err(refusal) = self.repeat_in_compared_run(&act) {
                         refused = Some(refusal);
                     }
+                    performed.push((record, act));
                     self.finish_step();
                 }
                 Err(refusal) => refused = Some(refusal),

@@ -4,7 +4,8 @@ use crate::playback::Playback;
 use crate::remark::Remark;
 use crate::state::pair::{Pair, SavedPair};
 use scenario::Comparison;
-use sim::{Baseline, BranchId, DivergenceSearch, NotActed, Time};
+use sim::internal::ActKind;
+use sim::{Act, Baseline, BranchId, DivergenceSearch, NotActed, SettingAct, Time};
 
 impl Playback {
     /// The most records that the other run, and the search for the first difference, pass at once.
@@ -66,11 +67,7 @@ impl Playback {
     fn pair_of(&self, comparison: Comparison, since: Baseline) -> Option<Pair> {
         let (beside, _) = self.timeline.beside()?;
         let parting = DivergenceSearch::new(&self.timeline, [self.timeline.current(), beside])?;
-        let settings = match comparison.from {
-            Some(_) => *self.timeline.world().settings(),
-            None => self.timeline.branch().script().settings,
-        };
-        Some(Pair { comparison, settings, since, is_changed: false, parting, lags: true })
+        Some(Pair { comparison, since, is_changed: false, parting, lags: true })
     }
 
     /// Compares no more. Both runs stay as branches.
@@ -133,8 +130,19 @@ impl Playback {
 
     /// After an action: does it in the other run too. Before the moment from which both differ, they
     /// differ from now on.
-    pub(crate) fn repeat_in_compared_run(&mut self) -> Result<(), NotActed> {
+    pub(crate) fn repeat_in_compared_run(&mut self, act: &Act) -> Result<(), NotActed> {
         let Some(pair) = &self.pair else { return Ok(()) };
+
+        // In both runs, a change of the compared setting would undo their difference.
+        let compared = pair.comparison.change.values_for(self.timeline.branch().script());
+        if let ActKind::Setting(SettingAct::Set((changed, _))) = ActKind::of(act)
+            && compared.iter().any(|(setting, _)| setting == changed)
+        {
+            self.timeline.end_comparison();
+            self.pair = None;
+            return Ok(());
+        }
+
         let begins = pair.comparison.from.unwrap_or(Time::ZERO);
         if self.timeline.now() < begins {
             let change = pair.comparison.change;

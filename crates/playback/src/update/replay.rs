@@ -1,9 +1,9 @@
 //! The replay of a run without its edits or its disabled rules, up to the first decision that differs.
 
-use crate::playback::{Playback, switches_off};
+use crate::playback::Playback;
 use raft::RuleSet;
 use sim::internal::Edit;
-use sim::{Act, NotActed, Record, Run, Script, Time};
+use sim::{Amount, Difference, DivergenceSearch, NotActed, Script, Setting, Time};
 
 /// The departures from Raft that a replay leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,55 +14,28 @@ pub enum Correction {
     Rules,
 }
 
-/// The first event at which a replay decides differently.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FirstDifference {
-    /// The record of the original run.
-    pub before: Record,
-    /// The record of the replay.
-    pub now: Record,
-}
-
 impl Correction {
-    fn removes(self, act: &Act) -> bool {
-        match self {
-            Self::Edits => Edit::of(act).is_some(),
-            Self::Rules => switches_off(act),
-        }
-    }
-
     fn applied_to(self, original: &Script) -> Script {
-        let mut script = original.clone();
-        script.acts.retain(|timed| !self.removes(&timed.act));
-        if self == Self::Rules {
-            script.settings.raft.off = RuleSet::NONE;
-        }
-        script
-    }
-}
-
-impl FirstDifference {
-    /// The first one up to `end`. Both runs have the same events until then, apart from the removed actions.
-    fn of(original: &Script, correction: Correction, end: Time) -> Option<Self> {
-        let corrected = correction.applied_to(original);
-        let mut old_run = Run::new(original);
-        let mut new_run = Run::new(&corrected);
-        loop {
-            let before = old_run.step(original, end)?;
-            if before.act().is_some_and(|act| correction.removes(act)) {
-                continue;
+        match self {
+            Self::Edits => {
+                let mut script = original.clone();
+                script.acts.retain(|timed| Edit::of(&timed.act).is_none());
+                script
             }
-
-            let now = new_run.step(&corrected, Time::NEVER)?;
-            let is_same_server = before.followed.server == now.followed.server;
-            if !is_same_server || before.followed.rules != now.followed.rules {
-                return Some(Self { before: before.clone(), now: now.clone() });
+            Self::Rules => {
+                original.with_settings(&[(Setting::rules(), Amount::Rules(RuleSet::NONE))], None)
             }
         }
     }
 }
 
 impl Playback {
+    /// A new run with the same actions, and a correction.
+    #[must_use]
+    pub fn corrected(&self, correction: Correction) -> Self {
+        self.with_script(correction.applied_to(self.timeline.branch().script()))
+    }
+
     /// Repeats this branch with a correction, on a new one. That stops at the first decision that differs, or else
     /// at `end`.
     ///
@@ -73,22 +46,28 @@ impl Playback {
         &mut self,
         correction: Correction,
         end: Time,
-    ) -> Result<Option<FirstDifference>, NotActed> {
-        let original = self.timeline.branch().script();
-        let difference = FirstDifference::of(original, correction, end);
-        let script = correction.applied_to(original);
-
+    ) -> Result<Option<Difference>, NotActed> {
+        let original = self.timeline.current();
+        let script = correction.applied_to(self.timeline.branch().script());
         let branch = sim::internal::replay::add_branch(&mut self.timeline, script)?;
+
+        let mut difference = None;
+        if let Some(mut search) = DivergenceSearch::new(&self.timeline, [original, branch]) {
+            search.go_on(&self.timeline, end, usize::MAX);
+            difference = search.found_at_end();
+        }
+
         self.switch(branch);
         self.forget_explanation();
         match &difference {
             // A manual step includes the disk writes after its action.
-            Some(FirstDifference { now, .. }) => {
+            Some(Difference { records: [_, Some(now)], .. }) => {
                 self.arrive_at(now.time, now.number);
                 if self.is_manual() {
                     self.arrive_at(now.time, u64::MAX);
                 }
             }
+            Some(Difference { at, .. }) => self.arrive_at(*at, u64::MAX),
             None => self.arrive_at(end, u64::MAX),
         }
         Ok(difference)

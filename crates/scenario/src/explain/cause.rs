@@ -31,7 +31,7 @@ pub struct Circumstances {
     more_edits: usize,
     /// The harmful variants that are or were on, in the words of a scenario.
     variants: Vec<String>,
-    /// The rules that are off, or were skipped while they were.
+    /// The disabled rules that have changed a decision.
     disabled_rules: Vec<Rule>,
     /// The servers whose disks were wiped or corrupted.
     damaged_disks: NodeSet,
@@ -76,7 +76,7 @@ impl Circumstances {
                 self.damaged_disks.insert(id);
             }
             PastDeparture::DisabledRule(rule) => {
-                if world.settings().raft.off.contains(rule) || world.firing(rule).missed > 0 {
+                if world.firing(rule).missed > 0 {
                     self.disabled_rules.push(rule);
                 }
             }

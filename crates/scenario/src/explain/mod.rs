@@ -4,6 +4,7 @@ pub(crate) mod cause;
 pub mod counts;
 pub(crate) mod departure;
 pub mod described;
+pub(crate) mod difference;
 pub(crate) mod edit;
 pub(crate) mod full_state;
 pub(crate) mod recovery;

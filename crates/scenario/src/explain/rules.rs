@@ -196,12 +196,12 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
     {
         return Some(crate::say!(language, "no-lease"));
     }
-    let skipped = all.iter().filter_map(|it| {
-        let Fired::Disregards { rule } = it else { return None };
-        Some(*rule)
-    });
-    let mut disabled = skipped.chain(record.followed.passed_over.iter());
-    disabled.find_map(|off| language.find("without", off.id(), rule.id()))
+    if let Fired::Disregards { rule } = fired
+        && !record.followed.decisive.contains(*rule)
+    {
+        return Some(crate::say!(language, "skipped-without-effect"));
+    }
+    record.followed.decisive.iter().find_map(|off| language.find("without", off.id(), rule.id()))
 }
 
 /// The line for a duplicated vote, or for the rejection of a follower that has lost entries.

@@ -15,7 +15,8 @@ use sim::internal::{ActKind, Recovery};
 use sim::internal::{Edit, EditRefusal};
 use sim::{
     Act, Action, Amount, Bounds, ClientOperation, Consequences, Event, Kind, LinkSelector,
-    MessageKind, Outcome, ReadBy, Record, Refusal, Several, Target, Value, Verb, Violation,
+    MessageKind, Outcome, ReadBy, Record, Refusal, Several, Target, Unsynced, Value, Verb,
+    Violation,
 };
 
 /// The rules that fired, with the one that the headline is about first.
@@ -39,7 +40,11 @@ pub fn headline(record: &Record, language: Language) -> String {
         let values = Values::default().with("server", server).with("index", index);
         return values.fill(language.part("event", "corrupt", 0));
     }
-    let main_rule = rules.iter().min_by_key(|fired| rank(fired));
+    // A skipped rule says less than what the server did instead.
+    let main_rule = record.decisions().min_by_key(|fired| rank(fired)).or(rules.first());
+    if let Some(sentence) = lossy_crash(record, language) {
+        return sentence;
+    }
     let text = match &record.action {
         Action::Act(act) if act.asks().is_some() => requested(act, record, language),
         Action::Event(Event::Patience(request)) => {
@@ -78,6 +83,31 @@ pub fn headline(record: &Record, language: Language) -> String {
         return join([sentence.as_str(), crate::say!(language, "edited-delivery")]);
     }
     sentence
+}
+
+/// The sentence about a crash that discarded a vote or entries.
+fn lossy_crash(record: &Record, language: Language) -> Option<String> {
+    let Unsynced { vote, first_entry } = record.followed.unsynced;
+    let server = record.act().or(record.did.as_ref())?.server()?;
+
+    let mut sentences = Vec::new();
+    if let Some((term, candidate)) = vote {
+        sentences.push(crate::say!(
+            language,
+            "crash-lost-vote",
+            candidate = candidate,
+            term = term
+        ));
+    }
+    if let Some(index) = first_entry {
+        sentences.push(crate::say!(language, "crash-lost-entries", index = index));
+    }
+    if sentences.is_empty() {
+        return None;
+    }
+
+    sentences.insert(0, crate::say!(language, "story-crashed", server = server));
+    Some(join(sentences))
 }
 
 /// The same for a server with another program, which fires none of our rules.

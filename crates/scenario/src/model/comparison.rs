@@ -1,7 +1,5 @@
 //! The same run with one difference: `compare raft pre-vote on`.
 
-use crate::explain::rules::did;
-use crate::explain::sentences::headline;
 use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::syntax::error::ParseError;
@@ -9,10 +7,14 @@ use crate::syntax::profile::Profile;
 use crate::syntax::setting::{self, AmountText};
 use crate::syntax::time::read_time;
 use crate::syntax::words::Words;
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use sim::{Amount, Baseline, Difference, Mutability, NotActed, Setting, Settings, Time, Timeline};
+use sim::{Amount, Baseline, Mutability, NotActed, Script, Setting, Settings, Time, Timeline};
+
+/// The name of a run whose settings are those of no profile.
+const AS_IT_IS: &str = "as it is";
 
 /// A second run with the same seed and actions, and one difference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,6 +64,22 @@ impl Change {
         all.into_iter().filter(|(setting, amount)| setting.get(settings) != *amount).collect()
     }
 
+    /// The values that this change gives the settings of a script, including those that it has already.
+    #[must_use]
+    pub fn values_for(&self, script: &Script) -> Vec<(&'static Setting, Amount)> {
+        let mut settings = script.settings;
+        if !self.is_possible(&settings) {
+            return Vec::new();
+        }
+
+        // An action may apply another profile, which this one replaces too.
+        settings.back_off |= script.settings_at(Time::NEVER).back_off;
+        match self {
+            Self::Setting(setting, amount) => [(*setting, *amount)].into(),
+            Self::Profile(profile) => profile.meant_in(&settings).replacing(&settings).collect(),
+        }
+    }
+
     /// False for another number of servers in a cluster whose sites decide that.
     #[doc(hidden)]
     #[must_use]
@@ -91,7 +109,7 @@ impl Change {
             Self::Setting(setting, _) => Self::Setting(setting, setting.get(settings)).to_string(),
             Self::Profile(_) => {
                 let profile = Profile::of(settings).filter(|profile| profile.successor.is_none());
-                profile.map_or_else(|| "as it is".into(), |it| Self::Profile(it).to_string())
+                profile.map_or_else(|| AS_IT_IS.into(), |it| Self::Profile(it).to_string())
             }
         }
     }
@@ -162,35 +180,57 @@ impl Comparison {
     /// # Errors
     /// There are too many branches; then nothing changed.
     pub fn begin(&self, timeline: &mut Timeline) -> Result<Baseline, NotActed> {
-        match self.from {
-            None => {
-                let settings = &timeline.branch().script().settings;
-                let changes = self.change.amounts(settings);
-                timeline.compare(&changes, true)?;
-                Ok(Baseline::default())
-            }
-            Some(from) => {
-                timeline.seek(from);
-                let changes = self.change.amounts(timeline.world().settings());
-                timeline.compare(&changes, false)?;
-                Ok(Baseline::of(timeline.world()))
-            }
-        }
-    }
-}
+        let values = self.change.values_for(timeline.branch().script());
+        let Some(from) = self.from else {
+            timeline.compare(&values, true)?;
+            return Ok(Baseline::default());
+        };
 
-/// The server's action in each run where they part; none where it did nothing.
-#[must_use]
-pub fn told_apart(parted: &Difference, language: Language) -> [Option<String>; 2] {
-    let headlines =
-        parted.records.each_ref().map(|it| it.as_ref().map(|record| headline(record, language)));
-    if headlines[0] != headlines[1] {
-        return headlines;
+        timeline.seek(from);
+        timeline.compare(&values, false)?;
+        Ok(Baseline::of(timeline.world()))
     }
-    let [here, there] = headlines;
-    let [only_here, only_there] = parted.decisive();
-    let describe = |fired: &raft::Fired| did(parted.server, fired, language);
-    [only_here.map(describe).or(here), only_there.map(describe).or(there)]
+
+    /// The script of the run with the difference.
+    #[must_use]
+    pub fn changed(&self, original: &Script) -> Script {
+        let from = self.from.filter(|from| *from > Time::ZERO);
+        original.with_settings(&self.change.values_for(original), from)
+    }
+
+    /// True if the original run itself changes a compared setting after the runs begin to differ.
+    #[must_use]
+    pub fn varies_in(&self, original: &Script) -> bool {
+        let from = self.from.unwrap_or_default();
+        let values = self.change.values_for(original);
+        values.iter().any(|(setting, _)| original.schedule(setting, from).len() > 1)
+    }
+
+    /// The names of the runs without and with the difference, in the words of a scenario:
+    /// `raft pre-vote off until 500ms, then on`.
+    #[must_use]
+    pub fn names(&self, scripts: [&Script; 2]) -> [String; 2] {
+        let from = self.from.unwrap_or_default();
+        let Change::Setting(setting, _) = self.change else {
+            let mut original = self.change.unchanged(&scripts[0].settings_at(from));
+            if self.varies_in(scripts[0]) {
+                original = AS_IT_IS.into();
+            }
+            return [original, self.change.to_string()];
+        };
+
+        scripts.map(|script| {
+            let mut name = String::new();
+            for (time, amount) in script.schedule(setting, from) {
+                name = if name.is_empty() {
+                    Change::Setting(setting, amount).to_string()
+                } else {
+                    format!("{name} until {time}, then {}", AmountText(amount))
+                };
+            }
+            name
+        })
+    }
 }
 
 /// `raft pre-vote on`, as a line of a scenario says it.

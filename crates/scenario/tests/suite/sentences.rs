@@ -205,6 +205,9 @@ fn the_sentences_are_those_that_were_read() {
     for fired in Fired::EXAMPLES {
         let mut only = first();
         only.followed.rules = vec![*fired];
+        if let Fired::Disregards { rule } = fired {
+            only.followed.decisive = raft::RuleSet::NONE.with(*rule);
+        }
         rules.entry(fired.rule()).or_insert_with(|| told(&only, Some(fired)));
     }
     let mut text = String::new();

@@ -2,7 +2,7 @@
 
 use super::verb::{Kind, Leaves, Operand, Prior, Value, Verb, Which, verbs, words_of};
 use crate::cluster::capture::capture;
-use crate::cluster::consequences::Consequences;
+use crate::cluster::consequences::{Consequences, Unsynced};
 use crate::cluster::queue::Alarm;
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
@@ -182,6 +182,7 @@ fn crash(cluster: &mut Cluster, id: NodeId, consequences: &mut Consequences) {
     server.commit_at_crash = server.saved_commit_index();
 
     server.disk.crash();
+    consequences.unsynced = Unsynced::of(&server.node, server.disk.durable());
     server.node.crash(server.disk.durable().clone());
     server.tally.forget_entries_after(server.node.log().last_index());
     server.status = Status::Down;

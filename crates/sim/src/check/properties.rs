@@ -61,6 +61,8 @@ pub(crate) struct Checks {
     votes: Sorted<NodeId, (Term, NodeId)>,
     /// The votes that were sent before those.
     earlier_votes: Chunked<(NodeId, SentVote)>,
+    /// The last second vote of each server that was reported.
+    second_votes: Sorted<NodeId, SentVote>,
     /// True once a server has voted in a lower term than before.
     has_revisited_term: bool,
     conflicts: Vec<Conflict>,
@@ -90,7 +92,8 @@ fn check_transition(
     let is_same_term = before.term == after.term;
     let has_changed_vote = before.voted_for.is_some() && before.voted_for != after.voted_for;
     if is_same_term && has_changed_vote {
-        violations.push(violation_by(node, Property::OneVotePerTerm, Index::ZERO));
+        let violation = violation_by(node, Property::OneVotePerTerm, Index::ZERO);
+        violations.push(Violation { other: after.voted_for, ..violation });
     }
 
     if after.commit < before.commit || after.applied < before.applied {

@@ -2,7 +2,8 @@
 
 use crate::cluster::output::StepOutput;
 use alloc::vec::Vec;
-use raft::{Effect, Fired, Input, LocalTime, Node, RuleSet};
+use raft::internal::set_disabled_rules;
+use raft::{Effect, Fired, Input, LocalTime, Node, Rule, RuleSet};
 
 /// Everything that one step of a server depends on.
 #[derive(Clone, Debug)]
@@ -39,15 +40,49 @@ impl ServerStep {
     /// Performs the step again, on a copy of the server.
     #[must_use]
     pub fn result(&self) -> StepResult {
-        let mut node = self.node.clone();
+        self.clone().into_result()
+    }
+
+    fn into_result(self) -> StepResult {
+        let Self { mut node, now, input } = self;
         let mut output = StepOutput::default();
-        match &self.input {
-            Some(input) => node.step(self.now, input.clone(), &mut output),
+        match input {
+            Some(input) => node.step(now, input, &mut output),
             None => node.start(&mut output),
         }
 
         let StepOutput { effects, rules, passed_over, .. } = output;
         StepResult { node, effects, rules, passed_over }
+    }
+
+    /// True if the same input leads the same state to another state or to other effects once this rule is switched.
+    #[must_use]
+    pub fn depends_on(&self, rule: Rule) -> bool {
+        let off = self.node.config().off;
+        let switched = if off.contains(rule) { off.without(rule) } else { off.with(rule) };
+        self.differs_with(switched, &self.result())
+    }
+
+    /// The disabled rules on which the step depends.
+    pub(crate) fn decisive_rules(&self) -> RuleSet {
+        // Most steps are those of correct Raft, which one comparison shows for all rules.
+        let actual = self.result();
+        if !self.differs_with(RuleSet::NONE, &actual) {
+            return RuleSet::NONE;
+        }
+
+        let off = self.node.config().off;
+        off.iter().filter(|rule| self.differs_with(off.without(*rule), &actual)).collect()
+    }
+
+    /// True if the step has another result than `actual` with just these rules disabled.
+    fn differs_with(&self, off: RuleSet, actual: &StepResult) -> bool {
+        let mut step = self.clone();
+        set_disabled_rules(&mut step.node, off);
+
+        let mut other = step.into_result();
+        set_disabled_rules(&mut other.node, actual.node.config().off);
+        other.effects != actual.effects || other.node != actual.node
     }
 }
 

@@ -9,7 +9,7 @@ use crate::program::{Deviation, Fault};
 use crate::server::role_kind::RoleChange;
 use crate::time::Time;
 use alloc::vec::Vec;
-use raft::{Fired, Index, Message, NodeId, RequestId, Rule, RuleSet, Sums};
+use raft::{Fired, Index, Message, Node, NodeId, Persistent, RequestId, Rule, RuleSet, Sums, Term};
 
 /// A message whose arrival time changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,6 +20,30 @@ pub struct Rerouted {
     pub ends_at: Time,
     /// True if it arrives.
     pub arrives: bool,
+}
+
+/// The state that a server lost in a crash, because its disk did not have it yet.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Unsynced {
+    /// The vote, with its term.
+    pub vote: Option<(Term, NodeId)>,
+    /// The index of the first entry.
+    pub first_entry: Option<Index>,
+}
+
+impl Unsynced {
+    /// The state that a server has in memory, and not on this disk.
+    pub(crate) fn of(node: &Node, disk: &Persistent) -> Self {
+        let term = node.current_term();
+        let is_vote_synced = disk.current_term == term && disk.voted_for == node.voted_for();
+        let vote = if is_vote_synced { None } else { node.voted_for() };
+
+        let log = node.log();
+        let indexes = (log.compacted().index.next().0..=log.last_index().0).rev().map(Index);
+        let is_unsynced = |index: &Index| disk.log.term_at(*index) != log.term_at(*index);
+        let first_entry = indexes.take_while(is_unsynced).last();
+        Self { vote: vote.map(|candidate| (term, candidate)), first_entry }
+    }
 }
 
 /// The consequences of an action: fired rules, sent messages, violations.
@@ -34,6 +58,8 @@ pub struct Consequences {
     /// The rules that are off and would have decided otherwise, where no fired rule says so. A rule
     /// that cannot be off is here if it had no effect, as `counts-vote` for a duplicated vote.
     pub passed_over: RuleSet,
+    /// The disabled rules that mattered: with one of them on, the same input gives the same state another result.
+    pub decisive: RuleSet,
     /// The sent messages, with their fates if nobody interferes.
     pub sent: Vec<Flight>,
     /// The messages that an action dropped.
@@ -42,6 +68,8 @@ pub struct Consequences {
     pub rerouted: Vec<Rerouted>,
     /// The server that found a corrupt entry on its disk when it started.
     pub corrupt: Option<(NodeId, Index)>,
+    /// The state that a crash discarded.
+    pub unsynced: Unsynced,
     /// The request that a client made.
     pub request: Option<RequestId>,
     /// The session that a client asked for first.
@@ -83,10 +111,12 @@ impl Consequences {
         self.message = None;
         self.rules.clear();
         self.passed_over = RuleSet::NONE;
+        self.decisive = RuleSet::NONE;
         self.sent.clear();
         self.cut_off.clear();
         self.rerouted.clear();
         self.corrupt = None;
+        self.unsynced = Unsynced::default();
         self.request = None;
         self.session = None;
         self.settled.clear();

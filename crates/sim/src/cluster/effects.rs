@@ -5,7 +5,7 @@
 //!
 //! Invariant: effects are performed in the order in which the server emitted them. The digest depends on it.
 
-use crate::cluster::capture::capture;
+use crate::cluster::capture::{ServerStep, capture};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Stamped;
 use crate::cluster::exceptions::variant_marker;
@@ -15,7 +15,7 @@ use crate::cluster::state::Cluster;
 use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::server::state::{Status, Summary};
 use alloc::sync::Arc;
-use raft::{Answer, Effect, Input, Node, NodeId};
+use raft::{Answer, Effect, Input, Node, NodeId, Rule};
 
 impl Cluster {
     /// Passes `input` to a server, and performs its effects. A server that is down receives nothing, and a paused
@@ -70,7 +70,18 @@ impl Cluster {
                 if let Some(steps) = &mut self.captured {
                     capture(steps, &server.node, now, Some(&input));
                 }
+
+                let off = server.node.config().off;
+                if !off.is_empty() && self.verifies_skips {
+                    let node = server.node.clone();
+                    let step = ServerStep { node, now, input: Some(input.clone()) };
+                    consequences.decisive = consequences.decisive.or(step.decisive_rules());
+                }
+
                 server.node.step(now, input, output);
+                if !off.is_empty() && !self.verifies_skips {
+                    consequences.decisive = consequences.decisive.or(output.skipped_rules());
+                }
                 if let Some(rule) =
                     explanation_marker.or(variant_marker(&self.settings, &output.rules))
                 {
@@ -263,7 +274,14 @@ impl Cluster {
             }
             Effect::TakeSnapshot(index) => {
                 let server = &mut self.servers[slot];
-                let state = server.status.expect_up().machine.encode(server.node.config().off);
+                let machine = &server.status.expect_up().machine;
+                let off = server.node.config().off;
+                let state = machine.encode(off);
+
+                let rule = Rule::SnapshotHoldsSessions;
+                if off.contains(rule) && machine.encode(off.without(rule)) != state {
+                    consequences.decisive = consequences.decisive.with(rule);
+                }
                 results.snapshots.push((index, state));
             }
             Effect::Restore => self.restore_snapshot(id, slot, consequences),

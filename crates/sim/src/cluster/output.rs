@@ -18,6 +18,24 @@ pub(crate) struct StepOutput {
     pub(crate) deviation: Option<Deviation>,
 }
 
+impl StepOutput {
+    /// The disabled rules that the core reports as skipped, with or without an effect.
+    pub(crate) fn skipped_rules(&self) -> RuleSet {
+        skipped_among(&self.rules).or(self.passed_over)
+    }
+}
+
+/// The disabled rules that these fired rules report as skipped.
+pub(crate) fn skipped_among(rules: &[Fired]) -> RuleSet {
+    let mut skipped = RuleSet::NONE;
+    for fired in rules {
+        if let Fired::Disregards { rule } = fired {
+            skipped = skipped.with(*rule);
+        }
+    }
+    skipped
+}
+
 impl Out for StepOutput {
     fn effect(&mut self, effect: Effect) {
         self.effects.push(effect);

@@ -64,6 +64,8 @@ pub(crate) struct Cluster {
     pub(crate) output: StepOutput,
     /// The steps of the current record, while they are captured.
     pub(crate) captured: Option<Vec<ServerStep>>,
+    /// True if each step is repeated with the disabled rules on, to see whether they mattered.
+    pub(crate) verifies_skips: bool,
 }
 
 /// The state of manual mode.
@@ -106,6 +108,7 @@ impl Cluster {
             agreement_watch: AgreementWatch::default(),
             output: StepOutput::default(),
             captured: None,
+            verifies_skips: true,
         };
 
         if !settings.start.is_empty() {

@@ -4,6 +4,7 @@ use super::edit::Field;
 use crate::check::violation::{Property, Violation};
 use crate::client::request::Outcome;
 use crate::cluster::consequences::Consequences;
+use crate::cluster::output::skipped_among;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
 use crate::machine::response::Response;
@@ -69,6 +70,7 @@ impl Cluster {
             first = through.next();
         }
 
+        let known_rules = rules.len();
         let entries = node.log().iter_from(first);
         for (index, entry) in entries.take_while(|(index, _)| *index <= last) {
             let Payload::Command(bytes) = &entry.payload else { continue };
@@ -89,6 +91,10 @@ impl Cluster {
             self.checks.on_request(node, index, &request, executed, violations);
             responses.push((index, response));
         }
+
+        // A state machine reports a skipped rule only if it executes a command that the rule forbids.
+        let skipped = skipped_among(&consequences.rules[known_rules..]);
+        consequences.decisive = consequences.decisive.or(skipped);
 
         if is_watched {
             let id = node.id();

@@ -50,6 +50,12 @@ impl Cluster {
             self.checks.on_request(&server.node, index, &request, applied.executed, violations);
         });
         let state = machine.encode(off);
+        for rule in off.iter() {
+            let with_rule = off.without(rule);
+            if replay(&disk, last, with_rule, &mut |_, _, _| {}).encode(with_rule) != state {
+                consequences.decisive = consequences.decisive.with(rule);
+            }
+        }
 
         // The entries stay in the log, so that its history can be compared with that of the old members.
         disk.log.delete_from(last.next());

@@ -1,21 +1,25 @@
 //! The causes of a broken property: the few records that decided it, out of all that came before.
 //!
-//! What decides a broken property is known from what it is about: the entry at one index (who wrote it,
-//! deleted it, acknowledged it, committed it), the votes of one term, who led, and what was done to the
-//! servers that took part in that. Nothing is guessed: every step is a record that the run has.
+//! The candidates follow from the property's subject: the entry at one index (who wrote it, deleted it, acknowledged
+//! it, committed it), the votes of one term, who led, and what was done to the servers that took part in that. A
+//! disabled rule is named only where `blame` shows that it caused the violation.
 
-use crate::act::{Act, ActKind};
+use crate::act::{Act, ActKind, ServerAct};
 use crate::check::violation::{Property, Violation};
+use crate::cluster::consequences::Unsynced;
+use crate::network::flight::Flight;
+use crate::network::message::MessageId;
+use crate::play::blame::{Blame, Mistake};
+use crate::play::replay::run_before;
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::records::mark::MarkKind;
 use crate::records::record::Record;
-use crate::server::state::Server;
 use crate::sorted::Sorted;
 use crate::time::Time;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
-use raft::{Fired, Index, NodeId, NodeSet, RequestId, Rule, Term};
+use raft::{Fired, Index, NodeId, NodeSet, RequestId, Rule, RuleSet, Term};
 
 /// The causes of a broken property.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,8 +43,12 @@ pub struct Step {
     pub term: Term,
     /// The rule that fired and made it one; none if something was done, or broke.
     pub told: Option<Fired>,
-    /// The rule that is switched off and would have decided otherwise here.
-    pub off: Option<Rule>,
+    /// The message that it sent, if a mistake accepted that in a later term.
+    pub sent: Option<Flight>,
+    /// The disabled rule that caused the violation here.
+    pub mistake: Option<Mistake>,
+    /// True if the violation cannot be understood without it.
+    pub is_essential: bool,
 }
 
 impl Step {
@@ -50,9 +58,19 @@ impl Step {
         done(&self.record).is_some()
     }
 
+    /// True if the step passed on a vote or an entry that correct Raft would have kept back.
+    #[must_use]
+    pub const fn passes_on_wrongly(&self) -> bool {
+        self.passes_on() && !self.record.followed.decisive.is_empty()
+    }
+
     /// True for a correct step that only passes on a vote or an entry.
     const fn is_routine(&self) -> bool {
-        let passes_on = matches!(
+        self.passes_on() && !self.passes_on_wrongly()
+    }
+
+    const fn passes_on(&self) -> bool {
+        matches!(
             self.told,
             Some(
                 Fired::Acknowledges { .. }
@@ -60,11 +78,12 @@ impl Step {
                     | Fired::GrantsVote { .. }
                     | Fired::VotesForItself { .. }
             )
-        );
-        passes_on && self.off.is_none()
+        )
     }
 
-    fn is_outside_raft(&self) -> bool {
+    /// True for a forced recovery or an edit.
+    #[must_use]
+    pub fn is_outside_raft(&self) -> bool {
         self.record.act().is_some_and(|act| ActKind::of(act).is_outside_raft())
     }
 }
@@ -94,23 +113,9 @@ enum Topic {
     Vote(NodeId, NodeId),
     /// A server became leader.
     Leads(NodeId),
-    /// A rule that is off was passed over on a server.
-    Off(NodeId, Rule),
 }
 
 impl Topic {
-    const fn server(self) -> NodeId {
-        match self {
-            Self::Made(id)
-            | Self::Entry(id)
-            | Self::Has(id)
-            | Self::Committed(id)
-            | Self::Vote(id, _)
-            | Self::Leads(id)
-            | Self::Off(id, _) => id,
-        }
-    }
-
     const fn is_said_again(self) -> bool {
         matches!(self, Self::Has(_) | Self::Committed(_))
     }
@@ -158,12 +163,6 @@ impl Scope {
             // A stale read is one that a later leader's write should have been in.
             let is_earlier = *term <= self.violation.term || self.is_of_reads();
             return (self.leads && is_earlier).then_some(Topic::Leads(id));
-        } else if let Fired::Disregards { rule } = fired {
-            return Some(Topic::Off(id, *rule));
-        } else if let Fired::SavesSnapshot { .. } = fired {
-            // A server that starts from a snapshot knows only the sessions in it.
-            let is_of_sessions = self.violation.property == Property::AppliedOnce;
-            return is_of_sessions.then_some(Topic::Off(id, Rule::SnapshotHoldsSessions));
         }
         let index = self.violation.index;
         of_entry(id, fired)
@@ -182,6 +181,17 @@ impl Scope {
             self.violation.property,
             Property::ReadsAreCurrent | Property::AcknowledgedIsKept | Property::CommittedIsKept
         )
+    }
+
+    /// True if a server lost data in this step that the violation is about.
+    fn is_relevant_loss(&self, step: &Step) -> bool {
+        if let Some(ActKind::Server(ServerAct::Wipe(_))) = done(&step.record).map(ActKind::of) {
+            return true;
+        }
+
+        let Unsynced { vote, first_entry } = step.record.followed.unsynced;
+        let is_vote = self.votes && vote.is_some_and(|(term, _)| term == self.violation.term);
+        is_vote || first_entry.is_some_and(|first| first <= self.violation.index)
     }
 
     /// True if the violation names this server.
@@ -210,34 +220,6 @@ fn of_entry(id: NodeId, fired: &Fired) -> Option<(Index, Index, Topic)> {
     }
 }
 
-/// A rule that was passed over here. If it makes no record of its own, with the premature action of
-/// the server.
-fn missed(
-    fired: &Fired,
-    server: &Server,
-    off: impl Fn(Rule) -> bool,
-) -> Option<(Rule, Option<Fired>)> {
-    let durable = server.node().durable_index();
-    let (rule, is_early) = if let Fired::Disregards { rule } = *fired {
-        return Some((rule, None));
-    } else if let Fired::GrantsVote { .. } = *fired {
-        (Rule::VoteOnDisk, true)
-    } else if let Fired::SavesSnapshot { .. } = *fired {
-        (Rule::SnapshotHoldsSessions, true)
-    } else if let Fired::Acknowledges { match_index, .. } = *fired {
-        (Rule::EntriesOnDisk, durable < match_index)
-    } else if let Fired::Commits { copies, needed, .. } = *fired
-        && copies < needed
-    {
-        (Rule::Commits, true)
-    } else if let Fired::Commits { index, .. } = *fired {
-        (Rule::CountsItself, durable < index)
-    } else {
-        return None;
-    };
-    (is_early && off(rule)).then_some((rule, Some(*fired)))
-}
-
 impl Step {
     /// The current record as a cause, because of the rule `told`.
     fn of(world: &World, told: Option<Fired>) -> Self {
@@ -245,19 +227,25 @@ impl Step {
         let did = done(record).and_then(Act::server);
         let server = record.followed.server.or(record.action.server()).or(did);
         let node = server.and_then(|id| world.server(id));
-        let off = |rule| world.settings().raft.off.contains(rule);
-        let mut rules = record.followed.rules.iter();
-        let missed = node.and_then(|server| rules.find_map(|it| missed(it, server, off)));
-        // A server that says more than its disk has is described by just that.
-        let early = missed.and_then(|(_, fired)| fired);
-        let passed_over = record.followed.passed_over.iter().find(|rule| rule.can_be_off());
-        Self {
+        let mut step = Self {
             record: record.clone(),
             server,
             term: node.map_or(Term(0), |server| server.node().current_term()),
-            told: early.or(told),
-            off: missed.map(|(rule, _)| rule).or(passed_over),
-        }
+            told,
+            sent: None,
+            mistake: None,
+            is_essential: false,
+        };
+        step.is_essential = step.is_outside_raft();
+        step
+    }
+
+    /// True if it delayed or duplicated this message.
+    fn holds_back(&self, id: MessageId) -> bool {
+        let followed = &self.record.followed;
+        let is_delayed = followed.rerouted.iter().any(|message| message.id == id);
+        let is_copy = id.as_copy().is_some() && followed.sent.iter().any(|flight| flight.id == id);
+        is_delayed || is_copy
     }
 }
 
@@ -268,17 +256,14 @@ struct Search {
     faults: VecDeque<Step>,
     /// The reads that were asked, the last ones.
     asked: VecDeque<(RequestId, Step)>,
+    /// The records in which a disabled rule changed a step.
+    skips: Vec<(u64, RuleSet)>,
+    /// The last of those for each server and rule.
+    last_skips: Sorted<(NodeId, Rule), u64>,
 }
 
 /// The number of faults and reads that are remembered.
 const MAX_REMEMBERED: usize = 64;
-
-fn remember<T>(all: &mut VecDeque<T>, one: T) {
-    all.push_back(one);
-    if MAX_REMEMBERED < all.len() {
-        all.pop_front();
-    }
-}
 
 impl Search {
     fn add_record(&mut self, world: &World) {
@@ -286,17 +271,31 @@ impl Search {
         if done(record).is_some() {
             self.faults.push_back(Step::of(world, None));
             if self.faults.len() > MAX_REMEMBERED {
-                self.faults
-                    .remove(self.faults.iter().position(|it| !it.is_outside_raft()).unwrap_or(0));
+                // The first departure from Raft always stays.
+                let oldest = self.faults.iter().position(|fault| !fault.is_essential);
+                self.faults.remove(oldest.unwrap_or(1));
             }
         }
         if let Some(id) = record.followed.request
             && self.scope.is_of_reads()
         {
-            remember(&mut self.asked, (id, Step::of(world, None)));
+            self.asked.push_back((id, Step::of(world, None)));
+            if self.asked.len() > MAX_REMEMBERED {
+                self.asked.pop_front();
+            }
         }
-        let Some(server) = record.followed.server.and_then(|id| world.server(id)) else { return };
-        let id = server.node().id();
+
+        let decisive = record.followed.decisive;
+        if !decisive.is_empty() {
+            self.skips.push((record.number, decisive));
+        }
+        let Some(id) = record.followed.server else { return };
+        if !decisive.is_empty() {
+            for rule in decisive.iter() {
+                self.last_skips.insert((id, rule), record.number);
+            }
+        }
+
         for fired in &record.followed.rules {
             let Some(topic) = self.scope.topic(id, fired) else { continue };
             if !topic.is_said_again() || self.found.get(&topic).is_none() {
@@ -305,52 +304,78 @@ impl Search {
         }
     }
 
-    /// The steps that count, the last being where it broke.
-    fn steps(self, last: Step) -> Vec<Step> {
-        let Self { scope, found, faults, asked } = self;
-        let broke = last.record.number;
-        let before = |step: &&Step| step.record.number < broke;
+    /// The servers' steps about the violation's subject.
+    fn decisions(&self) -> Vec<Step> {
         // An entry that came or went matters at its own index; its author, the acknowledgements and
         // the votes matter everywhere.
+        let scope = self.scope;
         let is_own = scope.violation.property == Property::OneVotePerTerm;
         let commits = |step: &Step| matches!(step.told, Some(Fired::Commits { .. }));
         let matters = |topic: &Topic, step: &Step| match topic {
             Topic::Entry(id) => scope.names(*id),
             Topic::Committed(id) => scope.names(*id) || scope.is_of_commits() && commits(step),
-            Topic::Vote(id, _) => !is_own || scope.names(*id),
-            Topic::Made(_) | Topic::Has(_) | Topic::Leads(_) | Topic::Off(..) => true,
+            Topic::Vote(id, _) => !is_own || scope.violation.server == *id,
+            Topic::Made(_) | Topic::Has(_) | Topic::Leads(_) => true,
         };
-        let chosen: Vec<(&Topic, &Step)> =
-            found.iter().filter(|(topic, step)| matters(topic, step) && before(step)).collect();
-        let first = chosen.iter().map(|(_, step)| step.record.number).min().unwrap_or(0);
-        let takes_part =
-            |id: NodeId| scope.names(id) || chosen.iter().any(|(topic, _)| topic.server() == id);
-        let is_relevant = |step: &&Step| {
-            step.is_outside_raft()
-                || first < step.record.number && step.server.is_none_or(takes_part)
-        };
-        let faults = faults.iter().filter(before).filter(is_relevant);
-        let ended = &last.record.followed.settled;
-        let ends = |id: &RequestId| ended.iter().any(|(settled, _)| settled == id);
-        let asked = asked.iter().filter(|(id, _)| ends(id)).map(|(_, step)| step).filter(before);
-        let chosen = chosen.iter().map(|(_, step)| *step);
-        let mut steps: Vec<Step> = chosen.chain(faults).chain(asked).cloned().collect();
-        crate::sorted::ascend(&mut steps, |step| step.record.number);
-        steps.dedup_by_key(|step| step.record.number);
-        while CausalChain::MAX_STEPS <= steps.len() {
-            let routine = steps.iter().position(Step::is_routine);
-            let within_raft =
-                || steps.iter().position(|it| !it.is_outside_raft() && it.off.is_none());
-            steps.remove(routine.or_else(within_raft).unwrap_or(0));
+        let found = self.found.iter().filter(|(topic, step)| matters(topic, step));
+        found.map(|(_, step)| step.clone()).collect()
+    }
+
+    /// The faults that concern these steps, or the servers that the violation names.
+    fn faults_among(&self, steps: &[Step]) -> Vec<Step> {
+        let first = steps.iter().map(|step| step.record.number).min().unwrap_or(0);
+        let takes_part = |id| self.scope.names(id) || steps.iter().any(|it| it.server == Some(id));
+        let mistaken_messages: Vec<MessageId> = steps
+            .iter()
+            .filter(|step| step.mistake.is_some())
+            .filter_map(|step| step.record.delivered())
+            .collect();
+
+        let mut faults = Vec::new();
+        for fault in &self.faults {
+            let is_of_participant = fault.server.is_none_or(takes_part);
+            let is_essential = fault.is_essential
+                || is_of_participant && self.scope.is_relevant_loss(fault)
+                || mistaken_messages.iter().any(|id| fault.holds_back(*id));
+            if is_essential || is_of_participant && fault.record.number > first {
+                faults.push(Step { is_essential, ..fault.clone() });
+            }
         }
-        steps.push(last);
-        steps
+        faults
+    }
+
+    /// The reads that this record answers.
+    fn reads_answered_in(&self, record: &Record) -> impl Iterator<Item = Step> {
+        let is_answered = |id: &RequestId| record.followed.settled.iter().any(|it| it.0 == *id);
+        self.asked.iter().filter(move |(id, _)| is_answered(id)).map(|(_, step)| step.clone())
+    }
+}
+
+/// Orders the steps, joins those of one record, and drops some until few are left.
+fn condense(steps: &mut Vec<Step>) {
+    crate::sorted::ascend(steps, |step| step.record.number);
+    steps.dedup_by(|step, kept| {
+        let is_same = step.record.number == kept.record.number;
+        if is_same {
+            kept.is_essential |= step.is_essential;
+            kept.sent = kept.sent.or(step.sent);
+            kept.mistake = kept.mistake.take().or(step.mistake.take());
+        }
+        is_same
+    });
+
+    // Departures from Raft do not count, because a run can have any number of them.
+    while steps.iter().filter(|step| !step.is_outside_raft()).count() > CausalChain::MAX_STEPS {
+        let routine = steps.iter().position(|step| !step.is_essential && step.is_routine());
+        let oldest = steps.iter().position(|step| !step.is_essential);
+        let Some(position) = routine.or(oldest) else { break };
+        steps.remove(position);
     }
 }
 
 impl CausalChain {
-    /// The maximum number of steps in an explanation; routine ones are dropped first, and then the earliest, except for
-    /// forced recoveries, edits and disabled rules.
+    /// The maximum number of steps in an explanation, apart from forced recoveries and edits. Routine ones are dropped
+    /// first, and then the earliest, but no essential one.
     pub const MAX_STEPS: usize = 12;
     /// The maximum number of records before the break that are searched.
     pub const MAX_RECORDS: u64 = 200_000;
@@ -389,14 +414,51 @@ impl Timeline {
             found: Sorted::new(),
             faults: VecDeque::new(),
             asked: VecDeque::new(),
+            skips: Vec::new(),
+            last_skips: Sorted::new(),
         };
         while run.world().record().number < broke {
             run.step(self.branch().script(), Time::NEVER)?;
             search.add_record(run.world());
         }
-        let last = Step::of(run.world(), None);
+
+        // The last step comes first, because it stands for the others of its record.
+        let world = run.world();
+        let last = Step::of(world, None);
         let server = last.server.or(Some(violation.server));
-        let steps = search.steps(Step { server, ..last });
+        let mut steps = alloc::vec![Step { server, is_essential: true, ..last }];
+        steps.extend(search.decisions());
+
+        let mut suspects: Vec<u64> = steps.iter().map(|step| step.record.number).collect();
+        suspects.extend(search.last_skips.iter().map(|(_, record)| *record));
+        for (record, mistake) in
+            Blame::new(self, world, violation).mistakes(&search.skips, &suspects)
+        {
+            let step = self.essential_step(record)?;
+            steps.extend(self.sending_of_stale_message(&step));
+            steps.push(Step { mistake: Some(mistake), ..step });
+        }
+
+        steps.extend(search.faults_among(&steps));
+        steps.extend(search.reads_answered_in(world.record()));
+        condense(&mut steps);
         Some(CausalChain { violation, broke, steps })
+    }
+
+    fn essential_step(&self, record: u64) -> Option<Step> {
+        let mut run = run_before(self, record);
+        run.step(self.branch().script(), Time::NEVER)?;
+        Some(Step { is_essential: true, ..Step::of(run.world(), None) })
+    }
+
+    /// The step that sent the message of this one, if that is from an earlier term.
+    fn sending_of_stale_message(&self, step: &Step) -> Option<Step> {
+        let id = step.record.delivered()?;
+        if step.record.followed.message.as_ref()?.term >= step.term {
+            return None;
+        }
+
+        let flight = self.branch().history().flights().rfind(|flight| flight.id == id)?;
+        Some(Step { sent: Some(*flight), ..self.essential_step(flight.record)? })
     }
 }

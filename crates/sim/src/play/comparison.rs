@@ -3,7 +3,7 @@
 //! Both have the same seed and the same actions, and differ in settings. [`Timeline::turn`] plays the
 //! other one instead, so that whatever works on a run works on either.
 
-use crate::act::{Act, ActKind, CallerAct, SettingAct};
+use crate::act::{ActKind, CallerAct};
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Branch, BranchId, ComparedPosition};
 use crate::play::run::{Run, TimedAction};
@@ -17,8 +17,8 @@ use alloc::vec::Vec;
 
 impl Timeline {
     /// Plays a second run beside this one, with other settings from the beginning of this
-    /// microsecond, or from that of the run. It keeps the seed and all actions, those to come too. It
-    /// replaces a run that is beside this one.
+    /// microsecond, or from that of the run. It keeps the seed and all actions, those to come too, unless
+    /// they change these settings. It replaces a run that is beside this one.
     ///
     /// # Errors
     /// There are too many branches, or a setting cannot change while the cluster runs.
@@ -28,14 +28,11 @@ impl Timeline {
         from_start: bool,
     ) -> Result<(), NotActed> {
         let fixed = changes.iter().find(|(setting, _)| setting.change == Mutability::NewRun);
-        let mut script = self.branch().script().clone();
+        let original = self.branch().script();
         let just_before = if from_start { None } else { self.now().0.checked_sub(1) };
         let (branch, beside) = match just_before {
             None => {
-                for (setting, amount) in changes {
-                    setting.set(&mut script.settings, *amount);
-                }
-                let branch = Branch::new(script);
+                let branch = Branch::new(original.with_settings(changes, None));
                 let run = Run::new(branch.script());
                 (branch, (run, VecDeque::new()))
             }
@@ -43,10 +40,7 @@ impl Timeline {
                 if let Some((setting, _)) = fixed {
                     return Err(NotActed::Refused(Refusal::OnlyForANewRun(setting)));
                 }
-                let at = self.now();
-                let sets = changes.iter().map(|change| Act::from(SettingAct::Set(*change)));
-                let here = script.acts.partition_point(|timed| timed.at < at);
-                script.acts.splice(here..here, sets.map(|act| TimedAction { at, after: 0, act }));
+                let script = original.with_settings(changes, Some(self.now()));
                 let mut run = self.run.clone();
                 let mut recent = self.recent.clone();
                 self.seek(Time(before));

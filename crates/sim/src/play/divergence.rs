@@ -1,13 +1,19 @@
-//! The first difference between two runs: a decision that a server made in one of them only.
+//! The first difference between two runs.
 //!
-//! Each server's decisions are compared in their order and not by their times, so a slower network
-//! alone is no difference.
+//! As long as both runs have the same events at the same times, they are played in lockstep, and differ where a server
+//! handles the same input differently. Once their timing differs, each server's decisions are compared in their order
+//! and not by their times, so a slower network alone is no difference.
 
+use crate::act::action::Action;
+use crate::act::{Act, ActKind};
+use crate::network::flight::MessageKind;
 use crate::play::branch::BranchId;
 use crate::play::run::{Run, Script};
 use crate::play::timeline::Timeline;
+use crate::play::world::World;
 use crate::records::record::Record;
 use crate::time::{Span, Time};
+use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use raft::{Fired, NodeId, NodeSet, Operand, Rule};
@@ -19,8 +25,18 @@ pub struct Difference {
     pub at: Time,
     /// The server that decided differently.
     pub server: NodeId,
-    /// The server's record in the one run and in the other; none where it decided nothing instead.
+    /// The record in the one run and in the other; none where the server made no such decision. The later one is
+    /// after `at`, unless both have the same input.
     pub records: [Option<Record>; 2],
+}
+
+/// The relation between the events of two runs.
+#[derive(Clone, Debug)]
+enum Timing {
+    /// Both have had the same events at the same times.
+    Same,
+    /// They have not, from these records on. There are none if the clusters never were alike.
+    Different([Option<Box<Record>>; 2]),
 }
 
 /// A search for the first difference, which continues while the runs are played.
@@ -28,6 +44,7 @@ pub struct Difference {
 pub struct DivergenceSearch {
     branches: [BranchId; 2],
     runs: [Run; 2],
+    timing: Timing,
     /// The decisions that the other run has not made yet, by server.
     made: [Vec<VecDeque<Record>>; 2],
     /// The servers that have decided differently. What they do later follows from that.
@@ -70,8 +87,9 @@ fn decisions(record: &Record) -> impl Iterator<Item = (Rule, Option<NodeId>)> {
 }
 
 fn decided(record: &Record) -> impl Iterator<Item = &Fired> {
-    let rules = record.followed.rules.iter();
-    rules.filter(|fired| !is_routine(fired.rule()) || record.is_about_lost_entries(fired))
+    record
+        .decisions()
+        .filter(|fired| !is_routine(fired.rule()) || record.is_about_lost_entries(fired))
 }
 
 /// A vote is the same decision in Paxos, though it carries entries.
@@ -87,20 +105,89 @@ fn decision(fired: &Fired) -> (Rule, Option<NodeId>) {
 }
 
 impl Difference {
-    /// The first decision that the server made in one run only, for each of the two runs.
+    /// True if the server had the same input at the same time in both runs.
     #[must_use]
-    pub fn decisive(&self) -> [Option<&Fired>; 2] {
-        let [here, there] = self.records.each_ref().map(Option::as_ref);
-        [only(here, there), only(there, here)]
+    pub fn has_same_input(&self) -> bool {
+        let [Some(here), Some(there)] = &self.records else { return false };
+        have_same_input(here, there)
+    }
+
+    /// The decisions of the record in one run that the other record lacks.
+    #[must_use]
+    pub fn decisions_only_in(&self, side: usize) -> Vec<Fired> {
+        let Some(record) = &self.records[side] else { return Vec::new() };
+        let Some(other) = &self.records[1 - side] else {
+            return decided(record).copied().collect();
+        };
+
+        if self.has_same_input() {
+            let is_own = |fired: &&Fired| !other.followed.rules.contains(fired);
+            return record.decisions().filter(is_own).copied().collect();
+        }
+        let is_own = |fired: &&Fired| decisions(other).all(|made| made != decision(fired));
+        decided(record).filter(is_own).copied().collect()
+    }
+
+    /// The messages of the record in one run that the other record lacks, each as its kind and its receiver.
+    #[must_use]
+    pub fn messages_only_in(&self, side: usize) -> Vec<(MessageKind, NodeId)> {
+        let mut own: Vec<_> = self.records[side].iter().flat_map(messages).collect();
+        for message in self.records[1 - side].iter().flat_map(messages) {
+            if let Some(position) = own.iter().position(|it| *it == message) {
+                own.remove(position);
+            }
+        }
+        own
+    }
+
+    /// The disabled rule that changed the step in this run only.
+    #[must_use]
+    pub fn rule_skipped_in(&self, side: usize) -> Option<Rule> {
+        let [own, other] = [side, 1 - side].map(|side| self.records[side].as_ref());
+        let is_own = |rule: &Rule| other.is_none_or(|it| !it.followed.decisive.contains(*rule));
+        own?.followed.decisive.iter().find(is_own).filter(|_| self.has_same_input())
     }
 }
 
-/// The first decision of a record that the other one does not have.
-fn only<'a>(record: Option<&'a Record>, other: Option<&Record>) -> Option<&'a Fired> {
-    let is_made = |fired: &&Fired| {
-        other.is_some_and(|other| decisions(other).any(|its| its == decision(fired)))
-    };
-    decided(record?).find(|fired| !is_made(fired))
+fn have_same_input(here: &Record, there: &Record) -> bool {
+    here.time == there.time
+        && here.action == there.action
+        && here.did == there.did
+        && here.followed.server == there.followed.server
+}
+
+/// True if the last steps of two worlds had the same result.
+fn have_same_result([one, other]: [&World; 2]) -> bool {
+    let here = one.record();
+    let there = other.record();
+
+    // A disabled rule that is not decisive may still change the reasons that a server gives.
+    let have_same_rules = one.settings().raft.off == other.settings().raft.off;
+    if have_same_rules && here.decisions().ne(there.decisions()) {
+        return false;
+    }
+    here.followed.decisive == there.followed.decisive
+        && here.followed.settled == there.followed.settled
+        && messages(here).eq(messages(there))
+}
+
+/// The messages that a server sent, without the network's copies.
+fn messages(record: &Record) -> impl Iterator<Item = (MessageKind, NodeId)> {
+    let originals = record.followed.sent.iter().filter(|flight| flight.id.as_copy().is_none());
+    originals.map(|flight| (flight.kind, flight.id.to))
+}
+
+/// True for the actions in which the scripts of compared runs may differ.
+fn is_intervention(act: &Act) -> bool {
+    matches!(ActKind::of(act), ActKind::Setting(_) | ActKind::Edit(_))
+}
+
+/// True if the clients or the property checks have had different results.
+fn have_different_outcomes([here, there]: [&World; 2]) -> bool {
+    let violated = |world: &World| world.broken().first().map(|(_, it)| it.property);
+    violated(here) != violated(there)
+        || here.ended() != there.ended()
+        || here.commands_acknowledged() != there.commands_acknowledged()
 }
 
 impl DivergenceSearch {
@@ -109,8 +196,13 @@ impl DivergenceSearch {
     pub fn new(timeline: &Timeline, branches: [BranchId; 2]) -> Option<Self> {
         let run = |id: BranchId| Some(Run::new(timeline.branches().get(id.0)?.script()));
         let runs = [run(branches[0])?, run(branches[1])?];
+
+        // Clusters of different sizes, or with different messages, never have the same input.
+        let [here, there] = runs.each_ref().map(|run| run.world().settings());
+        let are_alike = here.servers == there.servers && here.raft.paxos == there.raft.paxos;
         Some(Self {
             branches,
+            timing: if are_alike { Timing::Same } else { Timing::Different([None, None]) },
             runs,
             made: [Vec::new(), Vec::new()],
             parted: NodeSet::EMPTY,
@@ -132,6 +224,36 @@ impl DivergenceSearch {
         (!waiting.any(|record| record.time < found.at)).then_some(found)
     }
 
+    /// The first difference if the runs end here. Unlike [`Self::found`], it does not wait for a decision that the
+    /// other run may still make, so runs that end differently have one.
+    #[must_use]
+    pub fn found_at_end(&self) -> Option<Difference> {
+        if self.found.is_some() {
+            return self.found.clone();
+        }
+
+        let mut unmatched = Vec::new();
+        for (side, made) in self.made.iter().enumerate() {
+            unmatched.extend(made.iter().filter_map(VecDeque::front).map(|record| (side, record)));
+        }
+        if let Some((side, record)) = unmatched.into_iter().min_by_key(|(_, record)| record.time) {
+            let mut records = [None, None];
+            records[side] = Some(record.clone());
+            return Some(Difference { at: record.time, server: record.followed.server?, records });
+        }
+
+        // All decisions are the same, so the timing itself has made the difference.
+        let Timing::Different(records) = &self.timing else { return None };
+        if !have_different_outcomes(self.runs.each_ref().map(Run::world)) {
+            return None;
+        }
+        let records = records.each_ref().map(|record| record.as_deref().cloned());
+        let first = records.iter().flatten().min_by_key(|record| record.time)?;
+        let receiver = first.followed.message.as_ref().map(|message| message.to);
+        let server = first.followed.server.or(first.action.server()).or(receiver)?;
+        Some(Difference { at: first.time, server, records })
+    }
+
     /// Searches what happens up to `until`, over at most `max` records. True if there is nothing more
     /// to search. Actions that are added later, at the same microsecond, need a new search.
     pub fn go_on(&mut self, timeline: &Timeline, until: Time, max: usize) -> bool {
@@ -141,8 +263,44 @@ impl DivergenceSearch {
         (0..max).any(|_| self.found().is_some() || !self.step([here, there], until))
     }
 
-    /// Plays the run that is behind by one record. False if both have arrived.
+    /// Plays one more event. False if both runs have arrived.
     fn step(&mut self, scripts: [&Script; 2], until: Time) -> bool {
+        match self.timing {
+            Timing::Same => self.step_both(scripts, until),
+            Timing::Different(_) => self.step_earlier(scripts, until),
+        }
+    }
+
+    fn step_both(&mut self, scripts: [&Script; 2], until: Time) -> bool {
+        let has_record = [0, 1].map(|side| play_input(&mut self.runs[side], scripts[side], until));
+        if has_record == [false, false] {
+            return false;
+        }
+
+        let worlds = self.runs.each_ref().map(Run::world);
+        let [here, there] = worlds.map(World::record);
+        if has_record == [true, true] && have_same_input(here, there) {
+            if let Some(server) = here.followed.server
+                && !have_same_result(worlds)
+            {
+                let records = [Some(here.clone()), Some(there.clone())];
+                self.found = Some(Difference { at: here.time, server, records });
+            }
+            return true;
+        }
+
+        let mut first_records = [None, None];
+        for side in [0, 1].into_iter().filter(|side| has_record[*side]) {
+            let record = self.runs[side].world().record().clone();
+            first_records[side] = Some(Box::new(record.clone()));
+            self.add_record(side, record);
+        }
+        self.timing = Timing::Different(first_records);
+        true
+    }
+
+    /// Plays the run that is behind by one record.
+    fn step_earlier(&mut self, scripts: [&Script; 2], until: Time) -> bool {
         let now = self.runs.each_ref().map(|run| run.world().now());
         let side = usize::from(now[1] < now[0]);
         let (side, record) = match self.runs[side].step(scripts[side], until) {
@@ -209,4 +367,14 @@ impl DivergenceSearch {
             }
         }
     }
+}
+
+/// Plays a run's next record, and the interventions before it. False if there is none by that time.
+fn play_input(run: &mut Run, script: &Script, until: Time) -> bool {
+    while let Some(record) = run.step(script, until) {
+        if !matches!(&record.action, Action::Act(act) if is_intervention(act)) {
+            return true;
+        }
+    }
+    false
 }

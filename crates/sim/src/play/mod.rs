@@ -2,6 +2,7 @@
 //!
 //! [`World::step`](world::World::step) performs one action and returns its record.
 
+pub(crate) mod blame;
 pub(crate) mod branch;
 pub(crate) mod cause;
 pub(crate) mod comparison;
@@ -17,6 +18,7 @@ pub(crate) mod recovery_cost;
 pub(crate) mod replay;
 pub(crate) mod role;
 pub(crate) mod run;
+pub(crate) mod schedule;
 pub(crate) mod site_folds;
 pub(crate) mod timeline;
 pub(crate) mod working_leader;

@@ -65,6 +65,14 @@ impl Run {
         Self { world: World::new(script.settings, script.seed), done: 0, ties: 0 }
     }
 
+    /// The beginning, for a search. Every skipped rule then counts as decisive, which saves a copy of each step.
+    #[must_use]
+    pub fn for_search(script: &Script) -> Self {
+        let mut run = Self::new(script);
+        run.world.cluster.verifies_skips = false;
+        run
+    }
+
     /// Does the next thing, the script's or the world's own, unless it is later than `until`.
     /// Then the clock shows `until`, and there is no record.
     pub fn step(&mut self, script: &Script, until: Time) -> Option<&Record> {

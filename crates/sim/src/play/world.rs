@@ -24,7 +24,7 @@ use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::vec;
 use alloc::vec::Vec;
-use raft::{Configuration, Fired, Index, NodeId, NodeSet, Rule};
+use raft::{Configuration, Index, NodeId, NodeSet, Rule, RuleSet};
 
 /// The whole cluster at one moment.
 #[derive(Clone, Debug)]
@@ -46,9 +46,9 @@ pub struct World {
 pub struct Firing {
     /// The number of times it decided.
     pub count: u32,
-    /// The number of times it was passed over because it was off.
+    /// The number of records whose result it changed by being off.
     pub missed: u32,
-    /// The record in which it last fired or was passed over, with its time and server.
+    /// The last of those records, or of those in which it fired, with its time and server.
     pub last: (u64, Time, Option<NodeId>),
 }
 
@@ -116,19 +116,29 @@ impl World {
             self.cluster.block_servers();
         }
 
-        self.violations
-            .extend(consequences.violations.iter().map(|violation| (*number, *violation)));
-        if !consequences.violations.is_empty() && !self.cluster.settings.raft.off.is_empty() {
-            self.violated_without_rule.push(*number);
-        }
-        self.cluster.checks.end_record(&consequences.violations);
         self.count_rules();
         self.digest.record(&self.record, self.cluster.checks.unhashed);
+        if !self.record.followed.violations.is_empty() {
+            self.list_violations();
+        }
 
         if cfg!(debug_assertions) {
             self.assert_invariants();
         }
         &self.record
+    }
+
+    /// Adds the violations of the current record to the list. The digest has counted them, with their repetitions.
+    fn list_violations(&mut self) {
+        let number = self.record.number;
+        let violations = &mut self.record.followed.violations;
+        self.cluster.checks.end_record(violations);
+        self.cluster.checks.remove_repeated_votes(violations);
+
+        self.violations.extend(violations.iter().map(|violation| (number, *violation)));
+        if !violations.is_empty() && !self.cluster.settings.raft.off.is_empty() {
+            self.violated_without_rule.push(number);
+        }
     }
 
     /// Asserts the invariants of each server that the last record can have changed.
@@ -141,30 +151,32 @@ impl World {
         }
     }
 
-    /// Counts the rules of the current record. A disabled rule is reported either as [`Fired::Disregards`] or in
-    /// `passed_over`; both count as `missed`.
+    /// Counts the rules of the current record.
     fn count_rules(&mut self) {
         let Record { number, time, followed: consequences, .. } = &self.record;
-        let Consequences { server, rules, passed_over, .. } = consequences;
+        let Consequences { server, rules, decisive, .. } = consequences;
         let last = (*number, *time, *server);
 
         for fired in rules {
             let firing = &mut self.firings[fired.rule() as usize];
             firing.count += 1;
             firing.last = last;
-            if let Fired::Disregards { rule } = fired {
-                let firing = &mut self.firings[*rule as usize];
-                firing.missed += 1;
-                firing.last = last;
-            }
         }
 
-        if !passed_over.is_empty() {
-            for rule in passed_over.iter().filter(|rule| rule.can_be_off()) {
+        if !decisive.is_empty() {
+            for rule in decisive.iter() {
                 let firing = &mut self.firings[rule as usize];
                 firing.missed += 1;
                 firing.last = last;
             }
+        }
+    }
+
+    /// Replaces the disabled rules without a record or a step, in a copy that shows what they decide.
+    pub(super) fn set_disabled_rules(&mut self, off: RuleSet) {
+        self.cluster.settings.raft.off = off;
+        for server in &mut self.cluster.servers {
+            raft::internal::set_disabled_rules(&mut server.node, off);
         }
     }
 

@@ -2,10 +2,11 @@
 
 use crate::act::action::Action;
 use crate::act::event::Event;
-use crate::act::{Act, ActKind, LinkAct, ServerAct};
+use crate::act::{Act, ActKind, LinkAct, MessageAct, ServerAct};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::MessageKind;
+use crate::network::message::MessageId;
 use crate::time::Time;
 use raft::{Fired, Rule, Timer};
 
@@ -56,6 +57,23 @@ impl Record {
             (Action::Act(act), None) => Some(act),
             (Action::Act(_), Some(_)) | (Action::Event(_), _) => None,
         }
+    }
+
+    /// The message that a server received.
+    #[must_use]
+    pub fn delivered(&self) -> Option<MessageId> {
+        if let Action::Event(Event::Deliver(id)) = self.action {
+            return Some(id);
+        }
+        let ActKind::Message(MessageAct::Deliver(id)) = ActKind::of(self.act()?) else {
+            return None;
+        };
+        Some(*id)
+    }
+
+    /// The fired rules, without the reports of skipped ones.
+    pub fn decisions(&self) -> impl Iterator<Item = &Fired> {
+        self.followed.rules.iter().filter(|fired| fired.rule() != Rule::Disregards)
     }
 
     /// True if it changed more than heartbeats and their answers do.

@@ -157,6 +157,13 @@ impl Setting {
     /// The most servers a cluster may have.
     pub const MAX_SERVERS: u8 = 25;
 
+    /// The setting that lists the disabled rules.
+    #[must_use]
+    #[allow(clippy::missing_panics_doc, reason = "the table has that row")]
+    pub fn rules() -> &'static Self {
+        Self::ALL.iter().find(|row| row.bounds == Bounds::Rules).expect("a row for the rules")
+    }
+
     /// The server that would join a cluster of these next; none if there are as many as can be.
     #[must_use]
     pub fn next_server(servers: NodeSet) -> Option<NodeId> {

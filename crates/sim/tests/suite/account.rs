@@ -18,7 +18,8 @@ fn told(account: &CausalChain) -> Vec<String> {
         let act = step.record.act().or(step.record.did.as_ref()).filter(|_| step.is_fault());
         let verb = act.and_then(Act::said).map(|(verb, _)| verb.name);
         let what = verb.or(told.copied()).unwrap_or_default();
-        let off = step.off.map_or(String::new(), |rule| format!(" without {}", rule.id()));
+        let off =
+            step.mistake.as_ref().map_or(String::new(), |it| format!(" without {}", it.rule.id()));
         format!("{server} {what}{off}")
     };
     account.steps.iter().map(step).collect()
@@ -107,13 +108,7 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
     does(&mut timeline, ServerAct::Restart(voter));
     on(&mut timeline, 100);
     let vote = account_of(&timeline, Property::OneVotePerTerm);
-    let steps = [
-        "S3 votes-for-itself",
-        "S2 grants-vote without vote-on-disk",
-        "S2 crash",
-        "S2 restart",
-        "S2 grants-vote without vote-on-disk",
-    ];
+    let steps = ["S2 grants-vote without vote-on-disk", "S2 crash", "S2 restart", "S2 grants-vote"];
     assert_eq!(told(&vote), steps);
     let account = account_of(&timeline, Property::ElectionSafety);
     let steps = [
@@ -123,7 +118,7 @@ fn that_a_term_has_two_leaders_is_told_by_who_voted_for_whom() {
         "S2 crash",
         "S2 restart",
         "S1 wins-election",
-        "S2 grants-vote without vote-on-disk",
+        "S2 grants-vote",
         "S3 wins-election",
     ];
     assert_eq!(told(&account), steps);

@@ -112,7 +112,10 @@ fn without_the_round_of_heartbeats_a_read_is_stale_and_that_is_caught() {
     let (record, violation) = *timeline.world().broken().last().expect("it is caught");
     assert_eq!((violation.property, violation.server), (Property::ReadsAreCurrent, old));
     let account = timeline.account(record).expect("it is known how");
-    assert_eq!(account.steps.last().and_then(|step| step.off), Some(Rule::ConfirmsLeadership));
+    assert_eq!(
+        account.steps.last().and_then(|step| Some(step.mistake.as_ref()?.rule)),
+        Some(Rule::ConfirmsLeadership)
+    );
     assert!(violation.index > Index::ZERO);
 }
 

@@ -3,7 +3,7 @@
 use super::clock;
 use crate::text::words::Language;
 use playback::Playback;
-use playback::internal::change_names;
+use playback::internal::run_names;
 use scenario::{say, written};
 use sim::{Branch, LeftOut, Refusal, World};
 
@@ -33,7 +33,8 @@ impl Names {
 
     pub(crate) fn of(play: &Playback, language: Language) -> Option<Self> {
         let pair = play.pair()?;
-        let (subject, sides) = change_names(pair.comparison.change, &pair.settings, language);
+        let scripts = runs(play)?.map(|(branch, _)| branch.script());
+        let (subject, sides) = run_names(&pair.comparison, scripts, language);
         Some(Self { subject, sides, is_changed: pair.is_changed })
     }
 }

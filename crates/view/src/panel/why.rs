@@ -6,6 +6,7 @@ use crate::tools::algorithm::view::AlgorithmView;
 use crate::tools::story::view::StoryView;
 use crate::tools::views::Views;
 use crate::tools::violation::view::ViolationView;
+use scenario::say;
 use sim::internal::is_loss;
 use std::rc::Rc;
 
@@ -16,6 +17,8 @@ pub struct WhyPanel {
     pub story: Option<Rc<StoryView>>,
     /// The last records with their reasons, the newest first. Only that one is needed unless they are listed.
     pub records: Rc<Vec<Why>>,
+    /// The sentence in place of an empty list.
+    pub hint: &'static str,
     /// True if the records are listed instead of the story.
     pub shows_records: bool,
     /// True if lost messages are among them; none if there are none to list.
@@ -46,6 +49,7 @@ impl WhyPanel {
         Self {
             story: tools.story.take(),
             records: Rc::new(if lists_records { Why::all(store) } else { Why::newest(store) }),
+            hint: hint(store),
             shows_records: store.shows_records(),
             shows_losses: has_losses.then_some(store.layout.shows_losses),
             algorithm: tools.algorithm.take(),
@@ -54,5 +58,16 @@ impl WhyPanel {
             violation,
             causes: tools.violation.take(),
         }
+    }
+}
+
+fn hint(store: &Store) -> &'static str {
+    let language = store.language;
+    if store.play.is_manual() {
+        say!(language, "why-empty-manual")
+    } else if store.play.log().is_none() && store.play.record() > 0 {
+        say!(language, "why-uneventful")
+    } else {
+        say!(language, "why-empty")
     }
 }

@@ -3,7 +3,7 @@
 use listing::internal::{LineId, Listing};
 use raft::{Node, Rule};
 use scenario::internal::Game;
-use sim::internal::replay::{ServerStep, step_run};
+use sim::internal::replay::step_run;
 use sim::{Outcome, Record, RequestStatus, Run, World};
 use std::rc::Rc;
 
@@ -57,7 +57,7 @@ impl Rescue {
 
         let mut last = None;
         while let Some(steps) = step_run(&mut run, &scenario.script, scenario.end) {
-            for step in steps.iter().filter(|step| depends_on(step, rule)) {
+            for step in steps.iter().filter(|step| step.depends_on(rule)) {
                 if let Ok(listing) = Listing::of(step)
                     && let Some(line) = reached_line(&listing, rule)
                 {
@@ -91,16 +91,6 @@ fn has_same_variables(one: &Node, other: &Node) -> bool {
         && one.leader() == other.leader()
         && one.commit_index() == other.commit_index()
         && one.log() == other.log()
-}
-
-/// True if a step has other variables or effects without the rule.
-fn depends_on(step: &ServerStep, rule: Rule) -> bool {
-    let mut altered = step.clone();
-    raft::internal::disable_rule(&mut altered.node, rule);
-
-    let with = step.result();
-    let without = altered.result();
-    with.effects != without.effects || !has_same_variables(&with.node, &without.node)
 }
 
 fn reached_line(listing: &Listing, rule: Rule) -> Option<LineId> {

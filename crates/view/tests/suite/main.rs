@@ -1,9 +1,11 @@
 //! The crate's integration tests. They are one binary, which compiles and links faster than one per file.
 
 mod algorithm;
+mod blame;
 mod card;
 mod causes;
 mod deferred;
+mod differences;
 mod drafts;
 mod edits;
 mod figures;

@@ -311,3 +311,74 @@ fn a_system_is_offered_only_with_its_real_times() {
         assert_eq!(names.filter(|name| name.contains("etcd")).collect::<Vec<_>>(), ["etcd 3.6"]);
     }
 }
+
+/// A run with these lines at its end, beside the one that this click on ≠ starts.
+fn compared_from_start(lines: &str, change: impl FnOnce(&mut Store) -> Change) -> Store {
+    let mut store = crate::support::at_end(lines);
+    let change = change(&mut store);
+    tell(&mut store, [DrawerMsg::Differ(change), DrawerMsg::Compare].map(Msg::Drawer));
+    store
+}
+
+fn other_script(store: &Store) -> &sim::Script {
+    store.timeline().branches()[store.timeline().beside().unwrap().0.0].script()
+}
+
+#[test]
+fn a_setting_that_the_run_changes_differs_throughout_and_the_names_say_so() {
+    let lines =
+        "seed 7; at 500ms set raft pre-vote on; at 600ms isolate S2; at 1.6s heal; end 2.5s";
+    let off = Change::Setting(setting("raft pre-vote"), Amount::Switch(false));
+    let store = compared_from_start(lines, |_| off);
+
+    assert_eq!(pair(&store).names.sides, ["off → on", "off"]);
+    assert!(!other_script(&store).settings_at(Time::NEVER).raft.pre_vote);
+    assert_eq!(
+        pair(&store).first.unwrap().did,
+        ["S2 requested pre-votes for term 2.", "S2 started an election for term 2."]
+    );
+}
+
+#[test]
+fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
+    let lines = "seed 7; at 300ms set rules off keeps-vote; at 500ms set rules off keeps-vote commits; end 1s";
+    let store = compared_from_start(lines, |store| {
+        store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+        let Content::Rules(rules) = Frame::of(store).drawer.unwrap().content else { panic!() };
+        let mut rows = rules.chapters.iter().flat_map(|chapter| &chapter.rules);
+        rows.find(|row| row.rule == Rule::Commits).unwrap().change.unwrap()
+    });
+
+    assert_eq!(pair(&store).names.subject, "commits");
+    assert_eq!(pair(&store).names.sides, ["on → off", "on"]);
+    let off_at = |ms| other_script(&store).settings_at(Time::ms(ms)).raft.off.iter().collect();
+    let off: [Vec<Rule>; 3] = [100, 400, 600].map(off_at);
+    assert_eq!(off, [vec![], vec![Rule::KeepsVote], vec![Rule::KeepsVote]]);
+}
+
+#[test]
+fn changing_the_compared_setting_ends_the_comparison_in_the_shown_run() {
+    let mut store = compared(700);
+    tell(&mut store, [TURN]);
+    let shown = store.timeline().current();
+
+    tell(
+        &mut store,
+        [Msg::Drawer(DrawerMsg::Set(setting("raft pre-vote"), Amount::Switch(false)))],
+    );
+    assert!(Frame::of(&store).pair.is_none());
+    assert!(store.timeline().current() >= shown);
+    assert!(store.timeline().branch().script().settings_at(Time::ms(699)).raft.pre_vote);
+    assert!(!store.timeline().world().settings().raft.pre_vote);
+}
+
+#[test]
+fn before_the_first_leader_the_texts_fit_the_picture() {
+    let mut store = compared_from_start("seed 7; end 0ms", |_| pre_vote());
+    tell(&mut store, [TURN]);
+    assert!(store.timeline().world().messages().count() > 0);
+
+    let figures = pair(&store).figures;
+    assert_eq!(figures[0], ("Time without a leader", ["no leader yet"; 2].map(String::from)));
+    assert_eq!(crate::support::run_view(&store).why.hint, "No election has started yet.");
+}

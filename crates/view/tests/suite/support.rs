@@ -63,11 +63,19 @@ pub(crate) fn headline(store: &mut Store) -> Headline {
     Page::of(store, false).headline.as_deref().cloned().expect("a headline")
 }
 
+/// The text of a scenario whose lines semicolons separate.
+pub(crate) fn text_of(lines: &str) -> String {
+    format!("raft-scenario 1\n{}\n", lines.replace("; ", "\n"))
+}
+
+pub(crate) fn scenario_of(lines: &str) -> scenario::Scenario {
+    scenario::parse(&text_of(lines)).expect(lines)
+}
+
 /// A run at its end. Semicolons separate its lines.
 pub(crate) fn at_end(lines: &str) -> Store {
-    let text = format!("raft-scenario 1\n{}\n", lines.replace("; ", "\n"));
-    let mut store = open(&text);
-    store.dispatch(Msg::Seek(scenario::parse(&text).expect("a scenario").end));
+    let mut store = open(&text_of(lines));
+    store.dispatch(Msg::Seek(scenario_of(lines).end));
     while store.is_moving() {
         store.dispatch(Msg::Tick(16.0));
     }

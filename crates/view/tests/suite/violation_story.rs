@@ -95,8 +95,8 @@ fn every_example_has_a_short_story_with_the_step_at_which_its_rule_mattered() {
         assert!(rows.len() <= 8 && rows[0].kind == StepKind::Break, "{}", rule.id());
         assert!(rows.is_sorted_by(|one, next| one.record > next.record), "{}", rule.id());
 
-        let mut disabled = rows.iter().filter_map(|row| row.off.as_ref());
-        assert!(disabled.any(|(text, _)| text.contains(rule.id())), "{}", rule.id());
+        let mut disabled = rows.iter().filter_map(|row| row.mistake.as_ref());
+        assert!(disabled.any(|mistake| mistake.rule == rule), "{}", rule.id());
         properties.push(property);
     }
     properties.sort();
@@ -284,6 +284,6 @@ fn the_properties_that_no_example_violates_have_a_story() {
         store.dispatch(Msg::SeekRecord(*record));
         let rows = explanation(&mut store).rows;
         assert!(rows.len() <= 8 && rows[0].record == *record, "{property:?}");
-        assert!(rows.iter().any(|row| row.off.is_some()), "{property:?}: {rows:#?}");
+        assert!(rows.iter().any(|row| row.mistake.is_some()), "{property:?}: {rows:#?}");
     }
 }

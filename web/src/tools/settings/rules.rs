@@ -8,7 +8,7 @@ use crate::panel::reason::cited;
 use crate::panel::term_class;
 use crate::tools::compare::panel::{choosing, differ};
 use scenario::internal::typography::colon;
-use scenario::{Change, say};
+use scenario::say;
 use view::choice::Listed;
 use view::frame::{ChapterView, RuleRow, RulesView, Runs};
 use view::msg::{DrawerMsg, Msg};
@@ -146,8 +146,8 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
         <div key={rule.id()} class={rule_class}>
             <div class="rule-head">
                 <p lang="en" translate="no">{ rule.sentence() }</p>
-                if let Some((setting, switched)) = row.switch {
-                    { differ(Change::Setting(setting, switched), row.choosing.is_some(), language, dispatch) }
+                if let Some(((setting, switched), change)) = row.switch.zip(row.change) {
+                    { differ(change, row.choosing.is_some(), language, dispatch) }
                     { switch(!row.is_off, row.keeps, language, reset_settings(setting, switched, dispatch)) }
                 }
             </div>

@@ -3,7 +3,6 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::term_class;
-use scenario::internal::typography::colon;
 use scenario::say;
 use view::frame::{LineView, StepKind, StepView};
 use view::intent::Intent;
@@ -27,7 +26,8 @@ impl Panel<'_> {
             classes!("panel", "why", "broken", view.is_in_headline.then_some("is-in-headline"));
 
         // A disabled rule is explained once, at its oldest row.
-        let explained = |row: &StepView| view.rows.iter().rfind(|other| other.off == row.off);
+        let rule = |row: &StepView| row.mistake.as_ref().map(|mistake| mistake.rule);
+        let explained = |row: &StepView| view.rows.iter().rfind(|other| rule(other) == rule(row));
         let rows = view.rows.iter().map(|row| self.row(row, explained(row) == Some(row)));
 
         html! {
@@ -122,7 +122,7 @@ impl Panel<'_> {
             row.is_here.then_some("is-here")
         );
         let show_handler = Intent::Violation(ViolationMsg::ShowHandler(row.record));
-        let disabled_rule = if explains_rule { row.off.as_ref() } else { None };
+        let mistake = if explains_rule { row.mistake.as_ref() } else { None };
 
         html! {
             <li key={row.record} {class}>
@@ -144,11 +144,11 @@ impl Panel<'_> {
                         { after }
                     </code>
                 }
-                if let Some((is_off, keeps)) = disabled_rule {
+                if let Some(mistake) = mistake {
                     <p class="missed">
-                        <b>{ is_off }</b>
-                        { colon(language) }
-                        { *keeps }
+                        <b>{ &mistake.without }</b>
+                        { " " }
+                        { &mistake.with }
                         { " " }
                         if view.has_handlers {
                             { button("plain go", say!(language, "story-handler"), show_handler, dispatch) }

@@ -7,14 +7,14 @@ use super::narrator::Narrator;
 use crate::clock;
 use crate::messages::violation::{StepKind, StepView};
 use crate::playback::Playback;
-use raft::{Fired, Index, NodeId, Term};
+use raft::{Index, NodeId, Term};
 use scenario::Language;
-use scenario::internal::did_in;
+use scenario::internal::typography::join;
 use sim::internal::ActKind;
 use sim::internal::story::{Event, EventKind, Step, Story, Subject};
 use sim::{Action, CausalChain, Property, ServerAct, Violation};
 
-/// The most rows. Beyond that the oldest are left out, except for those that explain the violation by themselves.
+/// The most rows, apart from forced recoveries and edits. Beyond that the oldest are left out, but no essential one.
 const MAX_ROWS: usize = 8;
 /// The number of indexes before a violation of Log Matching among which the difference is sought.
 const MAX_INDEXES_BACK: u64 = 100;
@@ -27,16 +27,16 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
 
     let mut rows = Vec::new();
     for (step, view) in chain.steps.iter().zip(steps) {
-        // The other steps without a rule are faults, edits, reads and the violation.
-        if step.off.is_some() || step.told.is_none() && !is_timeout(step, chain) {
-            let is_essential = is_essential(step, chain);
-            let headline = skipped_rule(step, language).unwrap_or_else(|| view.headline.clone());
-            let mut view = StepView { headline, ..view.clone() };
+        // The steps without a rule are faults, edits, reads and the violation.
+        let is_action = step.told.is_none() && !is_timeout(step, chain);
+        if step.is_essential || is_action || step.passes_on_wrongly() {
+            let mut view = view.clone();
             let is_repair = step.record.act().is_some_and(|act| !crate::internal::is_harmful(act));
             if view.kind == StepKind::Fault && is_repair {
                 view.kind = StepKind::Rule;
             }
-            rows.push(Cause { view, is_essential, is_worded: step.is_fault() });
+            let is_worded = step.is_fault() && step.mistake.is_none();
+            rows.push(Cause { view, is_essential: step.is_essential, is_worded });
         }
     }
 
@@ -44,25 +44,32 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
     for position in last.into_iter().chain(relevant_events(narrator.story, &chain.violation)) {
         let row = narrator.story.single(position);
         let event = row.event;
-        let is_commit = matches!(event.step(), Some(Step::Committed(..)));
+        let is_essential = is_essential(event, &chain.violation);
         let headline = narrator.sentence(&row);
 
         let place = rows.partition_point(|it| it.view.record < event.record);
         match rows.get_mut(place).filter(|it| it.view.record == event.record) {
-            Some(known) if known.is_worded => {}
             Some(known) => {
-                known.view.headline = headline;
-                known.is_worded = true;
+                known.is_essential |= is_essential;
+                if !known.is_worded {
+                    let mistake = known.view.mistake.as_ref().filter(|it| it.is_telling);
+                    let mistake = mistake.map_or("", |mistake| &mistake.sentence);
+                    known.view.headline = join([mistake, &headline]);
+                    known.is_worded = true;
+                }
             }
             None => {
                 let view = view_of(event, headline, playback);
-                rows.insert(place, Cause { view, is_essential: is_commit, is_worded: true });
+                rows.insert(place, Cause { view, is_essential, is_worded: true });
             }
         }
     }
 
-    while rows.len() > MAX_ROWS {
-        rows.remove(rows.iter().position(|it| !it.is_essential).unwrap_or(0));
+    let departures = chain.steps.iter().filter(|step| step.is_outside_raft()).count();
+    while rows.len() > MAX_ROWS + departures.saturating_sub(1)
+        && let Some(oldest) = rows.iter().position(|row| !row.is_essential)
+    {
+        rows.remove(oldest);
     }
     (1..).zip(rows).map(|(number, row)| StepView { number, ..row.view }).collect()
 }
@@ -82,15 +89,6 @@ fn is_timeout(step: &sim::Step, chain: &CausalChain) -> bool {
         Some(ActKind::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_)))
     );
     is_timeout && step.record.number < chain.broke
-}
-
-/// The sentence about the disabled rule of a step that the chain does not describe by another rule.
-fn skipped_rule(step: &sim::Step, language: Language) -> Option<String> {
-    if step.told.is_some() || step.record.act().is_some() {
-        return None;
-    }
-    let rule = step.off?;
-    Some(did_in(&step.record, step.server?, &Fired::Disregards { rule }, language))
 }
 
 /// The position of the event that tells the violation's record best: a client's answer or a second execution for the
@@ -116,12 +114,13 @@ fn decides(story: Story<'_>, record: u64) -> bool {
     steps.any(|step| matches!(step, Step::Won(_) | Step::Committed(..)))
 }
 
-/// True for the violation, and for the steps in which the run left Raft.
-fn is_essential(step: &sim::Step, chain: &CausalChain) -> bool {
-    let is_outside_raft = |act| ActKind::of(act).is_outside_raft();
-    step.off.is_some()
-        || step.record.number == chain.broke
-        || step.record.act().is_some_and(is_outside_raft)
+/// True for a commit, and for the votes and wins that a violation about an election consists of.
+fn is_essential(event: &Event, violation: &Violation) -> bool {
+    matches!(event.step(), Some(Step::Committed(..))) || is_about_votes(violation)
+}
+
+fn is_about_votes(violation: &Violation) -> bool {
+    matches!(violation.property, Property::ElectionSafety | Property::OneVotePerTerm)
 }
 
 fn view_of(event: &Event, headline: String, playback: &Playback) -> StepView {
@@ -135,7 +134,7 @@ fn view_of(event: &Event, headline: String, playback: &Playback) -> StepView {
         kind: StepKind::Rule,
         headline,
         section: "",
-        off: None,
+        mistake: None,
         line: None,
         is_here: playback.record() == event.record,
     }
@@ -159,16 +158,16 @@ fn relevant_events(story: Story<'_>, violation: &Violation) -> Vec<usize> {
         }
     }
 
-    let is_about_votes =
-        matches!(violation.property, Property::ElectionSafety | Property::OneVotePerTerm);
     let mut positions = Vec::new();
     for term in terms {
         for (position, event) in story.about(Subject::Election(term)) {
             let is_win = matches!(event.step(), Some(Step::Won(_)));
-            let is_double_vote = is_about_votes
+            let is_contradicted = is_about_votes(violation)
                 && is_vote(event)
-                && event.server().is_some_and(|voter| votes_twice(story, voter, term));
-            if is_win || is_double_vote {
+                && event.server().is_some_and(|voter| {
+                    is_forgetful(voter, violation) || votes_twice(story, voter, term)
+                });
+            if is_win || is_contradicted {
                 positions.push(position);
             }
         }
@@ -221,6 +220,11 @@ fn rival_entries_before(story: Story<'_>, index: Index) -> Vec<usize> {
 /// True for a vote, which a candidate gives to itself.
 fn is_vote(event: &Event) -> bool {
     matches!(event.step(), Some(Step::Voted(_) | Step::Campaigned))
+}
+
+/// True if the violation is that this server has changed or forgotten its vote.
+fn is_forgetful(voter: NodeId, violation: &Violation) -> bool {
+    violation.property == Property::OneVotePerTerm && violation.server == voter
 }
 
 fn votes_twice(story: Story<'_>, voter: NodeId, term: Term) -> bool {

@@ -150,14 +150,18 @@ impl Narrator<'_> {
         self.language.say(line).to_owned()
     }
 
-    fn denials(&self, Denials { ahead, taken, loyal }: Denials) -> String {
+    fn denials(&self, Denials { ahead, taken, loyal, edited }: Denials) -> String {
         let behind = if ahead.len() == 1 {
             key!("story-lost-behind-one")
         } else {
             key!("story-lost-behind")
         };
-        let reasons =
-            [(ahead, behind), (taken, key!("story-lost-taken")), (loyal, key!("story-lost-loyal"))];
+        let reasons = [
+            (ahead, behind),
+            (taken, key!("story-lost-taken")),
+            (loyal, key!("story-lost-loyal")),
+            (edited, key!("story-lost-edited")),
+        ];
 
         let mut sentences = Vec::new();
         for (voters, line) in reasons {

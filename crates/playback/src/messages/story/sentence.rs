@@ -124,7 +124,11 @@ impl Narrator<'_> {
         if violation.property == Property::LeaderInTime {
             return say!(language, "story-violated", property = property);
         }
-        let servers = self.servers([violation.server].into_iter().chain(violation.other).collect());
+
+        // A candidate that asks for a second vote does nothing wrong.
+        let other =
+            if violation.property == Property::OneVotePerTerm { None } else { violation.other };
+        let servers = self.servers([violation.server].into_iter().chain(other).collect());
         say!(language, "story-violated-on", property = property, servers = servers)
     }
 

@@ -29,6 +29,17 @@ impl Checks {
         }
         self.earlier_votes.push((server, last));
     }
+
+    /// Removes the second votes that are reported already. Each is found twice: when it is cast, and when it is sent.
+    pub(crate) fn remove_repeated_votes(&mut self, violations: &mut Vec<Violation>) {
+        violations.retain(|violation| match (violation.property, violation.other) {
+            (Property::OneVotePerTerm, Some(candidate)) => {
+                let vote = (violation.term, candidate);
+                self.second_votes.insert(violation.server, vote) != Some(vote)
+            }
+            _ => true,
+        });
+    }
 }
 
 /// The vote that a message gives. A request for votes is a vote for its sender.

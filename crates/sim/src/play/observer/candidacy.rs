@@ -6,6 +6,7 @@ use crate::records::story::defeat::{Defeat, Denials};
 use crate::records::story::event::{Step, Subject};
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
+use core::ops::Range;
 use raft::{Body, NodeId, NodeSet, Rule, Tally, Term, VoteResult};
 
 /// An election that ends in the current record without a win.
@@ -13,6 +14,8 @@ pub(super) struct Candidacy {
     pub(super) term: Term,
     /// The replies that the candidate has counted.
     pub(super) tally: Tally,
+    /// The senders of the denials among them that were edited.
+    pub(super) edited: NodeSet,
 }
 
 impl Candidacy {
@@ -57,22 +60,21 @@ impl Candidacy {
 
     /// The denials in this election, if the candidate has no majority without them, and one with them.
     fn decisive_denials(&self, server: &Server, report: &Report<'_>) -> Option<Denials> {
-        // A voter that denies an edited request has not judged the candidate's own log.
-        let mut edits = report.world.cluster.edits.past.iter();
-        if edits.any(|past| matches!(past.edit.target, EditTarget::Message(_))) {
-            return None;
-        }
-
         let candidate = server.node().id();
         let mut granted = self.tally.votes;
         granted.insert(candidate);
         let mut denials = Denials::default();
+        let mut started_in = 0;
         for (_, event) in report.story().about(Subject::Election(self.term)) {
             let Some((voter, step)) = event.server().zip(event.step()) else { continue };
-            if *step == Step::Voted(candidate) {
+            if *step == Step::Campaigned && voter == candidate {
+                started_in = event.record;
+            } else if *step == Step::Voted(candidate) {
                 granted.insert(voter);
             } else if let Step::Denied(denied, fired, _) = step
                 && *denied == candidate
+                // A voter that denies an edited request has not judged the candidate's own log.
+                && !was_edited(report, candidate, voter, started_in..event.record)
             {
                 add_denial(&mut denials, voter, fired.rule());
             }
@@ -83,10 +85,21 @@ impl Candidacy {
         denials.taken = denials.taken.without(granted);
         denials.loyal = denials.loyal.without(granted);
 
+        denials.edited = granted.and(self.edited).without(self.tally.votes);
+        granted = granted.without(denials.edited);
+
         let (configuration, _) = server.node().configuration();
         let wins = |votes| configuration.vote_result(votes, NodeSet::EMPTY) == VoteResult::Won;
         if !wins(granted) && wins(granted.or(denials.voters())) { Some(denials) } else { None }
     }
+}
+
+/// True if one of these records edited a message on this link.
+fn was_edited(report: &Report<'_>, from: NodeId, to: NodeId, records: Range<u64>) -> bool {
+    report.world.cluster.edits.past.iter().any(|past| {
+        let EditTarget::Message(id) = past.edit.target else { return false };
+        id.from == from && id.to == to && records.contains(&past.record)
+    })
 }
 
 /// Adds a voter under its reason. One in a later term has none here, because its reply ends the election.

@@ -16,7 +16,7 @@ pub(super) struct Previous {
     pub(super) summary: Summary,
     /// A candidate's votes and denials.
     tally: Tally,
-    /// The votes whose reply was edited.
+    /// The votes and denials whose reply was edited.
     edited_votes: NodeSet,
     /// A leader's `nextIndex` for each follower.
     next_indexes: Vec<(NodeId, Index)>,
@@ -41,7 +41,7 @@ impl Previous {
     pub(super) fn follow(&mut self, server: &Server, followed: &Consequences) {
         self.summary = server.summary();
         let tally = tally(server);
-        self.edited_votes = self.edited_after(followed).and(tally.votes);
+        self.edited_votes = self.edited_after(followed).and(tally.votes.or(tally.denied));
         self.tally = tally;
         self.next_indexes.clear();
         self.next_indexes.extend(next_indexes(server));
@@ -64,7 +64,8 @@ impl Previous {
         if (is_new_term || new.standing != old.standing) && !stays_leader {
             let has_won = new.standing == RoleKind::Leader;
             if old.standing == RoleKind::Candidate && (is_new_term || !has_won) {
-                let candidacy = Candidacy { term: old.term, tally: self.tally };
+                let edited = self.edited_votes.and(self.tally.denied);
+                let candidacy = Candidacy { term: old.term, tally: self.tally, edited };
                 let defeat = candidacy.defeat(server, report);
                 report.step_in(self.id, old.term, Step::LostElection(defeat));
             }

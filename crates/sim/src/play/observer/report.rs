@@ -18,8 +18,7 @@ use raft::internal::back_off;
 use raft::{Body, Configuration, Fired, NodeId, Rule, Term};
 
 /// The rules that have a row of their own.
-const DECISIONS: [Rule; 10] = [
-    Rule::Disregards,
+const DECISIONS: [Rule; 9] = [
     Rule::LosesQuorum,
     Rule::AbortsTransfer,
     Rule::FailsToCatchUp,
@@ -120,9 +119,8 @@ impl Report<'_> {
         let followed = &self.record.followed;
         let Some(server) = followed.server else { return };
 
-        // Some disabled rules are skipped without firing.
-        if !followed.passed_over.is_empty() {
-            for rule in followed.passed_over.iter().filter(|rule| rule.can_be_off()) {
+        if !followed.decisive.is_empty() {
+            for rule in followed.decisive.iter() {
                 self.decision(server, Fired::Disregards { rule });
             }
         }

@@ -30,12 +30,14 @@ pub struct Denials {
     pub taken: NodeSet,
     /// Those that had, or may have had, a leader (thesis §4.2.3).
     pub loyal: NodeSet,
+    /// Those whose vote an edit turned into a denial.
+    pub edited: NodeSet,
 }
 
 impl Denials {
     /// All these voters.
     #[must_use]
     pub const fn voters(self) -> NodeSet {
-        self.ahead.or(self.taken).or(self.loyal)
+        self.ahead.or(self.taken).or(self.loyal).or(self.edited)
     }
 }

@@ -48,7 +48,7 @@ impl Handler for Compare {
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.shown_tool() == Some(Tool::Compare) {
-        let view = CompareView::of(&store.compare, &store.play, store.language);
+        let view = CompareView::of(store);
         views.drawer = Some(Content::Compare(view));
         if store.embedded.is_none() {
             views.trials = Some(Rc::new(TrialsView::of(store)));

@@ -16,7 +16,12 @@ impl CompareState {
                 let choosing = self.choosing.as_mut()?;
                 choosing.is_from_start = is_from_start || !choosing.change.is_live();
             }
-            DrawerMsg::Compare => return self.choosing.take()?.comparison(now),
+            DrawerMsg::Compare => {
+                let choosing = self.choosing.take()?;
+                if choosing.invalid.is_none() {
+                    return Some(choosing.comparison(now));
+                }
+            }
             _ => {}
         }
         None
@@ -55,11 +60,9 @@ impl Choosing {
         }
     }
 
-    fn comparison(self, now: Time) -> Option<Comparison> {
-        if self.invalid.is_some() {
-            return None;
-        }
+    /// The comparison that the form describes at the moment `now`.
+    pub(super) fn comparison(&self, now: Time) -> Comparison {
         let from = if self.is_from_start { None } else { Some(now) };
-        Some(Comparison { from, change: self.change })
+        Comparison { from, change: self.change }
     }
 }

@@ -3,11 +3,12 @@
 use super::state::CompareState;
 use crate::frame::clock;
 use crate::frame::pair::{Names, not_done, renumbered, runs, skipped};
+use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::internal::change_names;
+use playback::internal::{change_names, run_names};
 use playback::{Pair, Playback};
-use raft::Rule;
-use scenario::{Change, Profile, say, say_amount, told_apart};
+use raft::{Fired, Rule};
+use scenario::{Change, Profile, by_weight, say, say_amount, told_apart};
 use sim::internal::Disruptions;
 use sim::{Amount, Bounds, Difference, Figures, Section, Setting, Settings, Span};
 
@@ -103,8 +104,17 @@ impl ChoosingView {
         let open = state.choosing.as_ref()?;
         let settings = &compared_settings(state, play);
         let is_study = state.trials.study().is_some();
-        let (subject, [_, other]) = change_names(open.change, settings, language);
-        let acts = play.timeline().branch().script().acts.len();
+        let script = play.timeline().branch().script();
+        let comparison = open.comparison(play.now());
+        let changed = comparison.changed(script);
+        let (subject, [_, other]) = if is_study {
+            change_names(open.change, settings, language)
+        } else {
+            run_names(&comparison, [script, &changed], language)
+        };
+        let differs =
+            if is_study { !open.change.amounts(settings).is_empty() } else { changed != *script };
+        let acts = script.acts.len();
         let value = match open.change {
             Change::Setting(setting, amount)
                 if !matches!(amount, Amount::Switch(_) | Amount::Rules(_)) =>
@@ -135,14 +145,16 @@ impl ChoosingView {
                 None
             },
             is_from_start: open.is_from_start,
-            is_possible: open.invalid.is_none() && !open.change.amounts(settings).is_empty(),
+            is_possible: open.invalid.is_none() && differs,
         })
     }
 }
 
 impl CompareView {
-    pub(crate) fn of(state: &CompareState, play: &Playback, language: Language) -> Self {
-        let pair = play.pair().and_then(|pair| PairView::of(play, language, pair));
+    pub(crate) fn of(store: &Store) -> Self {
+        let Store { compare: state, play, language, .. } = store;
+        let language = *language;
+        let pair = play.pair().and_then(|pair| PairView::of(store, pair));
         let has_choices = pair.is_none() || state.trials.study().is_some();
         Self {
             choices: if has_choices { choices(state, play, language) } else { Vec::new() },
@@ -196,7 +208,9 @@ fn choices(
 }
 
 impl PairView {
-    fn of(play: &Playback, language: Language, pair: &Pair) -> Option<Self> {
+    fn of(store: &Store, pair: &Pair) -> Option<Self> {
+        let play = &store.play;
+        let language = store.language;
         let names = Names::of(play, language)?;
         let runs = runs(play)?;
         let left_out = skipped(runs).map(|(side, it)| not_done(&names.whole(side), it, language));
@@ -207,7 +221,17 @@ impl PairView {
 
         let disruptions = runs.map(|(branch, world)| Disruptions::of(branch, world, &pair.since));
         let costs = runs.map(|(branch, world)| Figures::of(branch, world, &pair.since));
-        let mut figures = leadership(disruptions, costs, language);
+        let leaderless = [0, 1].map(|side| {
+            // The first election stops counting when it ends, so its time would rise and then fall to 0.
+            let (branch, world) = runs[side];
+            let has_led = branch.history().leads().first().is_some_and(|it| it.time <= world.now());
+            if has_led {
+                clock::span(costs[side].leaderless)
+            } else {
+                say!(language, "figure-no-leader-yet").to_owned()
+            }
+        });
+        let mut figures = leadership(disruptions, leaderless, language);
         figures.extend(cost_rows(costs, language));
         let violated = runs.map(|(_, world)| world.broken().first().map(|(_, it)| it.property));
         if violated != [None, None] {
@@ -226,9 +250,14 @@ impl PairView {
             let name = language.part("profile", profile.real().id, 0);
             say!(language, "compare-scaled", profile = name, slower = profile.slower)
         });
+
+        // While the runs play, the slower one may be about to make the same decision.
+        let may_catch_up = store.is_moving() || pair.lags;
+        let found =
+            if may_catch_up { pair.parting.found().cloned() } else { pair.parting.found_at_end() };
         Some(Self {
             since,
-            first: pair.parting.found().map(|found| first(found, language)),
+            first: found.map(|found| first(&found, language)),
             figures,
             left_out: left_out.chain(renumbered(play, language)).chain(scaled).collect(),
             names,
@@ -237,19 +266,20 @@ impl PairView {
 }
 
 fn first(found: &Difference, language: Language) -> FirstView {
-    let nothing = || say!(language, "compare-nothing", server = found.server);
-    let [own, changed] = found.decisive();
+    let [own, changed] = [0, 1].map(|side| found.decisions_only_in(side));
+    let decision = by_weight(&changed).into_iter().chain(by_weight(&own)).next();
+    let skipped = found.rule_skipped_in(0).or(found.rule_skipped_in(1));
     FirstView {
         at: clock::clock(found.at),
-        did: told_apart(found, language).map(|did| did.unwrap_or_else(nothing)),
-        rule: changed.or(own).map(raft::Fired::rule),
+        did: told_apart(found, language),
+        rule: skipped.or(decision.map(Fired::rule)),
     }
 }
 
 /// The rows about leaders.
 fn leadership(
     runs: [Disruptions; 2],
-    costs: [Figures; 2],
+    leaderless: [String; 2],
     language: Language,
 ) -> Vec<(&'static str, [String; 2])> {
     let mut rows = Vec::new();
@@ -261,7 +291,7 @@ fn leadership(
         rows.push((say!(language, "figure-deposed"), texts));
     }
 
-    rows.push((say!(language, "figure-leaderless"), costs.map(|run| clock::span(run.leaderless))));
+    rows.push((say!(language, "figure-leaderless"), leaderless));
     rows
 }
 

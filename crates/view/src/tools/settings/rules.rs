@@ -7,7 +7,7 @@ use crate::text::words::Language;
 use crate::tools::compare::view::ChoosingView;
 use raft::{Guarantee, Rule, RuleSet, Term};
 use scenario::{Change, Word, corpus, say};
-use sim::{Amount, Bounds, Firing, Setting};
+use sim::{Amount, Firing, Setting};
 
 /// The rules.
 #[derive(Clone, Debug, PartialEq)]
@@ -58,6 +58,8 @@ pub struct RuleRow {
     pub guards: Option<String>,
     /// The setting that switches it, if it can be off.
     pub switch: Option<(&'static Setting, Amount)>,
+    /// The difference of a run that has only this rule switched.
+    pub change: Option<Change>,
     /// True if it is off.
     pub is_off: bool,
     /// The choice of a second run with this rule switched, if it is open here.
@@ -75,7 +77,6 @@ impl RulesView {
         let language = store.language;
         let list = &store.settings.rules;
         let off = store.timeline().world().settings().raft.off;
-        let setting = Setting::ALL.iter().find(|row| row.bounds == Bounds::Rules);
         let of_raft = || Rule::ALL.iter().copied().filter(|rule| rule.section().contains('§'));
         let mut chapters: Vec<ChapterView> = Vec::new();
         for rule in of_raft().filter(|rule| is_listed(store, *rule)) {
@@ -87,7 +88,7 @@ impl RulesView {
             });
             let Some(chapter) = chapters.get_mut(at) else { continue };
             if chapter.is_open || off.contains(rule) {
-                chapter.rules.push(row(store, rule, off, setting));
+                chapter.rules.push(row(store, rule, off));
             }
         }
         sim::ascend(&mut chapters, |chapter| order(chapter.section));
@@ -103,12 +104,11 @@ impl RulesView {
             words: list.words.clone(),
             chapters,
             runs: runs(store),
-            off: match setting {
-                Some(setting) if 0 < count => {
-                    let label = say!(language, "rules-off", count = count);
-                    Some((label, setting, Amount::Rules(RuleSet::NONE)))
-                }
-                _ => None,
+            off: if count > 0 {
+                let label = say!(language, "rules-off", count = count);
+                Some((label, Setting::rules(), Amount::Rules(RuleSet::NONE)))
+            } else {
+                None
             },
         }
     }
@@ -205,7 +205,7 @@ fn chapter(store: &Store, section: &'static str) -> ChapterView {
     }
 }
 
-fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting>) -> RuleRow {
+fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
     let language = store.language;
     let world = store.timeline().world();
     let Firing { count, missed, last: (record, time, server) } = *world.firing(rule);
@@ -226,8 +226,13 @@ fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting
     });
     let switched = if is_off { off.without(rule) } else { off.with(rule) };
     let switch =
-        if rule.can_be_off() { setting.map(|it| (it, Amount::Rules(switched))) } else { None };
-    let change = switch.map(|(setting, amount)| Change::Setting(setting, amount));
+        if rule.can_be_off() { Some((Setting::rules(), Amount::Rules(switched))) } else { None };
+
+    // The other rules stay as they are, even if the run switches them.
+    let disabled = store.timeline().branch().script().disabled_rules();
+    let compared =
+        if disabled.contains(rule) { disabled.without(rule) } else { disabled.with(rule) };
+    let change = switch.map(|(setting, _)| Change::Setting(setting, Amount::Rules(compared)));
     let open = store.compare.choosing.as_ref().map(|open| open.change);
     RuleRow {
         rule,
@@ -237,6 +242,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet, setting: Option<&'static Setting
         last,
         guards: protection(rule, language),
         switch,
+        change,
         is_off,
         choosing: if open.is_some() && open == change {
             ChoosingView::of(&store.compare, &store.play, store.language)

@@ -88,7 +88,7 @@ impl Analysis {
         }
 
         let (selected, _) = editor.cursor;
-        let (ring, answers) = match table::failed_election(logs, &occurrence, language) {
+        let (ring, answers) = match table::failed_election(&question, &occurrence, language) {
             Some(FailedElection { candidate, voters, sentence, votes }) => (
                 Some((candidate, voters)),
                 Answers { election: Some((sentence, false)), votes, ..Answers::default() },

@@ -12,7 +12,7 @@ use crate::state::store::{Handler, Request, Store};
 use crate::state::tool_id::ToolId;
 use playback::internal::Correction;
 use playback::{Destination, Remark};
-use scenario::say;
+use scenario::{say, told_apart};
 use state::ViolationMsg;
 use std::rc::Rc;
 use view::ViolationView;
@@ -73,7 +73,10 @@ fn replay(store: &mut Store) {
 
             let is_safe = store.timeline().world().broken().is_empty();
             store.notices.show(Notice::Replay(match difference {
-                Some(difference) => difference.text(language),
+                Some(difference) => {
+                    let [before, now] = told_apart(&difference, language);
+                    say!(language, "replay-differs", now = now, before = before)
+                }
                 None if is_safe => say!(language, "replay-same-safe").to_owned(),
                 None => say!(language, "replay-same").to_owned(),
             }));
@@ -86,7 +89,8 @@ fn replay(store: &mut Store) {
 /// explanation or branches.
 fn replay_moment(store: &mut Store) {
     let is_edited = !sim::internal::edits(store.timeline().world()).is_empty();
-    let mut play = if is_edited { store.play.without_edits() } else { store.play.with_all_rules() };
+    let correction = if is_edited { Correction::Edits } else { Correction::Rules };
+    let mut play = store.play.corrected(correction);
     play.leap_to(store.play.now());
     store.replace(play);
     store.window_shows_now();

@@ -39,8 +39,11 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
     ];
     assert_eq!(told.entries, entries);
     assert!(told.steps.last().is_some_and(|step| step.is_here && step.kind == StepKind::Break));
-    let off = told.steps.iter().find_map(|step| step.off.clone()).expect("a rule was missed");
-    assert_eq!(off.0, "The disabled rule entries-on-disk says");
+    let off = told.steps.iter().find_map(|step| step.mistake.clone()).expect("a rule was missed");
+    assert_eq!(
+        off.without,
+        "Without entries-on-disk, a server acknowledges entries before persisting them."
+    );
     // The ring marks only the selected step, and Logs the conflicting entries.
     let of = |number: u8| {
         let is_it = |it: &&view::frame::ServerView| it.id == server(number);

@@ -33,13 +33,14 @@ enum Turn {
 impl Turn {
     /// Outside manual mode every action counts, because a shortened run has only those that it needs.
     fn of(record: &Record, is_manual: bool) -> Option<Self> {
-        const RULES: [Rule; 5] = [
-            Rule::Disregards,
-            Rule::DeletesConflict,
-            Rule::Commits,
-            Rule::WinsElection,
-            Rule::GrantsVote,
-        ];
+        const RULES: [Rule; 4] =
+            [Rule::DeletesConflict, Rule::Commits, Rule::WinsElection, Rule::GrantsVote];
+        if let Some((server, rule)) =
+            record.followed.server.zip(record.followed.decisive.iter().next())
+        {
+            return Some(Self::Rule(Box::new(record.clone()), server, Fired::Disregards { rule }));
+        }
+
         let fired = |rule: &Rule| record.followed.rules.iter().find(|it| it.rule() == *rule);
         // A vote matters only as the cause of a violation.
         let rules = &RULES[..RULES.len() - usize::from(record.followed.violations.is_empty())];

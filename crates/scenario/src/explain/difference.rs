@@ -1,0 +1,61 @@
+//! The first difference between two runs, in words.
+
+use super::rules::did_in;
+use super::sentences::{by_weight, headline};
+use crate::language::Language;
+use crate::language::typography::join;
+use crate::say;
+use alloc::string::String;
+use raft::{Fired, NodeSet};
+use sim::Difference;
+
+/// The server's step in each run. Each sentence says what the other run lacks, if there is such a thing.
+#[must_use]
+pub fn told_apart(difference: &Difference, language: Language) -> [String; 2] {
+    let mut sentences = [0, 1].map(|side| decision(difference, side, language));
+
+    // A rule may change the state, and a setting the messages, without changing a decision.
+    if sentences[0] == sentences[1] {
+        for (side, sentence) in sentences.iter_mut().enumerate() {
+            if let Some(detail) = detail(difference, side, language) {
+                *sentence = join([sentence.as_str(), &detail]);
+            }
+        }
+    }
+    sentences
+}
+
+/// The most important decision that the other run lacks, or else the whole record.
+fn decision(difference: &Difference, side: usize, language: Language) -> String {
+    let server = difference.server;
+    let Some(record) = &difference.records[side] else {
+        return say!(language, "compare-nothing", server = server);
+    };
+
+    let own = difference.decisions_only_in(side);
+    let sentence = match by_weight(&own).first() {
+        Some(fired) if record.followed.server == Some(server) => {
+            did_in(record, server, fired, language)
+        }
+        Some(_) | None => headline(record, language),
+    };
+    if record.time == difference.at {
+        return sentence;
+    }
+    say!(language, "compare-later", time = record.time, sentence = sentence)
+}
+
+/// The sentence about a skipped rule, or else about the messages that the other run lacks.
+fn detail(difference: &Difference, side: usize, language: Language) -> Option<String> {
+    let server = difference.server;
+    let record = difference.records[side].as_ref()?;
+    if let Some(rule) = difference.rule_skipped_in(side) {
+        return Some(did_in(record, server, &Fired::Disregards { rule }, language));
+    }
+
+    let messages = difference.messages_only_in(side);
+    let (kind, _) = *messages.first()?;
+    let receivers: NodeSet = messages.iter().filter(|it| it.0 == kind).map(|it| it.1).collect();
+    let message = language.part("message", kind.id(), 2);
+    Some(say!(language, "compare-sent", server = server, message = message, servers = receivers))
+}

@@ -1,0 +1,114 @@
+//! The values that a script gives its settings over time, and the same script with other values.
+
+use crate::act::{Act, ActKind, SettingAct};
+use crate::play::run::{Script, TimedAction};
+use crate::settings::setting::{Amount, Setting};
+use crate::settings::values::Settings;
+use crate::time::Time;
+use alloc::vec::Vec;
+use raft::RuleSet;
+
+/// The values of one setting, each with the time from which it applies. Neighbours differ.
+pub type Schedule = Vec<(Time, Amount)>;
+
+/// The setting that an action changes, with its new value.
+fn assignment(act: &Act) -> Option<(&'static Setting, Amount)> {
+    let ActKind::Setting(SettingAct::Set(assignment)) = ActKind::of(act) else { return None };
+    Some(*assignment)
+}
+
+impl Script {
+    /// The settings after all actions up to this time.
+    #[must_use]
+    pub fn settings_at(&self, time: Time) -> Settings {
+        self.settings_after(self.acts.partition_point(|timed| timed.at <= time))
+    }
+
+    fn settings_after(&self, count: usize) -> Settings {
+        let mut settings = self.settings;
+        for (setting, amount) in self.acts[..count].iter().filter_map(|it| assignment(&it.act)) {
+            setting.set(&mut settings, amount);
+        }
+        settings
+    }
+
+    /// The values of a setting from this time on.
+    #[must_use]
+    pub fn schedule(&self, setting: &Setting, from: Time) -> Schedule {
+        let mut schedule = alloc::vec![(from, setting.get(&self.settings_at(from)))];
+        for timed in self.acts.iter().filter(|timed| timed.at > from) {
+            if let Some((changed, amount)) = assignment(&timed.act)
+                && changed == setting
+            {
+                schedule.push((timed.at, amount));
+            }
+        }
+        schedule.dedup_by_key(|(_, amount)| *amount);
+        schedule
+    }
+
+    /// The rules that are off at any time.
+    #[must_use]
+    pub fn disabled_rules(&self) -> RuleSet {
+        let mut disabled = self.settings.raft.off;
+        for timed in &self.acts {
+            if let Some((_, Amount::Rules(off))) = assignment(&timed.act) {
+                disabled = disabled.or(off);
+            }
+        }
+        disabled
+    }
+
+    /// The same script with these values from the beginning of a microsecond, or else from the start. No later
+    /// action undoes them.
+    ///
+    /// The disabled rules are one setting, although each rule is a subject of its own. So if a value adds or drops
+    /// a rule of [`Self::disabled_rules`], the others are off when they were before.
+    #[must_use]
+    pub fn with_settings(&self, values: &[(&'static Setting, Amount)], from: Option<Time>) -> Self {
+        let disabled = self.disabled_rules();
+        let replace = |old: Amount, new: Amount| match (old, new) {
+            (Amount::Rules(old), Amount::Rules(new)) if new != disabled => Amount::Rules(
+                new.iter()
+                    .filter(|rule| old.contains(*rule) || !disabled.contains(*rule))
+                    .collect(),
+            ),
+            _ => new,
+        };
+
+        let first = from.map_or(0, |from| self.acts.partition_point(|timed| timed.at < from));
+        let mut settings = self.settings_after(first);
+        let mut script = Self { acts: self.acts[..first].to_vec(), ..*self };
+        for &(setting, value) in values {
+            let old = setting.get(&settings);
+            let new = replace(old, value);
+            if new == old {
+                continue;
+            }
+
+            setting.set(&mut settings, new);
+            if let Some(at) = from {
+                let act = SettingAct::Set((setting, new)).into();
+                script.acts.push(TimedAction { at, after: 0, act });
+            } else {
+                setting.set(&mut script.settings, new);
+            }
+        }
+
+        for timed in &self.acts[first..] {
+            let mut timed = timed.clone();
+            if let Some((setting, old)) = assignment(&timed.act)
+                && let Some((_, value)) = values.iter().find(|(other, _)| *other == setting)
+            {
+                let new = replace(old, *value);
+                if new == setting.get(&settings) {
+                    continue;
+                }
+                setting.set(&mut settings, new);
+                timed.act = SettingAct::Set((setting, new)).into();
+            }
+            script.acts.push(timed);
+        }
+        script
+    }
+}
