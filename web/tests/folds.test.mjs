@@ -41,7 +41,7 @@ test('on a phone, Write shows its entry arrive, and a card keeps Play within rea
 
   await page.locator('.logs tbody th').first().tap();
   await page.locator('.lab-card').getByRole('button', { name: 'Play' }).tap();
-  await page.locator('.health-main', { hasText: 'writes can commit' }).waitFor();
+  await page.locator('.health-other', { hasText: 'Writes can commit' }).waitFor();
 });
 
 test('a tap opens a stack below a long command', async (t) => {

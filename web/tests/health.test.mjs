@@ -24,12 +24,13 @@ const LOST_QUORUM = ['at 300ms crash S1', 'at 300ms crash S2', 'at 300ms crash S
 test('a lost quorum is said at every size, and its repair moves nothing', async (t) => {
   for (const [width, height] of sample([[1440, 900], [1280, 585], [390, 844]])) {
     const page = await open(t, LOST_QUORUM, { width, height });
-    await becomes(() => sentence(page), (it) => it === 'No quorum, so no write commits: 2 of 5 servers are up, and 3 are needed.');
+    await becomes(() => page.locator('.health-other').textContent(), (it) => it.includes('No write commits.'));
+    assert.equal(await sentence(page), 'No quorum: 2 of 5 servers are up, and 3 are needed.');
     const places = () => Promise.all(['.stage', '.panel.why'].map((it) => page.locator(it).boundingBox()));
     const before = await places();
     await click(page, 'Restart S1');
-    assert.match(await sentence(page), /^No leader now/);
-    assert.equal(await page.locator('.health [aria-live]').textContent(), await sentence(page));
+    assert.match(await sentence(page), /^No server leads/);
+    assert.match(await page.locator('.health [aria-live]').textContent(), /^No server leads.*No write commits for now/);
     assert.deepEqual(await places(), before);
     await page.keyboard.press('u');
     await becomes(() => sentence(page), (it) => it.startsWith('No quorum'));
@@ -53,12 +54,12 @@ test('a forced recovery opens from the sentence, and leaves two clusters with th
 
 test('an unstable cluster names its cause, and its remedy is one change', async (t) => {
   const page = await open(t, ['at 500ms cut all->S5', 'end 3s']);
-  const unstable = await becomes(() => sentence(page), (it) => /^Unstable: leaders keep changing/.test(it));
-  assert.match(await page.locator('.health-other').textContent(), /^S5 keeps starting elections/);
+  const forecast = () => page.locator('.health-other').textContent();
+  const unstable = await becomes(forecast, (it) => /Unstable: leaders keep changing.*S5 keeps starting elections/.test(it));
   await click(page, 'Enable pre-vote');
   assert.match(await page.locator('.health').textContent(), /writes can commit/i);
   await click(page, 'Undo');
-  assert.equal(await sentence(page), unstable);
+  assert.equal(await forecast(), unstable);
 });
 
 test('a button under the pointer is disabled, not replaced', async (t) => {
@@ -95,9 +96,9 @@ test('a pending write explains itself, and Share copies that moment as a code bl
 test('an embed says the same, and replaces a sentence once it is false', async (t) => {
   const watched = await openPage(here.browser, `${here.dist.url}?embed&panels=stage&start=1ms&speed=1/4#servers=3&seed=7`);
   t.after(() => watched.close());
-  await watched.page.locator('h2', { hasText: 'No leader now' }).waitFor();
+  await watched.page.locator('h2', { hasText: 'No server leads' }).waitFor();
   await watched.page.locator('.scrub').getByRole('button', { name: 'Play' }).click();
-  await watched.page.locator('h2:not(.is-outdated)', { hasText: 'and writes can commit.' }).waitFor();
+  await watched.page.locator('h2:not(.is-outdated)', { hasText: 'leads term' }).waitFor();
 });
 
 test('in every mode the sentence is at the top, and the cluster with its pending messages has the whole height', async (t) => {

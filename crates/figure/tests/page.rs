@@ -241,7 +241,7 @@ fn without_a_moment_a_picture_shows_the_outcome_but_a_table_of_logs_stays() {
     };
     let story = page("at 700ms crash follower\nend 2s");
     assert!(story.contains(" start=\"end\"") && story.contains("0:02.000"), "{story}");
-    assert!(story.contains("and writes can commit."), "{story}");
+    assert!(story.contains("S1 leads term 1, and 2 of 3 servers are up."), "{story}");
     for text in ["log S1 1 1 2", "at 0s\nnote Empty.", "# embed: autoplay", "# embed: start=0s"] {
         let page = page(text);
         assert!(!page.contains("start=\"end\"") && page.contains("0:00.000"), "{text}");

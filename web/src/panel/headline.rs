@@ -3,6 +3,7 @@
 use super::button::button;
 use crate::dispatch::Dispatch;
 use crate::ports;
+use scenario::internal::typography::join;
 use scenario::say;
 use sim::LinkAct;
 use std::rc::Rc;
@@ -27,6 +28,7 @@ pub(crate) fn panel(
         classes!(
             "health",
             headline.has_forecast().then_some("has-forecast"),
+            headline.is_in_trouble().then_some("is-in-trouble"),
             headline.is_violation.then_some("is-violation"),
             headline.definition.is_some().then_some("is-explained"),
             headline.is_outdated.then_some("is-outdated")
@@ -71,9 +73,10 @@ fn Contents(props: &Props) -> Html {
     let Props { headline, watch, dispatch } = props;
 
     // A screen reader hears only the final words.
-    let announced = use_mut_ref(|| (headline.kind, headline.sentence.clone()));
+    let words = join([&headline.sentence, &headline.other]);
+    let announced = use_mut_ref(|| (headline.kind, words.clone()));
     if !headline.is_interim && announced.borrow().0 != headline.kind {
-        *announced.borrow_mut() = (headline.kind, headline.sentence.clone());
+        *announced.borrow_mut() = (headline.kind, words);
     }
     let announcement = announced.borrow().1.clone();
 
@@ -130,8 +133,8 @@ fn Contents(props: &Props) -> Html {
                 } else {
                     <p key={headline.sentence.clone()} class="health-main">{ &headline.sentence }</p>
                 }
-                <p key={format!("other {}", headline.second_line())} class="health-other">
-                    { headline.second_line() }
+                <p key={format!("other {}", headline.other)} class="health-other">
+                    { &headline.other }
                 </p>
             </div>
             <div

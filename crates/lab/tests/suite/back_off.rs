@@ -105,11 +105,11 @@ fn the_story_and_the_state_say_why_a_returned_follower_gets_no_entries() {
     assert_says(
         &on(&["run", "-"], &lines).1,
         &["sends no entries to S2 yet"],
-        &["writes can commit"],
+        &["Writes can commit."],
     );
 
     let (_, later) = on(&["run", "-"], &lines.replace("end 21s", "end 27s"));
-    assert_says(&later, &["writes can commit"], &["backing off"]);
+    assert_says(&later, &["Writes can commit."], &["backing off"]);
 }
 
 #[test]

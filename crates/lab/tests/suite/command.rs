@@ -519,7 +519,7 @@ fn a_link_opens_at_the_given_time_and_its_run_says_why_it_is_stuck() {
         "{picture}"
     );
     let (_, summary, _) = lab(&["run", "-"], text);
-    assert!(summary.contains("Still leading an older term: S1."), "{summary}");
+    assert!(summary.contains("S1 does not know yet."), "{summary}");
     assert!(summary.contains("put x 1: will be overwritten"), "{summary}");
 }
 

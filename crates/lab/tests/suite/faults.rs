@@ -164,7 +164,7 @@ fn a_leader_is_called_cut_off_only_if_the_network_alone_keeps_it_from_a_majority
         ("cut S1<->all", "The leader S1 is cut off"),
         (
             "crash S4; at 500ms crash S5; at 500ms cut S3<->all",
-            "The leader S1 cannot reach a majority",
+            "The leader S1 reaches only 2 of 5 servers",
         ),
     ] {
         let lines = format!("raft pre-vote on\n{}", lines(actions).replace("end 1s", "end 510ms"));

@@ -59,8 +59,7 @@ fn a_distant_cluster_is_healthy_and_violates_nothing() {
     }
 
     let lines = format!("{THREE_SITES}end 3s");
-    let state =
-        "S1 leads term 1, and writes can commit. Every write waits for ohio, a round trip of 12ms.";
+    let state = "S1 leads term 1, and 5 of 5 servers are up. Every write waits for ohio, a round trip of 12ms. Writes can commit.";
     assert_eq!(rows(&lines, "state"), [state]);
     assert_eq!(rows(&lines, "network"), Vec::<String>::new());
 }
@@ -68,7 +67,7 @@ fn a_distant_cluster_is_healthy_and_violates_nothing() {
 #[test]
 fn a_round_trip_below_a_millisecond_is_not_rounded_to_zero() {
     let lines = "site a S1 S2\nsite b S3\nrtt all 500us\nat 0us timeout S3\nend 1s";
-    assert!(rows(lines, "state").concat().ends_with("a round trip of 500us."));
+    assert!(rows(lines, "state").concat().contains("a round trip of 500us."));
 }
 
 #[test]

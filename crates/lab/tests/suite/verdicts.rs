@@ -339,7 +339,7 @@ fn a_history_is_not_called_linearizable_without_saying_that_local_reads_are_left
 #[test]
 fn a_group_commit_that_is_slower_than_an_election_violates_no_liveness() {
     let (_, text) = on(&["run", "-"], "servers 3\ndisk group-wait 20s\nend 10s");
-    assert!(text.contains("There is no leader") && !text.contains("violat"), "{text}");
+    assert!(text.contains("No server leads") && !text.contains("violat"), "{text}");
 }
 
 #[test]

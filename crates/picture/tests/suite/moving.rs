@@ -169,7 +169,7 @@ fn an_animation_has_the_words_of_its_player_and_says_if_raft_is_modified_on_the_
     assert!(svg.contains("modified Raft: 1 edit") && !svg.contains("standard Raft"));
 
     let after_crash = texts(&svg, 0.15).join(" ");
-    assert!(after_crash.contains("S1 crashed. No leader now"), "{after_crash}");
+    assert!(after_crash.contains("S1 crashed. No server leads"), "{after_crash}");
     let at_end = texts(&svg, 0.99).join(" ");
-    assert!(at_end.contains("won term") && at_end.contains("writes can commit"), "{at_end}");
+    assert!(at_end.contains("won term") && at_end.contains("leads term"), "{at_end}");
 }

@@ -216,14 +216,14 @@ fn a_picture_has_the_story_and_the_forecast_of_its_player() {
     let store = open(failover, Some(Time::ms(2_000)), Language::ENGLISH).unwrap();
     let svg = picture.draw(&store).unwrap();
     assert!(
-        svg.contains(">S1 crashed. S") && svg.contains("and writes can commit. S1 is down.</text>")
+        svg.contains(">S1 crashed. S") && svg.contains("S1 is down. Writes can commit.</text>")
     );
 
     let unstable = "raft-scenario 1\nheartbeat 400ms";
     let store = open(unstable, Some(Time::ms(2_000)), Language::ENGLISH).unwrap();
     let stage = Picture { panels: vec![Panel::Cluster], ..picture };
     let svg = stage.draw_on(&store, Some(view::stage::Plan::small(5))).unwrap();
-    assert!(svg.contains(">Unstable: leaders"));
+    assert!(svg.contains("Unstable: leaders"));
 }
 
 #[test]
@@ -250,7 +250,10 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
         let document = roxmltree::Document::parse(&svg).unwrap();
         let description = document.descendants().find(|node| node.tag_name().name() == "desc");
         let text = description.unwrap().text().unwrap();
-        assert!(text.contains(&format!("{state} S2 and S3 are down. S1: ")), "{text}");
+        assert!(
+            text.contains(&format!("{state} S2 and S3 are down. No write commits. S1: ")),
+            "{text}"
+        );
     }
 }
 

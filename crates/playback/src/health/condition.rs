@@ -65,6 +65,20 @@ impl Condition {
         matches!(self, Self::LocalMajority(_) | Self::RemoteMajority(..))
     }
 
+    /// True if no write commits while it lasts. A leader without a disk, for example, can still commit.
+    pub(crate) const fn stops_commits(&self) -> bool {
+        matches!(
+            self,
+            Self::NoQuorum(_)
+                | Self::CutOff { .. }
+                | Self::NoMajority { .. }
+                | Self::Deaf { .. }
+                | Self::Split
+                | Self::Wiped(_)
+                | Self::BackedOff { is_needed: true, .. }
+        )
+    }
+
     /// True if it is a reason why writes may not commit.
     pub(crate) const fn is_obstacle(&self) -> bool {
         match self {

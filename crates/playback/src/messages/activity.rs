@@ -1,12 +1,13 @@
-//! The second line of the state sentence, for a cluster about which there is nothing more urgent to say.
+//! The second fact of the state sentence, for a cluster about which there is nothing more urgent to say.
 
 use super::health::{absent, list};
+use crate::health::removed_servers;
 use raft::{Log, NodeSet};
 use scenario::{Language, say};
 use sim::internal::quorum::{passes, runs, servers_where};
 use sim::{RoleKind, Server, World};
 
-/// The logs that the leader is repairing, or else the servers that are up. Only our own Raft is known to repair a
+/// The logs that the leader is repairing, or else the servers that are down; may be empty. Only our own Raft is known to repair a
 /// conflict, and not a user's server or Paxos.
 #[must_use]
 pub fn activity(world: &World, has_user_code: bool, language: Language) -> String {
@@ -26,13 +27,7 @@ pub fn activity(world: &World, has_user_code: bool, language: Language) -> Strin
 
     let down = servers_where(world, |server| server.standing() == RoleKind::Down);
     let frozen = world.all().without(down).without(servers_where(world, runs));
-    if !down.is_empty() || !frozen.is_empty() {
-        return absent(down, frozen, &[], language);
-    }
-    match world.all().len() {
-        1 => say!(language, "health-only-up").to_owned(),
-        count => say!(language, "health-all-up", count = count),
-    }
+    absent(down.without(removed_servers(world)), frozen, &[], language)
 }
 
 /// The members whose logs conflict with the leader's, and that can exchange messages with it.

@@ -1,9 +1,8 @@
-//! A forecast in words: the situation first, then its reason, its numbers and the tested remedies.
+//! A forecast in words, which follow the facts: the future of writes, its causes, its numbers and the tested remedies.
 
 use super::fault::{phrases, remedy_label};
 use super::health::list;
-use super::report::{MAX_BUTTONS, StateReport};
-use super::situation::Situation;
+use super::report::{FACTS, MAX_BUTTONS, StateReport};
 use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES, Premises};
 use crate::health::{Condition, Health, removed_servers};
 use raft::{NodeSet, RequestId};
@@ -22,32 +21,30 @@ impl Forecast {
     #[must_use]
     pub fn report(&self, world: &World, health: &Health, language: Language) -> StateReport {
         let mut report = StateReport::of_facts(health, language);
-        let situation = Situation::of(world, health, self.seen.outcome);
-        let wording = Wording { forecast: self, world, health, situation, language };
+        let wording = Wording { forecast: self, world, health, language };
 
         // Probes reach only one of several clusters.
         if health.conditions.iter().any(|it| matches!(it, Condition::Separate { .. })) {
-            report.other = join([report.other, wording.present_faults()]);
+            report.causes = wording.present_faults();
             return report;
         }
 
-        match self.seen.outcome {
-            Outcome::Works => wording.describe_working(&mut report),
-            Outcome::Unstable => wording.describe_unstable(&mut report),
-            Outcome::Stuck => wording.describe_stuck(&mut report),
-        }
+        (report.outlook, report.figures) = match self.seen.outcome {
+            Outcome::Works => wording.working(),
+            Outcome::Unstable => wording.unstable(),
+            Outcome::Stuck => wording.stuck(),
+        };
+        report.causes = wording.reason();
         report.outcome = Some(self.seen.outcome);
         report.fates = wording.fates();
 
         if let Some((record, violation)) = world.broken().first() {
-            let property = language.part("property", violation.property.id(), 0);
-            let violated = say!(language, "health-violated", property = property);
-            let present = std::mem::replace(&mut report.sentence, violated);
-
             // The cause of a stall, or its remedy, would pass for that of the violation.
             let origin = Circumstances::of(world, *record).origin(violation, language);
-            let now = say!(language, "forecast-now", sentence = present);
-            report.other = join([origin, now, wording.stale_leaders(), wording.present_faults()]);
+            let deposed =
+                health.conditions.iter().find(|it| matches!(it, Condition::Deposed { .. }));
+            let deposed = deposed.map(|it| wording.added(it)).unwrap_or_default();
+            report.causes = join([origin, deposed, wording.present_faults()]);
             report.figures.clear();
             if !violation.property.is_of_time() {
                 report.repairs.retain(|repair| repair.acts().is_empty());
@@ -98,12 +95,12 @@ impl Forecast {
         report.repairs.clear();
 
         // A leader that has kept its majority can still commit.
-        if let Some(Condition::Leads { leader, term, .. }) = health.conditions.first()
+        if let Some(Condition::Leads { term, .. }) = health.conditions.first()
             && matches!(earlier.conditions.first(), Some(Condition::Leads { term: old, .. }) if old == term)
             && self.seen.outcome == Outcome::Works
             && premises.adds_only_stops_to(&self.premises)
         {
-            report.sentence = say!(language, "forecast-works", leader = leader, term = term);
+            report.outlook = say!(language, "forecast-works");
             report.outcome = Some(Outcome::Works);
         }
         report
@@ -114,48 +111,42 @@ struct Wording<'a> {
     forecast: &'a Forecast,
     world: &'a World,
     health: &'a Health,
-    situation: Situation,
     language: Language,
 }
 
 impl Wording<'_> {
-    fn describe_working(&self, report: &mut StateReport) {
+    /// The sentence about a cluster that works, now or soon, and its figures.
+    fn working(&self) -> (&'static str, String) {
         const SECOND: u64 = 1_000_000;
         let language = self.language;
         let seen = &self.forecast.seen;
-        report.other = self.harmless_faults();
 
         let now = (self.world.now(), self.world.record().number);
         let has_failure_ahead = seen.last_failure.is_some_and(|sent| sent >= now);
-        let mut conditions = self.health.conditions.iter();
-        let lacks_voters = matches!(self.obstacle(), Some(Condition::Wiped(_)))
-            || conditions.any(|it| matches!(it, Condition::BackedOff { is_needed: true, .. }));
-        if let Situation::Leads(leader, term) = self.situation
-            && !has_failure_ahead
-            && !lacks_voters
-        {
-            report.sentence = say!(language, "forecast-works", leader = leader, term = term);
-            let distance = self.health.conditions.iter().find(|it| it.is_distance());
-            report.other = join([
-                &report.other,
-                &distance.map(|it| it.sentence(language)).unwrap_or_default(),
-            ]);
-            return;
+        let leader = self.world.leader().and_then(|id| self.world.server(id));
+        let can_commit = leader.is_some_and(|leader| !leader.is_frozen())
+            && !self.health.conditions.iter().any(Condition::stops_commits);
+        if can_commit && !has_failure_ahead {
+            return (say!(language, "forecast-works"), String::new());
         }
 
         // A bound in whole seconds does not count down while it is read.
         let bound = Span(seen.recovery.0.max(1).next_multiple_of(SECOND));
-        report.sentence = self.situation.interrupted(language);
-        report.figures = say!(language, "forecast-recovers", time = self.seconds(bound));
+        let figures = say!(language, "forecast-recovers", time = self.seconds(bound));
+        if can_commit {
+            (say!(language, "forecast-interrupted"), figures)
+        } else {
+            (say!(language, "forecast-paused"), figures)
+        }
     }
 
-    fn describe_unstable(&self, report: &mut StateReport) {
+    fn unstable(&self) -> (&'static str, String) {
         let language = self.language;
         let seen = &self.forecast.seen;
         let time = self.seconds(seen.horizon);
         let leaders = seen.leaders;
 
-        let (sentence, figures) = match seen.failed {
+        match seen.failed {
             0 if leaders > 1 => (
                 say!(language, "unstable-leaders"),
                 say!(language, "forecast-leaders", time = time, leaders = leaders),
@@ -180,40 +171,51 @@ impl Wording<'_> {
                 say!(language, "unstable-fails"),
                 say!(language, "forecast-fails", time = time, failed = failed, of = PROBES),
             ),
-        };
-        sentence.clone_into(&mut report.sentence);
-        report.other = self.reason();
-        report.figures = figures;
-    }
-
-    fn describe_stuck(&self, report: &mut StateReport) {
-        let seen = &self.forecast.seen;
-        report.sentence = self.situation.stuck(seen, self.language);
-        report.other = self.reason();
-
-        // Without an obstacle, the experiment is the only evidence, so its length matters.
-        if self.obstacle().is_none() {
-            report.figures =
-                say!(self.language, "forecast-stuck", time = self.seconds(seen.horizon));
         }
     }
 
-    /// The count or the server that explains why writes fail, then the cause, and then all other faults.
+    fn stuck(&self) -> (&'static str, String) {
+        let language = self.language;
+        let seen = &self.forecast.seen;
+        if self.obstacle().is_some() {
+            return (say!(language, "forecast-no-commit"), String::new());
+        }
+
+        // Without an obstacle, the experiment is the only evidence, so its length matters.
+        let figures = say!(language, "forecast-stuck", time = self.seconds(seen.horizon));
+        if seen.leaders > 1 {
+            (say!(language, "forecast-stuck-flaps"), figures)
+        } else {
+            (say!(language, "forecast-no-commit"), figures)
+        }
+    }
+
+    /// The conditions that the report has stated before the forecast.
+    fn facts(&self) -> &[Condition] {
+        &self.health.conditions[..self.health.conditions.len().min(FACTS)]
+    }
+
+    /// The sentence about a condition; empty if the facts have it.
+    fn added(&self, condition: &Condition) -> String {
+        if self.facts().contains(condition) {
+            String::new()
+        } else {
+            condition.sentence(self.language)
+        }
+    }
+
+    /// The obstacle that explains why writes fail, the cause, and then all other faults.
     fn reason(&self) -> String {
         let seen = &self.forecast.seen;
-        let obstacle = if seen.outcome == Outcome::Stuck { self.obstacle() } else { None };
+        let obstacle = match seen.outcome {
+            Outcome::Works => return self.harmless_faults(),
+            Outcome::Unstable => None,
+            Outcome::Stuck => self.obstacle(),
+        };
 
         match obstacle {
-            Some(Condition::NoQuorum(_)) => {
-                join([self.disagreement().unwrap_or_default(), self.missing_voters()])
-            }
-            // The list of faults names these disks already.
-            Some(Condition::Stalled(_)) if self.forecast.repair.is_some() => self.cause(),
-            // Before the cause, a sentence about a disk would read as its effect.
-            Some(disk @ (Condition::Stalled(_) | Condition::Wiped(_))) => {
-                join([self.cause(), self.situation.detail(disk, self.language)])
-            }
-            Some(obstacle) => join([self.situation.detail(obstacle, self.language), self.cause()]),
+            Some(Condition::NoQuorum(_)) => self.missing_voters(),
+            Some(obstacle) => join([self.added(obstacle), self.cause()]),
             None => join([self.candidates(seen.candidates), self.cause()]),
         }
     }
@@ -226,14 +228,8 @@ impl Wording<'_> {
             return self.cause_with(absent);
         }
 
-        let sentence = absent.map(|it| it.sentence(self.language)).unwrap_or_default();
-        join([sentence, self.other_faults(self.faults_beside(absent))])
-    }
-
-    fn disagreement(&self) -> Option<String> {
-        let mut conditions = self.health.conditions.iter();
-        let condition = conditions.find(|it| matches!(it, Condition::Disagree(_)))?;
-        Some(condition.sentence(self.language))
+        let sentence = absent.map(|it| self.added(it)).unwrap_or_default();
+        join([sentence, self.other_faults(self.faults_beside(absent.into_iter()))])
     }
 
     fn candidates(&self, servers: NodeSet) -> String {
@@ -284,35 +280,24 @@ impl Wording<'_> {
         join([sentence, self.other_faults(others)])
     }
 
-    /// The faults that the sentence about this condition does not name.
-    fn faults_beside(&self, condition: Option<&Condition>) -> Vec<Fault> {
+    /// The faults that the sentences about these conditions do not name.
+    fn faults_beside<'a>(&self, conditions: impl Iterator<Item = &'a Condition>) -> Vec<Fault> {
         let mut faults = Fault::all(self.world);
-        faults.retain(|fault| !condition.is_some_and(|it| implies(it, *fault)));
+        for condition in conditions {
+            faults.retain(|fault| !implies(condition, *fault));
+        }
         faults
     }
 
-    /// The most important condition, and the faults that it does not name.
+    /// The faults of a working cluster that its facts do not name, and the distance that its writes wait for.
     fn harmless_faults(&self) -> String {
-        let condition = self.health.conditions.iter().find(|it| {
-            !it.is_distance()
-                && !matches!(
-                    it,
-                    Condition::Violated { .. } | Condition::Leads { .. } | Condition::Leaderless(_)
-                )
-        });
-
-        let sentence = match condition {
-            Some(Condition::Deposed { .. }) => self.stale_leaders(),
-            Some(condition) => self.situation.detail(condition, self.language),
-            None => String::new(),
-        };
-
-        let others = self.faults_beside(condition);
+        let others = self.faults_beside(self.facts().iter());
         let names_fault = others.len() < Fault::all(self.world).len();
+        let distance = self.health.conditions.iter().find(|it| it.is_distance());
         join([
-            sentence,
             if names_fault { self.other_faults(others) } else { self.active_faults(others) },
             self.removals(),
+            distance.map(|it| self.added(it)).unwrap_or_default(),
         ])
     }
 
@@ -327,20 +312,6 @@ impl Wording<'_> {
                 say!(self.language, "forecast-were-removed", servers = list(servers, self.language))
             }
         }
-    }
-
-    /// The sentence about leaders of older terms; empty if there are none.
-    fn stale_leaders(&self) -> String {
-        for condition in &self.health.conditions {
-            if let Condition::Deposed { stale, .. } = condition {
-                return say!(
-                    self.language,
-                    "forecast-stale",
-                    servers = list(*stale, self.language)
-                );
-            }
-        }
-        String::new()
     }
 
     fn active_faults(&self, faults: Vec<Fault>) -> String {

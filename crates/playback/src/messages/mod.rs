@@ -19,7 +19,6 @@ pub(crate) mod record;
 pub(crate) mod report;
 pub(crate) mod search;
 mod servers;
-mod situation;
 pub(crate) mod status;
 pub(crate) mod story;
 pub(crate) mod table;

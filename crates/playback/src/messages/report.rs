@@ -10,13 +10,20 @@ use sim::{Act, RequestLife, World};
 /// The maximum number of buttons.
 pub(super) const MAX_BUTTONS: usize = 2;
 
-/// The text about a cluster, from its facts alone or with a forecast.
+/// The number of conditions that a report states as its facts.
+pub(super) const FACTS: usize = 2;
+
+/// The text about a cluster. A forecast adds to its facts, and changes none of their words.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StateReport {
-    /// The main sentence.
+    /// The most important fact.
     pub sentence: String,
-    /// Its reason, or other facts. May be empty.
+    /// The second one. May be empty.
     pub other: String,
+    /// The future of writes. Empty without a forecast.
+    pub outlook: &'static str,
+    /// Its causes, and other faults. May be empty.
+    pub causes: String,
     /// The numbers of the forecast, which differ a little from moment to moment. May be empty.
     pub figures: String,
     /// The label and the actions of each remedy that was tested. Their buttons come first.
@@ -37,6 +44,8 @@ impl StateReport {
         Self {
             sentence: sentences.next().unwrap_or_default(),
             other: sentences.next().unwrap_or_default(),
+            outlook: "",
+            causes: String::new(),
             figures: String::new(),
             remedies: Vec::new(),
             repairs: health.repairs.iter().copied().take(MAX_BUTTONS).collect(),
@@ -48,7 +57,13 @@ impl StateReport {
     /// The text below the main sentence.
     #[must_use]
     pub fn second_line(&self) -> String {
-        join([&self.other, &self.figures])
+        join([&self.other, self.outlook, &self.causes, &self.figures])
+    }
+
+    /// The whole text, apart from the numbers of the forecast.
+    #[must_use]
+    pub fn without_figures(&self) -> String {
+        join([&self.sentence, &self.other, self.outlook, &self.causes])
     }
 
     /// The reason why a request is pending, and its fate if that is known.

@@ -17,10 +17,8 @@ use sim::internal::WorkingLeader;
 pub struct Headline {
     /// The main sentence.
     pub sentence: String,
-    /// Its reason, or other facts. May be empty.
+    /// The second fact, and then the forecast. May be empty.
     pub other: String,
-    /// The activity of the cluster, which the lab shows if `other` is empty.
-    pub activity: String,
     /// The label and the message of each action that could help.
     pub repairs: Vec<(String, Intent)>,
     /// The reason and the fate of pending requests.
@@ -109,22 +107,27 @@ impl Headline {
             world.pending().filter(|request| report.fates.iter().any(|it| it.0 == request.id));
         let fates = foreseen.map(|request| (request.id, report.pending(world, request, language)));
 
-        // An embed has no second line, so trouble brings its reason along. A stage has no room for it.
+        // An embed has no second line, so trouble brings its forecast along. A stage has no room for the causes.
         let is_in_trouble = matches!(report.outcome, Some(Outcome::Unstable | Outcome::Stuck));
-        let has_one_line = store.embedded.as_ref().is_some_and(|it| !it.embed.has_stage);
-        let mut sentence = report.sentence.clone();
-        if is_in_trouble && has_one_line {
-            sentence = join([sentence, report.other.clone()]);
-        }
+        let sentence = match &store.embedded {
+            Some(embedded) if is_in_trouble && embedded.embed.has_stage => {
+                join([&report.sentence, report.outlook])
+            }
+            Some(_) if is_in_trouble => report.without_figures(),
+            Some(_) | None => report.sentence.clone(),
+        };
 
         // The conditions of an unstable cluster change all the time.
         let is_unstable = report.outcome == Some(Outcome::Unstable);
         let condition =
             if is_unstable { None } else { health.conditions.first().map(discriminant) };
+        let mut other = report.second_line();
+        if report.other.is_empty() {
+            other = join([activity(world, store.code().is_some(), language), other]);
+        }
         Self {
             sentence,
-            other: report.second_line(),
-            activity: activity(world, store.code().is_some(), language),
+            other,
             repairs,
             fates: fates.collect(),
             kind: (report.outcome, condition),
@@ -135,10 +138,10 @@ impl Headline {
         }
     }
 
-    /// The line below the sentence, which is never empty.
+    /// True if writes fail, and will go on failing.
     #[must_use]
-    pub fn second_line(&self) -> &str {
-        if self.other.is_empty() { &self.activity } else { &self.other }
+    pub const fn is_in_trouble(&self) -> bool {
+        matches!(self.kind.0, Some(Outcome::Unstable | Outcome::Stuck))
     }
 
     /// True if the sentence rests on a look ahead.

@@ -29,7 +29,7 @@ impl HeldHealth {
         Self { health, report, is_outdated: false, is_interim, age: 0.0, unreviewed: 0.0 }
     }
 
-    /// Lets real time pass. Leaders come and go in an unstable cluster, as its sentence says.
+    /// Lets real time pass. Leaders come and go in an unstable cluster, as its forecast says.
     pub(crate) fn pass(&mut self, current: &Health, ms: f64) {
         self.age += ms;
         self.unreviewed += ms;
@@ -60,19 +60,21 @@ impl HeldHealth {
         }
 
         let has_same_words =
-            report.sentence == self.report.sentence && report.other == self.report.other;
+            report.outlook == self.report.outlook && report.causes == self.report.causes;
         if has_same_words && !self.is_outdated {
             report.figures = core::mem::take(&mut self.report.figures);
             *self = Self { age: self.age, ..Self::new(health, report, false) };
             return;
         }
 
-        // Each look at an unstable cluster finds other details, which leave the shown ones true.
+        // Each look at an unstable cluster finds other details, which leave the shown forecast true.
         let stays_unstable = self.report.outcome == Some(Outcome::Unstable)
             && report.outcome == self.report.outcome
             && report.remedies == self.report.remedies
             && health.violated() == self.health.violated();
-        if stays_unstable && self.age < reading_time(&self.report.sentence) {
+        if stays_unstable && self.age < reading_time(self.report.outlook) {
+            self.report.sentence = report.sentence;
+            self.report.other = report.other;
             self.report.fates = report.fates;
             self.unreviewed = 0.0;
             return;

@@ -128,9 +128,8 @@ fn a_violation_comes_first_and_is_not_blamed_on_a_crash() {
         at 500ms heal; at 500ms timeout S3; at 526ms edit S4->S3 voteGranted true; end 560ms";
     let shown = headline(&mut at_end(lines));
     assert_eq!(shown.sentence, "A property is violated: Leader Completeness.");
-    let (origin, present) = shown.other.split_once("Now: ").unwrap();
-    assert!(origin.contains("voteGranted") && !origin.contains("S1"), "{shown:?}");
-    assert!(present.ends_with("Current faults: S1 is down.") && !present.contains("Cause"));
+    assert!(shown.other.contains("voteGranted") && !shown.other.contains("Cause"), "{shown:?}");
+    assert!(shown.other.ends_with("Current faults: S1 is down."), "{shown:?}");
     assert!(shown.repairs.iter().all(|(label, _)| label == "Go there"), "{shown:?}");
 }
 
@@ -151,14 +150,14 @@ fn a_timeout_without_a_range_is_named_and_keeps_its_size() {
 
 #[test]
 fn the_first_line_names_the_present_fact() {
-    for (fault, sentence) in [
-        ("partition S1 S2 | S3 S4 | S5", "The leader S1 is cut off, so no write commits."),
-        ("cut S1<->all", "The leader S1 is cut off, so no write commits for now."),
-        ("cut all->S1", "The leader S1 is cut off one way, so no write commits."),
-        ("pause S1", "The leader S1 is frozen, so no write commits for now."),
+    for (fault, fact, outlook) in [
+        ("partition S1 S2 | S3 S4 | S5", "The leader S1 is cut off:", "No write commits."),
+        ("cut S1<->all", "The leader S1 is cut off:", "No write commits for now."),
+        ("cut all->S1", "The leader S1 is cut off one way:", "No write commits."),
+        ("pause S1", "No server leads.", "S1 is frozen. No write commits for now."),
     ] {
-        let mut store = at_end(&format!("{FIVE}; at 400ms {fault}; end 410ms"));
-        assert_eq!(headline(&mut store).sentence, sentence);
+        let shown = headline(&mut at_end(&format!("{FIVE}; at 400ms {fault}; end 410ms")));
+        assert!(shown.sentence.starts_with(fact) && shown.other.contains(outlook), "{shown:?}");
     }
 }
 
@@ -175,7 +174,8 @@ fn an_overwrite_is_foreseen_outside_standard_raft() {
 fn one_of_several_faults_does_not_stand_for_the_others() {
     let slow = "at 200ms partition S4 S5; at 300ms link S1->all network latency 2s; at 500ms disk S2 stalled";
     let shown = headline(&mut at_end(&format!("{FIVE}; {slow}; end 4s")));
-    assert!(!shown.sentence.contains("disk") && shown.other.contains("disk"), "{shown:?}");
+    let (cause, others) = shown.other.split_once("Other faults:").unwrap();
+    assert!(!cause.contains("disk") && others.contains("disk"), "{shown:?}");
 
     let joining = "at 200ms crash S3; at 300ms add S4; at 300ms cut S4<->all";
     let shown = headline(&mut at_end(&format!("servers 3; at 0us timeout S1; {joining}; end 3s")));
@@ -210,16 +210,22 @@ fn joint_causes_are_told_together() {
 #[test]
 fn a_removed_server_and_a_harmless_initial_setting_are_no_faults() {
     let other = |lines: &str| headline(&mut at_end(&format!("{lines}; end 2s"))).other;
-    assert_eq!(other("at 600ms crash S3; at 700ms remove S3"), "S3 was removed.");
+    assert_eq!(
+        other("at 600ms crash S3; at 700ms remove S3"),
+        "Writes can commit. S3 was removed."
+    );
     assert_eq!(
         other("at 600ms add S6; at 1100ms crash S6; at 1200ms remove S6"),
-        "S6 was removed."
+        "Writes can commit. S6 was removed."
     );
     assert!(!other("at 600ms add S6; at 600ms crash S6").contains("removed"));
     assert!(!other("at 600ms crash S3; at 2s remove S3").contains("removed"));
 
-    assert_eq!(other("network latency 30ms; disk sync 2ms..4ms"), "");
-    assert_eq!(other("at 600ms set network latency 30ms"), "Faults: network latency 30ms.");
+    assert_eq!(other("network latency 30ms; disk sync 2ms..4ms"), "Writes can commit.");
+    assert_eq!(
+        other("at 600ms set network latency 30ms"),
+        "Writes can commit. Faults: network latency 30ms."
+    );
     assert!(other("network loss 95%").contains("Cause: network loss 95%."));
 }
 

@@ -2,6 +2,7 @@
 
 use crate::support::clusters::random_cluster;
 use crate::support::{at_end, headline};
+use playback::internal::{Health, StateReport};
 use raft::NodeId;
 use sim::{ServerAct, Time};
 use view::intent::Intent;
@@ -10,7 +11,7 @@ use view::msg::Msg;
 use view::store::Store;
 
 const HEALTHY: &str = "at 0s timeout S1; end 1s";
-const WORKS: &str = "S1 leads term 1, and writes can commit.";
+const WORKS: &str = "Writes can commit.";
 
 /// Computes the page and the deferred work, as a browser does. Returns the number of slices.
 fn settle(store: &mut Store) -> usize {
@@ -70,13 +71,32 @@ fn the_facts_come_before_the_forecast_and_offer_no_earlier_remedy() {
     assert_eq!(interim.sentence, "S1 leads term 1, and 5 of 5 servers are up.");
 
     settle(&mut store);
-    assert_eq!(headline(&mut store).sentence, WORKS);
+    assert!(headline(&mut store).other.contains(WORKS));
     store.dispatch(crash(1));
     assert!(headline(&mut store).sentence.starts_with("No server leads."));
 
     store.dispatch(crash(2));
     store.dispatch(crash(3));
     assert_eq!(headline(&mut store).repairs, []);
+}
+
+#[test]
+fn a_forecast_adds_to_the_facts_and_replaces_none() {
+    let mut added = 0;
+    for seed in 0..scale::count(400).max(60) {
+        let lines = crate::support::clusters::random_cluster(seed);
+        let mut store = deferring(&lines);
+        let facts = Health::of(store.timeline().world());
+        let facts = StateReport::of_facts(&facts, store.language());
+
+        let shown = headline(&mut store);
+        if shown.definition.is_none() {
+            assert_eq!(shown.sentence, facts.sentence, "{lines}");
+            assert!(shown.other.starts_with(&facts.other), "{lines}: {shown:?}");
+            added += usize::from(shown.has_forecast() && shown.other.len() > facts.other.len());
+        }
+    }
+    assert!(added > 40, "{added}");
 }
 
 #[test]
@@ -89,10 +109,10 @@ fn a_fault_that_the_facts_do_not_count_withdraws_the_promise() {
         ));
         store.dispatch(Msg::Seek(Time::ms(900)));
         settle(&mut store);
-        assert_eq!(headline(&mut store).sentence, WORKS);
+        assert!(headline(&mut store).other.contains(WORKS));
 
         store.dispatch(Msg::ToEnd);
-        assert!(!headline(&mut store).sentence.contains("commit"), "{fault}");
+        assert!(!headline(&mut store).other.contains("commit"), "{fault}");
     }
 }
 
@@ -102,7 +122,7 @@ fn a_sentence_that_stays_true_does_not_flicker() {
     let mut forecasts = 0;
     for msg in [crash(3), Msg::Undo].into_iter().chain(std::iter::repeat_n(Msg::StepForward, 60)) {
         store.dispatch(msg);
-        assert_eq!(headline(&mut store).sentence, WORKS);
+        assert!(headline(&mut store).other.contains(WORKS));
         forecasts += usize::from(settle(&mut store) > 0);
     }
     assert!(forecasts > 3, "{forecasts}");
@@ -123,7 +143,7 @@ fn a_run_that_plays_faster_than_its_forecasts_still_gets_them() {
         store.dispatch(Msg::Tick(100.0));
     }
     let shown = headline(&mut store);
-    assert!(shown.has_forecast() && shown.sentence.contains("o write commits"), "{shown:?}");
+    assert!(shown.has_forecast() && shown.other.contains("No write commits"), "{shown:?}");
 }
 
 fn editor(store: &mut Store) -> EditorView {

@@ -1,4 +1,5 @@
 //! The first difference between two runs, against an oracle that only compares states and messages.
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use crate::support::clusters::random_cluster;
 use crate::support::scenario_of;

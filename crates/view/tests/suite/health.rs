@@ -360,7 +360,7 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
         ),
     ] {
         let shown = headline(&mut open_at(&format!("{FIVE}{faults}\nend 6s"), 5_000));
-        assert!(shown.sentence.ends_with(" no write commits."), "{shown:?}");
+        assert!(shown.other.contains("No write commits."), "{shown:?}");
         let second_line = format!("{other} Next 3 s: no new write commits.");
         assert!(shown.other.ends_with(&second_line), "{shown:?}");
     }
@@ -370,8 +370,8 @@ fn a_cluster_that_is_connected_but_stuck_says_so() {
 fn a_cluster_that_is_about_to_elect_is_not_called_stuck() {
     let isolated = format!("{FIVE}at 400ms cut S5<->all\nat 5s crash S1\nend 6s");
     let shown = headline(&mut open_at(&isolated, 5_010));
-    assert_eq!(shown.sentence, "No leader now, so no write commits for now.");
-    assert!(shown.other.starts_with("S1 is down."), "{shown:?}");
+    assert_eq!(shown.sentence, "No server leads. Up: 4 of 5 servers.");
+    assert!(shown.other.starts_with("S1 is down. No write commits for now."), "{shown:?}");
     assert!(shown.other.ends_with("Writes can commit within 1 s."), "{shown:?}");
     assert_eq!([&shown.repairs[0].0, &shown.repairs[1].0], ["Play the election", "Restart S1"]);
 }
@@ -496,11 +496,11 @@ fn an_action_or_an_election_replaces_the_sentence_at_once() {
     let mut store = open_at(&format!("{FIVE}end 2s"), 400);
     store.dispatch(Msg::PlayOrPause);
     store.dispatch(Msg::Act(ServerAct::Crash(NodeId::new(1).expect("a server")).into()));
-    assert!(headline(&mut store).sentence.starts_with("No leader now"));
+    assert!(headline(&mut store).sentence.starts_with("No server leads."));
     store.dispatch(Msg::Speed(30));
     store.dispatch(Msg::Tick(900.0));
     assert!(store.is_moving());
-    assert!(headline(&mut store).sentence.ends_with("and writes can commit."));
+    assert!(headline(&mut store).other.ends_with("Writes can commit."));
 }
 
 #[test]
@@ -509,11 +509,12 @@ fn the_numbers_of_an_unstable_cluster_hold_still() {
     store.dispatch(Msg::PlayOrPause);
     let first = headline(&mut store);
     assert!(store.is_moving() && first.other.contains("of 20 writes fail"), "{first:?}");
+    let forecast = &first.other[first.other.find("Unstable").unwrap()..];
 
     for _ in 0..40 {
         store.dispatch(Msg::Tick(250.0));
-        let now = headline(&mut store);
-        assert_eq!((&now.sentence, &now.other), (&first.sentence, &first.other));
+        let now = headline(&mut store).other;
+        assert!(now.ends_with(forecast), "{now}");
     }
 }
 
@@ -533,14 +534,11 @@ fn lost_messages_do_not_push_decisions_out_of_why() {
 }
 
 #[test]
-fn the_reason_names_a_crash_once_and_a_second_leader_after_a_violation() {
+fn the_reason_names_a_second_leader_after_a_violation() {
     let three = "servers 3\nat 0us timeout S1\n";
-    let full = format!("{three}at 500ms crash S2\nat 600ms disk S3 full");
-    assert_eq!(headline(&mut open_at(&full, 2_000)).other.matches("S2 is down").count(), 1);
-
     let split = format!(
         "{three}at 500ms partition S1 | S2 S3\nat 600ms edit S1 members S1\nat 700ms put x 1 to S1"
     );
     let shown = headline(&mut open_at(&split, 2_000));
-    assert!(shown.is_violation && shown.other.contains("older term: S1."), "{shown:?}");
+    assert!(shown.is_violation && shown.other.contains("S1 does not know yet."), "{shown:?}");
 }

@@ -57,17 +57,17 @@ fn a_restart_and_a_heal_are_no_harm_before_and_after_they_happen() {
 #[test]
 fn the_second_line_names_a_repair_only_while_the_leader_reaches_a_conflicting_log() {
     let store = &mut at_end(TWO_LEADERS);
-    for (ms, ending) in [
-        (300, "All 5 servers are up."),
-        (600, "S1 is down."),
-        (1_499, "All 5 servers are up."),
-        (1_501, "is repairing the logs of S3 and S4."),
-        (2_000, "All 5 servers are up."),
-    ] {
+    for (ms, is_repairing) in
+        [(300, false), (600, false), (1_499, false), (1_501, true), (2_000, false)]
+    {
         seek(store, ms);
-        let headline = headline(store);
-        assert!(headline.activity.ends_with(ending), "{ms}: {}", headline.activity);
-        assert!(!headline.second_line().is_empty());
+        let line = headline(store).other;
+        assert_eq!(
+            line.contains("is repairing the logs of S3 and S4."),
+            is_repairing,
+            "{ms}: {line}"
+        );
+        assert!(!line.is_empty());
     }
 }
 

@@ -238,8 +238,7 @@ fn a_win_by_a_repeated_vote_is_no_removal() {
 fn a_strike_just_before_a_win_forecasts_no_interruption() {
     let mut store = at_end("servers 3; seed 7; end 190932us");
     store.dispatch(Intent::Algorithm(AlgorithmMsg::Switch(Rule::CountsVote)));
-    let sentence = crate::support::headline(&mut store).sentence;
-    assert_eq!(sentence, "S1 leads term 1, and writes can commit.");
+    assert_eq!(crate::support::headline(&mut store).other, "Writes can commit.");
 }
 
 #[test]

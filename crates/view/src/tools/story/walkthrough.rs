@@ -11,7 +11,7 @@ use crate::state::msg::Msg;
 use crate::state::staging::Screen;
 use crate::state::store::{Request, Store};
 use playback::internal::{Health, Narrator, StoryStep};
-use scenario::internal::typography::{join, reading_length};
+use scenario::internal::typography::reading_length;
 use scenario::{Marked, StageDetail};
 use sim::Time;
 
@@ -115,7 +115,7 @@ impl Store {
             report = self.report(&health);
         }
 
-        let outcome = join([report.sentence, report.other]);
+        let outcome = report.without_figures();
         let branch = self.timeline().branch();
         Narrator::of(&self.play, self.language).walkthrough(branch, self.play.now(), &outcome)
     }
