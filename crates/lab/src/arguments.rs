@@ -8,8 +8,8 @@ use raft::NodeId;
 use scenario::Language;
 use sim::Time;
 use std::path::PathBuf;
-use trace::Unit;
 use trace::internal::Assumption;
+use trace::{DateOrder, Unit};
 
 const COMPARE_HELP: &str = "\
 Example: raft-lab compare split.raft --with 'raft pre-vote on'
@@ -441,6 +441,10 @@ pub(crate) struct Show {
     /// The unit of timestamps that are plain numbers [default: guessed].
     #[arg(long, ignore_case = true, value_parser = Unit::ALL.map(Unit::id))]
     pub(crate) unit: Option<String>,
+    /// The order of the numbers in dates such as 04/03/2026 [default: guessed].
+    #[arg(long, value_name = "ORDER", ignore_case = true)]
+    #[arg(value_parser = DateOrder::ALL.map(DateOrder::id))]
+    pub(crate) dates: Option<String>,
     /// List all clusters, leaders and skipped files, each recent leaderless period, and the parser's statistics.
     #[arg(long, short)]
     pub(crate) verbose: bool,

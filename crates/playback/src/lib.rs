@@ -61,6 +61,7 @@ pub mod internal {
     pub use crate::messages::file::summary;
     pub use crate::messages::findings::sentence;
     pub use crate::messages::health::with_and;
+    pub use crate::messages::leaders::LeaderRow;
     pub use crate::messages::quote::{Quoted, named, noun, place, when, with_member_names};
     pub use crate::messages::record::headline;
     pub use crate::messages::report::StateReport;

@@ -10,10 +10,11 @@ pub use crate::cluster::status::Status;
 pub mod diagnosis {
     pub use crate::diagnosis::*;
 }
+pub use crate::cluster::options::Options;
 pub use crate::export::Export;
 pub use crate::file::{Limit, Note, Skipped};
 pub use crate::format::symptom::{ConnectionError, Exit, Symptom};
-pub use crate::log::{Log, Options, most};
+pub use crate::log::{Log, most};
 pub use crate::text::path::{is_log, oldest_first};
 pub use crate::text::scan::unescaped;
 
@@ -65,6 +66,10 @@ pub trait Details {
     fn is_unit_guessed(&self) -> bool;
     /// True if the day or the year of some timestamps is a guess.
     fn is_date_guessed(&self) -> bool;
+    /// The order of numeric dates, if another one is possible and gives other durations.
+    fn guessed_date_order(&self) -> Option<crate::DateOrder>;
+    /// True if a line's timestamp has no fraction of a second.
+    fn has_whole_seconds(&self, line: u32) -> bool;
     /// True if no line has a timestamp.
     fn is_timeless(&self) -> bool;
     /// True if the log has only the headings and results of tests.
@@ -152,6 +157,14 @@ impl Details for Trace {
 
     fn is_date_guessed(&self) -> bool {
         self.file.is_date_guessed
+    }
+
+    fn guessed_date_order(&self) -> Option<crate::DateOrder> {
+        self.file.guessed_date_order
+    }
+
+    fn has_whole_seconds(&self, line: u32) -> bool {
+        self.is_in_whole_seconds(line)
     }
 
     fn is_timeless(&self) -> bool {

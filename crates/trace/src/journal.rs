@@ -6,11 +6,11 @@
 use crate::file::File;
 use crate::format::symptom::{Exit, Symptom};
 use crate::line::Reader;
-use crate::line::process::{LineNumber, Process, Service, Target, runs};
+use crate::line::process::{BootMarker, LineNumber, Process, Service, Target, runs};
 use crate::line::report::{LineKind, Origin, Report};
 use crate::text::date::Date;
 use crate::text::stamp::Timestamp;
-use crate::text::syslog::{Prefix, after_boot_marker};
+use crate::text::syslog::{Prefix, boot_marker, may_be_of_systemd, without_boot_marker};
 use alloc::vec::Vec;
 
 /// The end of a process, with the line that reports it.
@@ -19,18 +19,34 @@ struct Ending {
     place: LineNumber,
     stamp: Option<Timestamp>,
     exit: Exit,
+    /// True if the line may be about another process of the same unit.
+    is_doubtful: bool,
+}
+
+impl Ending {
+    const fn reboot(place: LineNumber, stamp: Option<Timestamp>) -> Self {
+        Self { place, stamp, exit: Exit::Reboot, is_doubtful: false }
+    }
 }
 
 impl Reader {
-    /// Reads a line if it reports the end of a process. `line` has the next number of `file`.
+    /// Reads a line if it reports the end of a process. `line` has the next number of `file`, and follows `above`.
     /// Returns the part of the line that is still to be read; none if nothing is left.
-    pub(crate) fn read_exit<'a>(&mut self, file: &File, mut line: &'a str) -> Option<&'a str> {
+    pub(crate) fn read_exit<'a>(
+        &mut self,
+        file: &File,
+        mut line: &'a str,
+        above: &str,
+    ) -> Option<&'a str> {
         let place = LineNumber { source: self.parts.source(), line: file.count };
-        if self.journal.reboot.is_some_and(|marker| marker.source != place.source) {
+        if self.journal.boot.as_ref().is_some_and(|marker| marker.place.source != place.source) {
             self.read_final_reboot(file);
         }
-        if let Some(rest) = after_boot_marker(line) {
-            self.journal.reboot = Some(place);
+        if let Some((id, rest)) = boot_marker(line) {
+            // A marker within a line comes from the journal's JSON, whose boot ids have been compared already.
+            let previous = if rest.is_empty() { Prefix::of(above) } else { None };
+            let previous_host = previous.map(|prefix| prefix.host.into());
+            self.journal.boot = Some(BootMarker { place, id: id.into(), previous_host });
             if rest.is_empty() {
                 return None;
             }
@@ -38,21 +54,22 @@ impl Reader {
         }
 
         self.examine_successions(file);
-        if !self.journal.successions.is_empty()
+        if self.journal.is_undecided()
             && let Some(prefix) = Prefix::of(line)
         {
             self.journal.on_line(prefix, &mut self.reports);
         }
 
-        if let Some(marker) = self.journal.reboot.take()
+        if let Some(marker) = self.journal.boot.take()
             && let Some(prefix) = Prefix::of(line)
         {
-            let ending = Ending { place: marker, stamp: Date::of_line(line), exit: Exit::Reboot };
-            self.end_processes(file, prefix.host, &Target::Host, ending);
+            let ending = Ending::reboot(marker.place, Date::of_line(line));
+            if self.journal.is_reboot(marker, prefix.host) {
+                self.end_processes(file, prefix.host, &Target::Host, ending);
+            }
         }
 
-        // This test is much cheaper than splitting the line.
-        if !line.contains("systemd[") && !line.contains("illed process ") {
+        if !may_be_of_systemd(line) && !line.contains("illed process ") {
             return Some(line);
         }
         let is_of_server = self.read_system_line(file, line, place);
@@ -69,24 +86,22 @@ impl Reader {
 
     /// Reads a reboot marker that no line follows. It counts if its file has the servers of only one host.
     pub(crate) fn read_final_reboot(&mut self, file: &File) {
-        let Some(marker) = self.journal.reboot.take() else { return };
+        let Some(BootMarker { place: marker, previous_host, .. }) = self.journal.boot.take() else {
+            return;
+        };
         self.examine_reports(file);
 
         let stream = self.parts.stream(marker.source).index();
         let mut processes = self.journal.processes.iter().filter(|it| it.stream == stream);
         let Some(host) = processes.next().map(|process| process.host.clone()) else { return };
-        if processes.any(|process| process.host != host) {
+        let follows_other_host = previous_host.is_some_and(|previous| previous != host);
+        if follows_other_host || processes.any(|process| process.host != host) {
             return;
         }
 
         let last = self.reports.iter().rfind(|report| report.source == marker.source);
         let stamp = last.and_then(|report| journal_time(file, report));
-        self.end_processes(
-            file,
-            &host,
-            &Target::Host,
-            Ending { place: marker, stamp, exit: Exit::Reboot },
-        );
+        self.end_processes(file, &host, &Target::Host, Ending::reboot(marker, stamp));
     }
 
     /// Reads a line of systemd or of the kernel. True if it reports the end of a server's process.
@@ -100,12 +115,13 @@ impl Reader {
         }
 
         // systemd also reports the kill of a helper, which the kernel has named before.
-        if is_about_any_process(prefix.message) && self.journal.take_other_kill(prefix.host) {
+        let is_doubtful = is_about_any_process(prefix.message);
+        if is_doubtful && self.journal.take_other_kill(prefix.host) {
             return false;
         }
 
         let Some((target, exit)) = exit_in(prefix) else { return false };
-        let ending = Ending { place, stamp: Date::of_line(line), exit };
+        let ending = Ending { place, stamp: Date::of_line(line), exit, is_doubtful };
         let is_of_server = self.end_processes(file, prefix.host, &target, ending);
         match target {
             Target::Service(service) => self.journal.on_service_ended(&service),
@@ -128,7 +144,7 @@ impl Reader {
         target: &Target<'_>,
         ending: Ending,
     ) -> bool {
-        let Ending { place, stamp, exit } = ending;
+        let Ending { place, stamp, exit, is_doubtful } = ending;
         self.examine_reports(file);
 
         let stream = self.parts.stream(place.source).index();
@@ -147,13 +163,20 @@ impl Reader {
 
         let is_of_server = !processes.is_empty();
         for process in processes {
+            if !is_doubtful {
+                process.doubtful_stops.clear();
+            }
+
             // A reboot does not end a process that has ended, and several lines report one exit.
             if process.exit.is_some_and(|known| exit <= known || exit == Exit::Reboot) {
                 continue;
             }
-            process.exit = Some(exit);
+            let had_ended = process.exit.replace(exit).is_some();
 
             for &position in process.reports.values() {
+                if is_doubtful && !had_ended {
+                    process.doubtful_stops.push(self.reports.len());
+                }
                 let last = &self.reports[position];
                 self.reports.push(Report {
                     line: place.line,
@@ -171,6 +194,7 @@ impl Reader {
                 });
             }
         }
+        self.journal.count_doubts();
         is_of_server
     }
 
@@ -185,7 +209,7 @@ impl Reader {
             }
 
             let line = file.line(report.line);
-            let Some(prefix) = Prefix::of(after_boot_marker(line).unwrap_or(line)) else {
+            let Some(prefix) = Prefix::of(without_boot_marker(line)) else {
                 continue;
             };
             let stream = self.parts.stream(report.source).index();
@@ -198,7 +222,7 @@ impl Reader {
 /// The time that the journal has given to a report's line.
 fn journal_time(file: &File, report: &Report) -> Option<Timestamp> {
     let line = file.line(report.line);
-    Date::of_line(after_boot_marker(line).unwrap_or(line))
+    Date::of_line(without_boot_marker(line))
 }
 
 /// A time of the journal, as the process of an earlier report would write it. etcd writes UTC, whereas the journal

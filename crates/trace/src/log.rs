@@ -1,7 +1,7 @@
 //! A log that is read file by file and line by line, while it grows.
 
 use crate::cluster::assembly::Assembly;
-use crate::cluster::proof::Assumption;
+use crate::cluster::options::Options;
 use crate::cluster::trace::Trace;
 use crate::file::{File, Input, LeftOut, Limit, Original, Passage, Skipped, Source, leave_out};
 use crate::format::pattern::{MAX_MATCHED, Pattern};
@@ -20,19 +20,6 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
 use sim::Sorted;
-
-/// The user's choices for reading a log.
-#[derive(Clone, Debug, Default)]
-pub struct Options {
-    /// Patterns that are tried before the built-in ones.
-    pub patterns: Vec<Pattern>,
-    /// The unit of timestamps that are plain numbers; guessed if none.
-    pub unit: Option<Unit>,
-    /// The assumptions that the user confirms.
-    pub assumed: Vec<Assumption>,
-    /// True if lines that are not about Raft are discarded, so that a log can be followed for a long time.
-    pub discards_others: bool,
-}
 
 /// A log of one or more files.
 ///
@@ -266,12 +253,12 @@ impl Log {
             self.assembly = Assembly::default();
         }
 
-        let Options { patterns, unit, assumed, .. } = &self.options;
+        let patterns = &self.options.patterns;
         file.patterns = [patterns.as_slice(), &self.reader.guessed].concat();
         file.own_patterns = patterns.len();
         file.aliases.extend_from_slice(&self.reader.aliases[file.aliases.len()..]);
 
-        self.assembly.update(&self.reader, file, *unit, assumed);
+        self.assembly.update(&self.reader, file, &self.options);
         file.left_out.clone_from(&self.left_out);
         self.assembly.attach_file(&mut self.file, self.lines);
         self.is_shared = true;
@@ -414,7 +401,7 @@ fn read_line(
     }
 
     let reports_before = reader.reports.len();
-    let Some(rest) = reader.read_exit(file, line) else { return true };
+    let Some(rest) = reader.read_exit(file, line, above) else { return true };
     let begins = file.next_offset() + line.len() - rest.len();
     let why = match reader.read(file.count, rest, above, begins) {
         // A report refers to its line.

@@ -166,7 +166,7 @@ impl Reported {
             };
             let is_new = self.keys.insert(format!("{name:?} {first_of_run:?} {key}"));
             if is_new && position >= omitted {
-                lines.push(text::leadership(trace, leader, language));
+                lines.push(playback::internal::LeaderRow::of(trace, leader, language).text());
             }
         }
         lines

@@ -18,7 +18,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use trace::internal::{Assumption, Options, file_pattern};
-use trace::{Pattern, Unit};
+use trace::{DateOrder, Pattern, Unit};
 
 pub(crate) fn show(args: &Show) -> Result<ExitCode> {
     let options = options(args)?;
@@ -97,5 +97,12 @@ fn options(args: &Show) -> Result<Options> {
     let assumed = Assumption::ALL.into_iter().filter(|assumption| {
         args.assume.iter().any(|name| name.eq_ignore_ascii_case(assumption.id()))
     });
-    Ok(Options { patterns, unit, assumed: assumed.collect(), discards_others: args.follow })
+    let date_order = args.dates.as_deref().and_then(DateOrder::named);
+    Ok(Options {
+        patterns,
+        unit,
+        date_order,
+        assumed: assumed.collect(),
+        discards_others: args.follow,
+    })
 }

@@ -4,19 +4,16 @@ use crate::arguments::Show;
 use crate::table::aligned;
 use playback::OpenLog;
 use playback::internal::{
-    Claim, Diagnosis, Period, Quoted, checked, file_notes, guesses, noun, place, warnings, when,
-    with_member_names,
+    Claim, Diagnosis, LeaderRow, Period, Quoted, checked, file_notes, guesses, place, warnings,
 };
 use playback::messages::LogFile;
 use scenario::internal::typography::{comma, join};
 use scenario::{Language, say};
-use sim::Sorted;
+use trace::Trace;
 use trace::internal::{Details, Status, Suspect};
-use trace::{Leadership, Trace};
 
-/// The most clusters, the most leaders of each, and the most skipped files that are listed without `--verbose`.
+/// The most clusters, and the most skipped files that are listed without `--verbose`.
 const MAX_CLUSTERS: usize = 12;
-const MAX_LEADERS: usize = 12;
 pub(super) const MAX_FILES: usize = 20;
 
 pub(super) fn report(log: &OpenLog, args: &Show) -> String {
@@ -253,46 +250,15 @@ pub(super) fn period(period: &Period, language: Language) -> String {
     lines.join("\n")
 }
 
-/// The first and the last leaders, and a count of the others by server.
 fn leaders(trace: &Trace, args: &Show) -> String {
     let language = args.language.value;
-    let all = trace.leaders();
-    let mut lines = vec![say!(language, "log-leaders").to_owned()];
-    if args.verbose || all.len() <= MAX_LEADERS {
-        lines.extend(all.iter().map(|leader| leadership(trace, leader, language)));
-        return lines.join("\n  ");
-    }
-
-    let omitted_from = MAX_LEADERS / 3;
-    let omitted_to = all.len() - MAX_LEADERS / 3;
-    let mut counts: Sorted<&str, usize> = Sorted::new();
-    for leader in &all[omitted_from..omitted_to] {
-        *counts.entry(&leader.server, || 0) += 1;
-    }
-    let servers: Vec<String> =
-        counts.iter().take(MAX_LEADERS).map(|(name, count)| format!("{name} ×{count}")).collect();
-    let servers = servers.join(comma(language));
-
-    lines.extend(all[..omitted_from].iter().map(|leader| leadership(trace, leader, language)));
-    lines.push(say!(
-        language,
-        "log-leaders-omitted",
-        count = omitted_to - omitted_from,
-        servers = servers
-    ));
-    lines.extend(all[omitted_to..].iter().map(|leader| leadership(trace, leader, language)));
-    lines.join("\n  ")
-}
-
-/// The line about a new leader: the time, the server and the term.
-pub(super) fn leadership(trace: &Trace, leader: &Leadership, language: Language) -> String {
-    let Leadership { term, server, record } = leader;
-    let server = with_member_names(trace, &noun(server, language));
-    let text = match term {
-        Some(term) => say!(language, "tells.leads", server = server, term = term),
-        None => say!(language, "log-led", server = server),
+    let rows = if args.verbose {
+        LeaderRow::all(trace, language)
+    } else {
+        LeaderRow::short_list(trace, language)
     };
 
-    let line = trace.moment(*record).map_or(0, |moment| moment.line);
-    format!("{}  {text}", when(trace, line, language))
+    let mut lines = vec![say!(language, "log-leaders").to_owned()];
+    lines.extend(rows.iter().map(LeaderRow::text));
+    lines.join("\n  ")
 }

@@ -169,7 +169,7 @@ fn a_win_that_was_not_understood_is_quoted() {
 fn a_period_says_no_more_than_its_lines() {
     let log = "12:00:00 a1 became leader at term 1\n12:00:05 b2 became candidate at term 2\n";
     let ended = |last: &str| report(&format!("{log}{last}b2 became leader at term 2\n"));
-    assert_says(&ended("12:00:06 "), &["at least 1.0 s"], &[]);
+    assert_says(&ended("12:00:07 "), &["at least 1 s"], &[]);
     assert_says(&ended("x\n"), &["from line 2 to line 4"], &[]);
     assert_says(
         &report("12:00:00 will yield the leadership of this node\n"),

@@ -225,7 +225,7 @@ fn hosts_in_different_time_zones_are_ordered_by_the_times_of_their_servers() {
         .replace("T10:00:00.140Z", "T15:34:10.140+0530")
         .replace("10.0.0.1", "10.0.0.2")
         .replace("term=8", "term=9");
-    assert_says(&report(&[VAULT, &killed, &successor].concat()), &["(10.1 s"], &["5 h"]);
+    assert_says(&report(&[VAULT, &killed, &successor].concat()), &["(about 10 s"], &["5 h"]);
 }
 
 #[test]
@@ -317,4 +317,78 @@ fn a_unit_ends_the_process_that_it_started_beside_other_servers() {
 
     assert_says(&killed("etcd@1"), &["7a1c0e55d2b94f10 was killed"], &[LEADS]);
     assert_says(&killed("etcd@2"), &[LEADS], &["7a1c0e55d2b94f10 was killed"]);
+}
+
+const FOLLOWER: &str =
+    "Mar 03 10:00:00 kv-b etcd[700]: 1b2c0e55d2b94f22 became follower at term 8\n";
+const GOES_ON: &str = "Mar 03 10:05:00 kv-a etcd[900]: store.index: compact 1200\n";
+
+#[test]
+fn a_boot_marker_between_two_hosts_is_a_reboot_only_if_the_id_of_one_changes() {
+    let [a1, a2, b1] = ["a1", "a2", "b1"].map(|id| format!("-- Boot {id} --\n"));
+    let switches = [ETCD, &b1, FOLLOWER, &a1, GOES_ON, &b1, FOLLOWER].concat();
+    assert_says(&report(&[&switches, &a1, GOES_ON].concat()), &[LEADS], &["rebooted"]);
+    assert_says(&report(&[&switches, &a2, GOES_ON].concat()), &["rebooted"], &[LEADS]);
+
+    let without_ids = [ETCD, "-- Reboot --\n", FOLLOWER, "-- Reboot --\n", GOES_ON].concat();
+    assert_says(&report(&without_ids), &[LEADS], &["rebooted"]);
+}
+
+#[test]
+fn a_reboot_is_found_in_json_with_another_host_in_between() {
+    let entry = |second: u32, boot: &str, host: &str, message: &str| {
+        let fields = serde_json::json!({
+            "__REALTIME_TIMESTAMP": format!("177253200{second}000000"),
+            "_BOOT_ID": boot, "_HOSTNAME": host, "SYSLOG_IDENTIFIER": "etcd", "_PID": "900", "MESSAGE": message,
+        });
+        format!("{fields}\n")
+    };
+    let start = entry(0, "a1", "kv-a", "7a1c0e55d2b94f10 became leader at term 8")
+        + &entry(1, "b1", "kv-b", "1b2c0e55d2b94f22 became follower at term 8");
+
+    let after =
+        |boot| report(&(start.clone() + &entry(5, boot, "kv-a", "store.index: compact 1200")));
+    assert_says(&after("a1"), &[LEADS], &["rebooted"]);
+    assert_says(&after("a2"), &["rebooted"], &[LEADS]);
+}
+
+#[test]
+fn a_server_that_writes_again_was_not_the_process_that_ran_out_of_memory() {
+    let of_unit =
+        "systemd[1]: etcd.service: A process of this unit has been killed by the OOM killer.";
+    assert_says(&report(&[ETCD, &later(&[of_unit]), GOES_ON].concat()), &[LEADS], &["memory"]);
+
+    // The journal may store a process's last line after its exit.
+    let exit = "systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL";
+    let text = report(&[ETCD, &later(&[of_unit, exit]), GOES_ON].concat());
+    assert_says(&text, &["memory ran out"], &[LEADS]);
+}
+
+#[test]
+fn an_exit_is_found_in_each_short_format_of_journalctl() {
+    for (server, systemd) in [
+        (
+            "Tue 2026-03-03 10:00:00 UTC kv-a etcd[900]",
+            "Tue 2026-03-03 10:04:00 UTC kv-a systemd[1]",
+        ),
+        (
+            "Tue 2026-03-03 10:00:00 +03 kv-a etcd[900]",
+            "Tue 2026-03-03 10:04:00 +03 kv-a systemd[1]",
+        ),
+        ("Tue 2026-03-03 10:00:00 CEST etcd[900]", "Tue 2026-03-03 10:04:00 CEST systemd[1]"),
+        (
+            "Tue 2026-03-03 10:00:00 UTC kv-a etcd.service[900]",
+            "Tue 2026-03-03 10:04:00 UTC kv-a init.scope[1]",
+        ),
+        ("[   12.345678] kv-a etcd[900]", "[  252.000001] kv-a systemd[1]"),
+        ("1772532000.000000 kv-a etcd[900]", "1772532240.000000 kv-a systemd[1]"),
+        ("2026-03-03T10:00:00+01:00 kv-a etcd[900]", "2026-03-03T10:04:00+01:00 kv-a systemd[1]"),
+        ("Mar 03 10:00:00 etcd[900]", "Mar 03 10:04:00 systemd[1]"),
+    ] {
+        let log = format!(
+            "{server}: 7a1c0e55d2b94f10 became leader at term 8\n\
+             {systemd}: etcd.service: Main process exited, code=killed, status=9/KILL\n"
+        );
+        assert_says(&report(&log), &[UNKNOWN, "was killed"], &[LEADS]);
+    }
 }

@@ -7,6 +7,7 @@ mod back_off;
 mod causes;
 mod combinations;
 mod command;
+mod dates;
 mod diagnosis;
 mod doc_links;
 mod docs;

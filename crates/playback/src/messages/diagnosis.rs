@@ -44,6 +44,7 @@ pub struct Period {
     pub notes: Vec<String>,
 }
 
+const SECOND: u64 = 1_000_000;
 /// The most periods that are listed, and the most events of each.
 const MAX_PERIODS: usize = 4;
 const MAX_FINDINGS: usize = 8;
@@ -235,21 +236,27 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
 
     let end = outage.end.map_or(trace.end(), |(end, _)| end.time);
     let has_times = !trace.is_unit_guessed() && !trace.is_timeless() && !starts_with_reboot(outage);
+    let is_end_rough = outage.end.is_some_and(|(end, _)| trace.has_whole_seconds(end.line));
+    let is_rough = |start: u32| is_end_rough || trace.has_whole_seconds(start);
     if has_times && outage.start.time < end {
-        let length = span(end.since(outage.start.time));
         // A follower notices a silent leader only after its election timeout.
         let began_earlier =
             had_leader(outage) && (!outage.opening.is_confirmed() || is_confirmed_late(outage));
-        lines.push(if began_earlier {
-            say!(language, "outage-at-least", time = length)
-        } else {
-            length
-        });
+        let length = end.since(outage.start.time);
+        let is_rough = is_rough(outage.start.line);
+        if !began_earlier {
+            lines.push(duration(length, is_rough, language));
+        } else if !is_rough {
+            lines.push(say!(language, "outage-at-least", time = span(length)));
+        } else if length.0 >= 2 * SECOND {
+            let time = whole_seconds(Span(length.0 - SECOND));
+            lines.push(say!(language, "outage-at-least", time = time));
+        }
     }
     if let Some(lost) = lost_contact(trace, outage)
         && has_times
     {
-        let time = span(end.since(lost.time));
+        let time = duration(end.since(lost.time), is_rough(lost.line), language);
         let from = when(trace, lost.line, language);
         lines.push(say!(language, "outage-from-contact", time = time, from = from));
     }
@@ -268,6 +275,21 @@ fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
     } else {
         parenthesized(&first, &lines.join(comma(language)), language)
     }
+}
+
+/// A duration. It is rough if a timestamp has only whole seconds, and may then be wrong by almost one.
+fn duration(length: Span, is_rough: bool, language: Language) -> String {
+    if !is_rough {
+        return span(length);
+    }
+    let rounded = Span((length.0 + SECOND / 2).max(SECOND));
+    say!(language, "outage-about", time = whole_seconds(rounded))
+}
+
+/// A duration without its fraction of a second.
+fn whole_seconds(length: Span) -> String {
+    let seconds = length.0 / SECOND;
+    if seconds < 3_600 { format!("{seconds} s") } else { span(length) }
 }
 
 /// The name of the lesson that shows the same situation, if one does.

@@ -6,7 +6,7 @@ use raft::NodeId;
 use scenario::internal::typography::{comma, period};
 use scenario::{Language, say};
 use trace::internal::{Details, Symptom};
-use trace::{LeftOut, NoPattern, Trace, Unit, Unread};
+use trace::{DateOrder, LeftOut, NoPattern, Trace, Unit, Unread};
 
 /// A file that was read.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,6 +19,8 @@ pub struct LogFile {
     pub counts: Vec<(&'static str, String)>,
     /// The unit of its times; none if they are dates, or there are none.
     pub unit: Option<Unit>,
+    /// The order of its numeric dates, if the user chose it or it is a guess.
+    pub date_order: Option<DateOrder>,
     /// Sentences about names, times and clocks.
     pub notes: Vec<String>,
     /// The lines that were left out, by reason.
@@ -73,6 +75,7 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
         read: say!(language, "log-lines-of", count = counts.read, of = counts.lines),
         counts: rows.into_iter().map(|(name, count)| (name, count.to_string())).collect(),
         unit: log.trace.unit(),
+        date_order: log.date_order.or(log.trace.guessed_date_order()),
         notes: notes(log, language),
         left_out: log.trace.left_out().iter().map(|it| left_out(log, it, language)).collect(),
         patterns: log.patterns.clone(),

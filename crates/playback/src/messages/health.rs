@@ -222,7 +222,7 @@ pub fn with_and(mut names: Vec<String>, language: Language) -> String {
 }
 
 /// `b, c or d`.
-fn with_or(mut names: Vec<String>, language: Language) -> String {
+pub(super) fn with_or(mut names: Vec<String>, language: Language) -> String {
     let last = names.pop().unwrap_or_default();
     if names.is_empty() {
         return last;

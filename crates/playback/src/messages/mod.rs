@@ -12,6 +12,7 @@ pub(crate) mod file;
 pub(crate) mod findings;
 mod forecast;
 pub(crate) mod health;
+pub(crate) mod leaders;
 mod lines;
 pub(crate) mod paste;
 pub(crate) mod quote;

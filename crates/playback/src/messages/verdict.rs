@@ -1,5 +1,6 @@
 //! The verdict on an imported log: what was checked, its violations and warnings, and every guess.
 
+use super::health::with_or;
 use super::quote::{Quoted, named, sentence, when};
 use crate::clock::span;
 use raft::NodeId;
@@ -7,7 +8,7 @@ use scenario::internal::typography::comma;
 use scenario::{Language, say};
 use sim::{Property, Span};
 use trace::internal::{Details, Limit, Note, Quote, Skipped, Suspect};
-use trace::{Broken, Fact, Trace};
+use trace::{Broken, DateOrder, Fact, Trace};
 
 /// The properties that a log can show.
 pub const PROPERTIES: [Property; 8] = [
@@ -183,6 +184,13 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
     }
     if trace.is_date_guessed() {
         notes.push(say!(language, "log-date-guessed").to_owned());
+    }
+    if let Some(order) = trace.guessed_date_order() {
+        let others = DateOrder::ALL.into_iter().filter(|other| *other != order);
+        let others = others.map(|other| format!("--dates {}", other.id()));
+        let others = with_or(others.collect(), language);
+        let order = language.part("date-order", order.id(), 0);
+        notes.push(say!(language, "log-order-guessed", order = order, others = others));
     }
     if trace.is_exported() {
         notes.push(say!(language, "log-exported").to_owned());

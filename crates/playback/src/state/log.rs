@@ -1,9 +1,9 @@
 //! The log of another cluster, at a moment.
 
-use sim::{MarkKind, Time};
+use sim::Time;
 use std::rc::Rc;
-use trace::internal::{Assumption, Details, Export, Log, Options, Status, most};
-use trace::{Broken, NoPattern, Pattern, Trace, Unit};
+use trace::internal::{Assumption, Details, Export, Log, Options, most};
+use trace::{Broken, DateOrder, NoPattern, Pattern, Trace, Unit};
 
 /// A log, and the moment of it that is shown.
 #[derive(Clone, Debug)]
@@ -22,6 +22,8 @@ pub struct OpenLog {
     pub explained: Option<usize>,
     /// The unit of its times, if the user chose it.
     pub unit: Option<Unit>,
+    /// The order of its numeric dates, if the user chose it.
+    pub date_order: Option<DateOrder>,
     /// The assumptions that the user has confirmed.
     pub assumed: Vec<Assumption>,
     /// The patterns for plain prints, as typed.
@@ -43,16 +45,27 @@ impl OpenLog {
 
     /// Shows the most notable cluster of a log.
     pub(crate) fn of_log(name: String, log: &mut Log) -> Self {
-        let Options { unit, assumed, .. } = log.options().clone();
+        let Options { unit, date_order, assumed, .. } = log.options().clone();
         let all = log.clusters();
-        Self { unit, assumed, ..Self::of(name, all.into(), most(all.iter().map(Rc::as_ref))) }
+        Self {
+            unit,
+            date_order,
+            assumed,
+            ..Self::of(name, all.into(), most(all.iter().map(Rc::as_ref)))
+        }
     }
 
     /// The choices with which it was read.
     #[must_use]
     pub fn options(&self) -> Options {
         let patterns = self.trace.own_patterns().into();
-        Options { patterns, unit: self.unit, assumed: self.assumed.clone(), discards_others: false }
+        Options {
+            patterns,
+            unit: self.unit,
+            date_order: self.date_order,
+            assumed: self.assumed.clone(),
+            discards_others: false,
+        }
     }
 
     /// The name and the text of the log for others, which has only the lines that were read.
@@ -70,25 +83,19 @@ impl OpenLog {
         }
         let name = self.name.clone();
         let clusters = Rc::clone(&self.clusters);
-        Self { unit: self.unit, assumed: self.assumed.clone(), ..Self::of(name, clusters, cluster) }
+        Self {
+            unit: self.unit,
+            date_order: self.date_order,
+            assumed: self.assumed.clone(),
+            ..Self::of(name, clusters, cluster)
+        }
     }
 
-    /// The same log after more was written to it. From its newest moment it goes on to the new
-    /// one, or to the first property that broke since; at an older moment it stays.
-    #[must_use]
-    pub fn grown(&self, text: String) -> Self {
-        let patterns: Vec<Pattern> =
-            self.patterns.lines().filter_map(|line| Pattern::read(line).ok()).collect();
-        Position::of(self).restore(Self::read(self.name.clone(), text, &patterns, self.unit))
-    }
-
-    /// The log at the first violation; without one, at its end if that has no leader, or at the first election.
+    /// The log at the first violation; without one, at its end, which its diagnosis describes.
     fn of(name: String, clusters: Rc<[Rc<Trace>]>, cluster: usize) -> Self {
         let trace = Rc::clone(&clusters[cluster]);
         let patterns: Vec<String> = trace.patterns().iter().map(ToString::to_string).collect();
-        let election = trace.history().mark_of(MarkKind::Election, 0);
-        let end = (trace.status() == Status::NoLeader).then(|| trace.records());
-        let first = trace.broken().first().map(record_of).or(end).or(election.map(|it| it.record));
+        let record = trace.broken().first().map_or(trace.records(), record_of);
         let mut log = Self {
             name,
             clusters,
@@ -97,11 +104,12 @@ impl OpenLog {
             now: Time::ZERO,
             explained: None,
             unit: None,
+            date_order: None,
             assumed: Vec::new(),
             patterns: patterns.join("\n"),
             wrong: None,
         };
-        log.seek_record(first.unwrap_or(1));
+        log.seek_record(record);
         log
     }
 

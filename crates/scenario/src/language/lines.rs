@@ -168,6 +168,7 @@ static KINDS: &[(&str, Line)] = &[
     ("rule", line("rule.newer-term")),
     ("finding", line("finding.lost-quorum")),
     ("connection-error", line("connection-error.tls")),
+    ("date-order", line("date-order.month-first")),
     ("assume", line("assume.one-run")),
     ("skipped", line("skipped.name")),
     ("both", line("both.counts-vote")),

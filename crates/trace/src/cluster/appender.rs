@@ -137,7 +137,7 @@ fn messages(reader: &Reader, events: &[Event], roster: &Roster, start: i64) -> H
         Timestamp::Seconds(stamp) => {
             u64::try_from(stamp.microseconds(Unit::Seconds) - start).ok().map(Time)
         }
-        Timestamp::Number(_) | Timestamp::Cyclic(..) => None,
+        Timestamp::Number(_) | Timestamp::Cyclic(..) | Timestamp::Numeric(..) => None,
     };
     History::of(Vec::new(), Vec::new(), flights(&sent, roster, time_of))
 }

@@ -6,6 +6,7 @@ use crate::cluster::builder::{Builder, Context};
 use crate::cluster::event::{Event, merge, sort};
 use crate::cluster::gone::gone;
 use crate::cluster::members::{ClusterEvents, Products, counts_without_group, group_by_cluster};
+use crate::cluster::options::Options;
 use crate::cluster::proof::Assumption;
 use crate::cluster::runs;
 use crate::cluster::status::Status;
@@ -15,7 +16,6 @@ use crate::file::{File, Limit, leave_out};
 use crate::line::names::NameId;
 use crate::line::report::{LineKind, Report};
 use crate::line::{Reader, Unread};
-use crate::text::stamp::Unit;
 use alloc::rc::Rc;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -61,14 +61,8 @@ const MAX_MISSING: usize = 2_000_000;
 
 impl Assembly {
     /// Includes the new reports.
-    pub(crate) fn update(
-        &mut self,
-        reader: &Reader,
-        file: &mut File,
-        unit: Option<Unit>,
-        assumed: &[Assumption],
-    ) {
-        let context = Context { reader, text: &file.text, assumed };
+    pub(crate) fn update(&mut self, reader: &Reader, file: &mut File, options: &Options) {
+        let context = Context { reader, text: &file.text, assumed: &options.assumed };
 
         // Guesses improve with more lines. Repeating them whenever the log doubles keeps the cost linear.
         let is_settled = self.reports_at_rebuild >= MIN_INCREMENTAL
@@ -76,7 +70,7 @@ impl Assembly {
         let is_extended = if is_settled { self.try_extend(context) } else { false };
         if !is_extended {
             *self = Self::default();
-            if let Err(limit) = self.assemble(context, unit) {
+            if let Err(limit) = self.assemble(context, options) {
                 *self = Self::default();
                 file.limit = Some(limit);
             }
@@ -103,6 +97,7 @@ impl Assembly {
         file.unit = self.times.unit;
         file.is_unit_guessed = self.times.is_unit_guessed;
         file.is_date_guessed = self.times.is_date_guessed;
+        file.guessed_date_order = self.times.calendar.guess;
         file.has_terms = self.traces.iter().any(|trace| {
             trace.has_own_terms || trace.leaders.last().is_some_and(|leader| leader.term.is_some())
         });
@@ -154,7 +149,7 @@ impl Assembly {
     }
 
     /// Builds all traces from scratch.
-    fn assemble(&mut self, context: Context<'_>, unit: Option<Unit>) -> Result<(), Limit> {
+    fn assemble(&mut self, context: Context<'_>, options: &Options) -> Result<(), Limit> {
         let reader = context.reader;
         self.reports_at_rebuild = reader.reports.len();
         self.messages_at_rebuild = reader.messages.len();
@@ -172,7 +167,7 @@ impl Assembly {
                 self.note_dropped(report.line);
             }
         }
-        let (times, events) = Times::of(reader, report_indexes, unit.or(reader.unit));
+        let (times, events) = Times::of(reader, report_indexes, options);
         self.times = times;
 
         self.targets = alloc::vec![Target::Ignored; reader.parts.clusters().len()];
@@ -287,7 +282,12 @@ impl Assembly {
         {
             let changes_clock = self.times.is_timeless && report.stamp.is_some();
             let is_new_product = self.products.note(reader, report);
-            if is_new_product || report.follows_reset || changes_clock {
+
+            // A new numeric date may contradict the order of the earlier ones.
+            let is_new_date = self.products.includes(reader, report)
+                && report.stamp.is_some()
+                && self.times.calendar.timestamp(reader, report).is_none();
+            if is_new_product || report.follows_reset || changes_clock || is_new_date {
                 return false;
             }
 

@@ -1,10 +1,13 @@
 //! The time of each report.
 
+use crate::cluster::date_order::Calendar;
 use crate::cluster::event::{Event, MIN_LINES_PER_STEP_BACK};
+use crate::cluster::options::Options;
 use crate::line::Reader;
 use crate::line::names::NameId;
 use crate::line::report::Report;
-use crate::text::stamp::{Cycle, DAY, Stamp, Timestamp, Unit, civil, days};
+use crate::text::calendar::{civil, days};
+use crate::text::stamp::{Cycle, DAY, Stamp, Timestamp, Unit};
 use alloc::vec::Vec;
 
 /// The conversion of timestamps into microseconds, with the state of each clock.
@@ -15,6 +18,7 @@ pub(crate) struct Times {
     pub(crate) is_unit_guessed: bool,
     /// True if the day or the year of a timestamp comes from other lines.
     pub(crate) is_date_guessed: bool,
+    pub(crate) calendar: Calendar,
     /// True if no report has a timestamp. A line then counts as a millisecond.
     pub(crate) is_timeless: bool,
     /// The number of reports without a time. They have that of the line before.
@@ -75,18 +79,21 @@ const MIN_RESTART_DROP: i64 = 50_000;
 const SECOND: i64 = 1_000_000;
 
 impl Times {
-    /// Returns the events of the reports at these indexes, oldest first within each file. `unit` is that of
-    /// numbers, if it is known.
+    /// Returns the events of the reports at these indexes, oldest first within each file.
     pub(crate) fn of(
         reader: &Reader,
         mut indexes: Vec<u32>,
-        unit: Option<Unit>,
+        options: &Options,
     ) -> (Self, Vec<Event>) {
         let report = |index: &u32| &reader.reports[*index as usize];
-        let mut times = Self::guess(indexes.iter().filter_map(|index| report(index).stamp), unit);
+        let calendar = Calendar::of(reader, indexes.iter().map(report), options.date_order);
+        let timestamps =
+            indexes.iter().filter_map(|index| calendar.timestamp(reader, report(index)));
+        let mut times = Self::guess(timestamps, options.unit.or(reader.unit));
+        times.calendar = calendar;
 
         for file in indexes.chunk_by_mut(|one, next| report(one).source == report(next).source) {
-            if times.mostly_fall(file.iter().map(report)) {
+            if times.mostly_fall(reader, file.iter().map(report)) {
                 file.reverse();
                 times.is_newest_first = true;
             }
@@ -97,7 +104,7 @@ impl Times {
         for report in indexes.iter().map(report) {
             let stream = reader.parts.stream(report.source).index();
             if times.streams[stream].is_none() {
-                times.streams[stream] = times.stated_time(report).map(Stream::starting_at);
+                times.streams[stream] = times.stated_time(reader, report).map(Stream::starting_at);
             }
         }
 
@@ -146,7 +153,7 @@ impl Times {
                 Timestamp::Cyclic(stamp, _) => {
                     times.first_cyclic.get_or_insert_with(|| stamp.microseconds(Unit::Seconds));
                 }
-                Timestamp::Seconds(_) => {}
+                Timestamp::Seconds(_) | Timestamp::Numeric(..) => {}
             }
         }
         times.is_timeless = count == 0;
@@ -162,14 +169,14 @@ impl Times {
     }
 
     /// The time in the line, in microseconds; none if it cannot be compared with the others.
-    fn stated_time(&self, report: &Report) -> Option<i64> {
+    fn stated_time(&self, reader: &Reader, report: &Report) -> Option<i64> {
         if self.is_timeless {
             return Some(i64::from(report.line) * 1_000);
         }
 
         // The log has a unit only if most timestamps are bare numbers. Those of the rarer kind count only as Unix
         // times.
-        match (report.stamp?, self.unit) {
+        match (self.calendar.timestamp(reader, report)?, self.unit) {
             (Timestamp::Number(stamp), Some(unit)) => Some(stamp.microseconds(unit)),
             (Timestamp::Number(stamp), None) if stamp.is_unix() => {
                 Some(stamp.microseconds(Unit::of_unix(stamp)))
@@ -182,6 +189,7 @@ impl Times {
                 Some(self.complete(stamp.microseconds(Unit::Seconds), cycle))
             }
             (Timestamp::Number(_), None)
+            | (Timestamp::Numeric(..), _)
             | (Timestamp::Seconds(_) | Timestamp::Cyclic(..), Some(_)) => None,
         }
     }
@@ -214,8 +222,8 @@ impl Times {
     }
 
     /// True if the timestamps fall more often than they rise, apart from midnight and restarts.
-    fn mostly_fall<'a>(&self, reports: impl Iterator<Item = &'a Report>) -> bool {
-        let mut times = reports.filter_map(|report| self.stated_time(report));
+    fn mostly_fall<'a>(&self, reader: &Reader, reports: impl Iterator<Item = &'a Report>) -> bool {
+        let mut times = reports.filter_map(|report| self.stated_time(reader, report));
         let Some(mut previous) = times.next() else { return false };
 
         let mut rises = 0;
@@ -235,7 +243,7 @@ impl Times {
     /// Returns the time of the next report. It keeps rising where a clock begins anew: at midnight and at New
     /// Year if the lines do not say the day or the year, and after a restart if they count from the start.
     pub(crate) fn next_time(&mut self, reader: &Reader, report: &Report) -> i64 {
-        let written = self.stated_time(report);
+        let written = self.stated_time(reader, report);
         let is_cyclic = matches!(report.stamp, Some(Timestamp::Cyclic(..)));
         self.is_date_guessed |= is_cyclic && self.anchor.is_some();
         self.timeless += usize::from(written.is_none());

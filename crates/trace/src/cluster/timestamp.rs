@@ -4,7 +4,7 @@ use crate::cluster::trace::Trace;
 use crate::line::prose::is_term;
 use crate::text::date::Date;
 use crate::text::field::Field;
-use crate::text::stamp::Timestamp;
+use crate::text::stamp::{Timestamp, Unit};
 use crate::text::words::has_digit;
 
 impl Trace {
@@ -21,6 +21,20 @@ impl Trace {
         plain_date(text).or_else(|| self.time_field(line)).or_else(|| leading_time(text))
     }
 
+    /// True if a line's time counts in seconds, and has no fraction.
+    pub(crate) fn is_in_whole_seconds(&self, line: u32) -> bool {
+        let Some(written) = self.written_time(line) else { return false };
+        if !written.contains(':') {
+            return self.unit() == Some(Unit::Seconds) && !written.contains('.');
+        }
+
+        // After a journal's whole seconds, the program may write a precise time, which then counts.
+        let has_fraction = |text: &[u8]| {
+            matches!(text, [b':', b'0'..=b'5', b'0'..=b'9', b'.' | b',', b'0'..=b'9'])
+        };
+        !self.line(line).as_bytes().windows(5).any(has_fraction)
+    }
+
     /// The value of a line's time field. It follows up to two names, as in `"t":{"$date":"…"}`.
     fn time_field(&self, line: u32) -> Option<&str> {
         let text = self.line(line);
@@ -29,7 +43,8 @@ impl Trace {
         let after_names = field.match_indices([':', '=']).map(|(at, _)| at + 1).take(2);
         for start in core::iter::once(0).chain(after_names) {
             let value = field[start..].trim_matches(['"', '\'', ' ', '{', '}']);
-            if Timestamp::read(value).is_some() && !is_term(text, value) {
+            let has_name = value.contains(['"', '=']) || Date::range(value).start > 0;
+            if !has_name && Date::of_field(value).is_some() && !is_term(text, value) {
                 return Some(value);
             }
         }

@@ -9,7 +9,7 @@
 //! | Record | Meaning |
 //! | --- | --- |
 //! | `original READ LINES INPUTS SOURCES` | the counts of the whole log |
-//! | `pattern TEXT`, `unit ID`, `assume ID` | the options with which it was read |
+//! | `pattern TEXT`, `unit ID`, `dates ID`, `assume ID` | the options with which it was read |
 //! | `alias NAME ALIAS` | two names of one server |
 //! | `file INPUT SOURCE LABEL` | the file of the following lines |
 //! | `skipped PATH REASON` | a note about one of those files |
@@ -18,11 +18,13 @@
 
 mod selection;
 
+use crate::cluster::options::Options;
 use crate::cluster::proof::Assumption;
 use crate::cluster::trace::Trace;
 use crate::file::{File, Limit, Original, Skipped};
 use crate::format::pattern::Pattern;
-use crate::log::{Log, Options};
+use crate::log::Log;
+use crate::text::calendar::DateOrder;
 use crate::text::path::relative;
 use crate::text::stamp::Unit;
 use alloc::format;
@@ -93,6 +95,7 @@ impl Export {
             match kind {
                 "pattern" => options.patterns.extend(Pattern::read_with_optional_captures(value)),
                 "unit" => options.unit = options.unit.or(Unit::named(value)),
+                "dates" => options.date_order = options.date_order.or(DateOrder::named(value)),
                 "assume" => {
                     options.assumed.extend(Assumption::ALL.iter().find(|known| known.id() == value))
                 }
@@ -189,6 +192,9 @@ fn write_options(text: &mut String, options: &Options, stated_unit: Option<Unit>
     }
     if let Some(unit) = options.unit.or(stated_unit) {
         write_record(text, &["unit", unit.id()]);
+    }
+    if let Some(order) = options.date_order {
+        write_record(text, &["dates", order.id()]);
     }
     for assumption in &options.assumed {
         write_record(text, &["assume", assumption.id()]);

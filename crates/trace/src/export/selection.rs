@@ -3,19 +3,20 @@
 //! A line that yields a report is needed whole. A few others change how such a line is read. To find those, the log
 //! is parsed again line by line, and the reader is compared before and after each.
 
+use crate::cluster::options::Options;
 use crate::cluster::trace::Trace;
 use crate::file::File;
 use crate::format::Formats;
-use crate::format::symptom::ConnectionError;
+use crate::format::symptom::{ConnectionError, Exit};
 use crate::journal::is_about_unit_of;
 use crate::line::context::writer;
 use crate::line::parts::LineContext;
 use crate::line::{Reader, SilentWriter};
-use crate::log::{Log, Options};
+use crate::log::Log;
 use crate::text::date::Date;
 use crate::text::heading::{Heading, heading};
 use crate::text::stamp::Unit;
-use crate::text::syslog::Prefix;
+use crate::text::syslog::{Prefix, boot_marker, may_be_of_systemd};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -71,7 +72,8 @@ struct Line<'a> {
 struct ReaderState {
     reports: usize,
     last_error: Option<ConnectionError>,
-    successions: usize,
+    /// The number of processes that may or may not have ended.
+    undecided: usize,
     modes: [bool; 2],
     context: Option<LineContext>,
 }
@@ -82,7 +84,7 @@ impl ReaderState {
         Self {
             reports: reader.reports.len(),
             last_error: reader.reports.last().and_then(|report| report.error),
-            successions: reader.journal.successions.len(),
+            undecided: reader.journal.successions.len() + reader.journal.doubts,
             modes: [reader.is_paxos, reader.is_simulated],
             context: reader.parts.current().above,
         }
@@ -94,7 +96,7 @@ impl ReaderState {
         let is_exception = !has_reports && after.last_error != self.last_error;
         if is_exception || after.modes != self.modes {
             Need::Whole
-        } else if after.successions < self.successions {
+        } else if after.undecided < self.undecided {
             // The line shows that an old process still runs.
             Need::Origin
         } else {
@@ -119,6 +121,7 @@ impl Selection {
         selector.keep_silent_servers();
         selector.keep_headings();
         selector.keep_units();
+        selector.keep_boot_markers();
         selector.keep_lines_above();
         if trace.is_timeless {
             selector.keep_positions();
@@ -247,10 +250,26 @@ impl<'a> Selector<'a> {
         let programs: Sorted<&str, ()> =
             reports.filter_map(|line| Some((Prefix::of(line.text)?.program, ()))).collect();
         for line in self.lines.iter_mut().flatten() {
-            if line.text.contains("systemd[")
+            if may_be_of_systemd(line.text)
                 && programs.iter().any(|(program, ())| is_about_unit_of(line.text, program))
             {
                 line.need = Need::Whole;
+            }
+        }
+    }
+
+    /// Keeps the boot markers and the hosts around them, which tell a reboot from a change of host.
+    fn keep_boot_markers(&mut self) {
+        if self.log.counted_reports().all(|report| report.exit != Some(Exit::Reboot)) {
+            return;
+        }
+
+        for position in 0..self.lines.len() {
+            let marker = self.lines[position].as_ref().and_then(|line| boot_marker(line.text));
+            if marker.is_some_and(|(_, rest)| rest.is_empty()) {
+                self.keep(position, Need::Whole);
+                self.keep(position.saturating_sub(1), Need::Origin);
+                self.keep((position + 1).min(self.lines.len() - 1), Need::Origin);
             }
         }
     }

@@ -266,6 +266,8 @@ pub enum ConnectionError {
     Refused,
     /// There was no route to the host.
     NoRoute,
+    /// The sender had no route to the host's network.
+    NetworkUnreachable,
     /// The attempt timed out.
     Timeout,
 }
@@ -287,7 +289,7 @@ impl ConnectionError {
         ("ECONNREFUSED", Self::Refused),
         ("actively refused", Self::Refused),
         ("o route to host", Self::NoRoute),
-        ("etwork is unreachable", Self::NoRoute),
+        ("etwork is unreachable", Self::NetworkUnreachable),
         ("i/o timeout", Self::Timeout),
         ("onnection timed out", Self::Timeout),
         ("deadline exceeded", Self::Timeout),
@@ -314,6 +316,7 @@ impl ConnectionError {
             Self::Dns => "dns",
             Self::Refused => "refused",
             Self::NoRoute => "no-route",
+            Self::NetworkUnreachable => "network-unreachable",
             Self::Timeout => "timeout",
         }
     }

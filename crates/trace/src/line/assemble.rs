@@ -111,9 +111,7 @@ impl Reader {
         server: Option<NameId>,
     ) -> LineContext {
         let stamp = match values.get(Field::Time) {
-            Some(time) => {
-                Timestamp::read(time.text()).map(|time| time.counted_in(values.time_unit))
-            }
+            Some(time) => Date::of_field(time.text()).map(|time| time.counted_in(values.time_unit)),
             None => best_timestamp(line.text),
         };
         let group = values.group.map(|(_, group)| self.names.intern(group.text()));
@@ -156,9 +154,14 @@ impl Reader {
         let Some((previous, earlier)) = self.reports.split_last_mut() else { return };
         let is_first_of_file = earlier.last().is_none_or(|report| report.source != previous.source);
 
+        let time = match previous.stamp {
+            Some(Timestamp::Cyclic(time, Cycle::Year)) => time,
+            Some(Timestamp::Numeric(time, date)) if !date.has_century() => time,
+            Some(_) | None => return,
+        };
+
         if is_first_of_file
             && previous.source == next.source
-            && let Some(Timestamp::Cyclic(time, Cycle::Year)) = previous.stamp
             && let Some(Timestamp::Seconds(date)) = next.stamp
             && date.is_unix()
         {

@@ -4,6 +4,7 @@ use crate::line::prose;
 use crate::line::values::Values;
 use crate::text::date::Date;
 use crate::text::scan::{Pairs, end_of};
+use crate::text::syslog::Prefix;
 use crate::text::words::has_digit;
 
 /// Splits a line into its prefix and its object, if it has one: `node1 | {"role":"leader"}`.
@@ -90,13 +91,21 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
     }
 
     // `Aug 19 02:15:31 cp-2 etcd[877]: …`
-    let mut words = line.get(time.end..)?.split_whitespace();
-    let host = words.next()?;
-    let program = words.next().unwrap_or_default();
-    let has_pid = program.ends_with("]:") && program.contains('[');
-    let is_program = (has_pid || is_syslog_without_pid(&line[time.clone()], host, program))
-        && !host.contains(['[', ':']);
-    if is_program { Some(host) } else { prose::tag(line, time) }
+    if let Some(Prefix { host, program, pid, .. }) = Prefix::of(line)
+        && !host.is_empty()
+        && !host.contains(['[', ':'])
+        && (!pid.is_empty() || is_syslog_without_pid(&line[time.clone()], host, program))
+    {
+        return Some(host);
+    }
+    prose::tag(line, time).filter(|tag| !is_thread(tag))
+}
+
+/// True for the ids of a process and its thread, as in `[7-21]`.
+fn is_thread(tag: &str) -> bool {
+    let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    tag.split_once(['-', ':'])
+        .is_some_and(|(process, thread)| is_number(process) && is_number(thread))
 }
 
 /// The name in `node1  | …`, as Docker Compose writes it.
@@ -110,7 +119,7 @@ fn container(line: &str) -> Option<&str> {
 }
 
 /// The programs that are recognized without a process id. Any other two words may begin a sentence.
-const PROGRAMS: [&str; 7] = ["etcd:", "k3s:", "rke2:", "dockerd:", "consul:", "nomad:", "vault:"];
+const PROGRAMS: [&str; 7] = ["etcd", "k3s", "rke2", "dockerd", "consul", "nomad", "vault"];
 
 /// True for `Aug 19 02:15:31 cp-2 etcd: …`.
 fn is_syslog_without_pid(time: &str, host: &str, program: &str) -> bool {

@@ -18,8 +18,12 @@ pub(crate) struct Journal {
     pub(crate) processes: Vec<Process>,
     /// The number of reports that are included. Most logs have no exits, so they are examined only when one comes.
     pub(crate) examined: usize,
-    /// A reboot marker. It has no time or host, so it waits for the next line.
-    pub(crate) reboot: Option<LineNumber>,
+    /// A boot marker. It has no time or host, so it waits for the next line.
+    pub(crate) boot: Option<BootMarker>,
+    /// The last boot id of each host.
+    boot_ids: Sorted<String, String>,
+    /// The number of processes with doubtful stops.
+    pub(crate) doubts: usize,
     /// The services that systemd has started, and that have not ended.
     services: Vec<Service>,
     /// The running processes that a new one may have replaced.
@@ -39,6 +43,16 @@ pub(crate) struct Succession {
     old: Process,
     /// The positions of the new process's reports.
     starts: Vec<usize>,
+}
+
+/// A line that says that the next one has another boot id than the previous one.
+#[derive(Clone, Debug)]
+pub(crate) struct BootMarker {
+    pub(crate) place: LineNumber,
+    /// The new id; empty if the marker has none.
+    pub(crate) id: String,
+    /// The host of the previous line, if that has one.
+    pub(crate) previous_host: Option<String>,
 }
 
 /// The place of a line.
@@ -79,6 +93,8 @@ pub(crate) struct Process {
     pub(crate) reports: Sorted<u32, usize>,
     /// The most telling report of its end so far.
     pub(crate) exit: Option<Exit>,
+    /// The positions of its stops, if they rest on a line that may be about another process of its unit.
+    pub(crate) doubtful_stops: Vec<usize>,
 }
 
 /// The processes that a line is about.
@@ -118,12 +134,51 @@ impl Journal {
         self.hosts_with_other_kill.len() < count
     }
 
-    /// Withdraws the start of a new process if the line with this prefix is of the old one, so that both run.
+    /// True if a marker before a line of this host means that the host was rebooted. The journal of several hosts has
+    /// one at every change of host.
+    pub(crate) fn is_reboot(&mut self, marker: BootMarker, host: &str) -> bool {
+        let is_same_host = marker.previous_host.is_none_or(|previous| previous == host);
+        if marker.id.is_empty() {
+            return is_same_host;
+        }
+
+        let last_id = self.boot_ids.insert(host.into(), marker.id.clone());
+        last_id.map_or(is_same_host, |last_id| last_id != marker.id)
+    }
+
+    /// Counts the processes with doubtful stops.
+    pub(crate) fn count_doubts(&mut self) {
+        self.doubts = self.processes.iter().filter(|it| !it.doubtful_stops.is_empty()).count();
+    }
+
+    /// True if a line of a process can show that it still runs.
+    pub(crate) const fn is_undecided(&self) -> bool {
+        !self.successions.is_empty() || self.doubts > 0
+    }
+
+    /// Withdraws the reports by which the process that wrote this line would have ended.
     pub(crate) fn on_line(&mut self, prefix: Prefix<'_>, reports: &mut [Report]) {
+        // The new process runs beside the old one.
         if let Some(place) = self.successions.iter().position(|it| it.old.wrote(prefix)) {
             let old = self.decide(place, None, reports);
             self.processes.push(old);
         }
+
+        for process in self.processes.iter_mut().filter(|it| it.wrote(prefix)) {
+            for position in core::mem::take(&mut process.doubtful_stops) {
+                let report = &mut reports[position];
+                *report = Report {
+                    symptom: None,
+                    exit: None,
+                    server: None,
+                    writer: None,
+                    ..report.clone()
+                };
+                process.exit = None;
+                self.has_revised = true;
+            }
+        }
+        self.count_doubts();
     }
 
     /// Ends a succession, and gives its reports this symptom. Returns the old process.
@@ -218,6 +273,7 @@ impl Journal {
                 services,
                 reports: Sorted::new(),
                 exit: None,
+                doubtful_stops: Vec::new(),
             });
         } else if known.is_none() {
             return;

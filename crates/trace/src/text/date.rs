@@ -1,7 +1,8 @@
 //! Dates in the words of a line, as loggers write them.
 
+use crate::text::calendar::{NumericDate, days};
 use crate::text::scan::Value;
-use crate::text::stamp::{Cycle, Stamp, Timestamp, day, days, time_of_day};
+use crate::text::stamp::{Cycle, Stamp, Timestamp, day, time_of_day};
 use crate::text::words::{has_digit, offset_in};
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -20,8 +21,13 @@ pub(crate) struct Date {
     is_of_glog: bool,
 }
 
-/// A month, a day, and an optional year.
-type Day = (u64, u64, Option<u64>);
+/// The day of a timestamp.
+#[derive(Clone, Copy)]
+enum Day {
+    /// A month, a day, and an optional year.
+    Known(u64, u64, Option<u64>),
+    Numeric(NumericDate),
+}
 
 impl Date {
     /// The most words up to the time of day.
@@ -35,6 +41,11 @@ impl Date {
             let words: Vec<&str> = line.split_whitespace().take(Self::MAX_WORDS).collect();
             Self::find(&words).map(|date| date.time)
         })
+    }
+
+    /// The timestamp that is the value of a field.
+    pub(crate) fn of_field(value: &str) -> Option<Timestamp> {
+        Timestamp::read(value).or_else(|| Self::of_line(value))
     }
 
     /// True if a text has a time of day, and not only a number that could be a time.
@@ -94,8 +105,8 @@ impl Date {
 
     /// Completes the time of day at this position with a day from the same word (`day_text`), or from those before it.
     fn with_day(words: &[&str], index: usize, day_text: &str, time: Stamp) -> Self {
-        let previous = index.checked_sub(1).map_or("", |index| words[index]);
-        let second_previous = index.checked_sub(2).map_or("", |index| words[index]);
+        let [third_previous, second_previous, previous] =
+            [3, 2, 1].map(|distance| index.checked_sub(distance).map_or("", |index| words[index]));
 
         let mut is_of_glog = false;
         let (earlier_words, day) = if let Some(day) = day_in_word(day_text) {
@@ -105,8 +116,12 @@ impl Date {
         } else if let Some(day) = day_of_glog(previous) {
             is_of_glog = true;
             (1, Some(day))
-        } else if let Some(day) = day_in_two_words(second_previous, previous) {
-            (2, Some(day))
+        } else if let Some(year) = year(previous)
+            && let Some((month, day)) = day_in_two_words(third_previous, second_previous)
+        {
+            (3, Some(Day::Known(month, day, Some(year))))
+        } else if let Some((month, day)) = day_in_two_words(second_previous, previous) {
+            (2, Some(Day::Known(month, day, None)))
         } else {
             (0, None)
         };
@@ -116,7 +131,7 @@ impl Date {
             words: index - earlier_words..index + 1,
             time: dated.unwrap_or(Timestamp::Cyclic(time, Cycle::Day)),
             // This is also true without a day, so that no year is sought after a bare time.
-            has_year: day.is_none_or(|(_, _, year)| year.is_some()),
+            has_year: !matches!(day, Some(Day::Known(_, _, None))),
             is_of_glog,
         }
     }
@@ -186,39 +201,52 @@ fn end_of_stamp(word: &str) -> usize {
 }
 
 /// The timestamp for a time on this day; none if the day does not exist.
-fn on_day(time: Stamp, (month, day, year): Day) -> Option<Timestamp> {
-    let stamp = time.on(days(year.unwrap_or(SOME_YEAR), month, day)?);
-    Some(if year.is_some() {
-        Timestamp::Seconds(stamp)
-    } else {
-        Timestamp::Cyclic(stamp, Cycle::Year)
-    })
+fn on_day(time: Stamp, day: Day) -> Option<Timestamp> {
+    match day {
+        Day::Known(month, day, Some(year)) => {
+            Some(Timestamp::Seconds(time.on(days(year, month, day)?)))
+        }
+        Day::Known(month, day, None) => {
+            Some(Timestamp::Cyclic(time.on(days(SOME_YEAR, month, day)?), Cycle::Year))
+        }
+        Day::Numeric(date) if date.exists() => Some(Timestamp::Numeric(time, date)),
+        Day::Numeric(_) => None,
+    }
 }
 
-/// The day of `Jan 2` or `2 Jan`.
-fn day_in_two_words(first: &str, second: &str) -> Option<Day> {
+/// The month and the day of `Jan 2`, `Jan 2,` or `2 Jan`.
+fn day_in_two_words(first: &str, second: &str) -> Option<(u64, u64)> {
+    let first = first.trim_start_matches(['[', '"']);
+    let second = second.trim_end_matches(',');
     let month_first = month(first).zip(number(second));
-    let (month, day) = month_first.or_else(|| month(second).zip(number(first)))?;
-    Some((month, day, None))
+    month_first.or_else(|| month(second).zip(number(first)))
+}
+
+/// The year of `2026` or `2026,`.
+fn year(word: &str) -> Option<u64> {
+    let word = word.trim_end_matches(',');
+    if is_four_digits(word) { number(word) } else { None }
 }
 
 /// The day of `02-Jan-2026`, `02/Jan/2026`, `1/2/2026` or `02.01.2026`.
 fn day_in_word(word: &str) -> Option<Day> {
     let word = word.trim_end_matches(',');
     let mut parts = word.split(['-', '/', '.']);
-    let one = parts.next()?;
+    let one = number(parts.next()?)?;
     let two = parts.next()?;
-    let year = number(parts.next()?);
+    let three = number(parts.next()?);
+    let year = three.filter(|year| *year >= 1970);
     if let Some(month) = month(two) {
-        return Some((month, number(one)?, year));
+        return Some(Day::Known(month, one, year));
     }
 
-    // With dots the day comes first, and with slashes the month, unless there is no such month.
-    let one = number(one)?;
+    // With dots the day comes first.
     let two = number(two)?;
-    let day_first = word.contains('.') || one > 12;
-    let (month, day) = if day_first { (two, one) } else { (one, two) };
-    Some((month, day, year.filter(|year| *year >= 1970)))
+    if word.contains('.') {
+        return Some(Day::Known(two, one, year));
+    }
+    let date = NumericDate(one.try_into().ok()?, two.try_into().ok()?, three?.try_into().ok()?);
+    Some(Day::Numeric(date))
 }
 
 /// The day of `I0102`, `I260102` or `I20260102`: the level, the year, the month and the day.
@@ -231,7 +259,7 @@ fn day_of_glog(word: &str) -> Option<Day> {
         4 => Some(number(year)?),
         _ => return None,
     };
-    Some((number(day.get(..2)?)?, number(day.get(2..)?)?, year))
+    Some(Day::Known(number(day.get(..2)?)?, number(day.get(2..)?)?, year))
 }
 
 fn number(word: &str) -> Option<u64> {
@@ -259,6 +287,10 @@ mod tests {
         let seconds = |line| match Date::of_line(line) {
             Some(Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _)) => {
                 stamp.microseconds(Unit::Seconds) / 1_000_000
+            }
+            Some(Timestamp::Numeric(time, date)) => {
+                let day = date.days(crate::DateOrder::MonthFirst).unwrap_or_default();
+                time.on(day).microseconds(Unit::Seconds) / 1_000_000
             }
             Some(Timestamp::Number(_)) | None => 0,
         };

@@ -1,5 +1,6 @@
 //! The text of a file: its words, values, names of fields, times and headings.
 
+pub(crate) mod calendar;
 pub(crate) mod date;
 pub(crate) mod duration;
 pub(crate) mod field;

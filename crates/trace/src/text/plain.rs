@@ -11,6 +11,7 @@ use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use sim::Sorted;
 
 /// The wrapper around the lines of one file. The first text of the file decides which one it is.
 #[derive(Clone, Debug, Default)]
@@ -18,8 +19,8 @@ pub(crate) struct Decoder {
     wrapper: Option<Wrapper>,
     /// The pieces of a long line that a container runtime has split.
     pieces: String,
-    /// The host and the boot id of the journal's last entry.
-    boot: Option<(String, String)>,
+    /// The boot id of each host's last entry in the journal.
+    boots: Sorted<String, String>,
 }
 
 #[derive(Clone, Debug)]
@@ -53,10 +54,10 @@ impl Decoder {
             return text;
         }
 
-        let Self { wrapper, pieces, boot } = self;
+        let Self { wrapper, pieces, boots } = self;
         let mut unwrap = |line: &str, pieces: &mut String| {
             let text = unwrapped(line, pieces).unwrap_or(line.into());
-            if has_rebooted(line, boot) { ["-- Reboot --", &text].join(" ") } else { text }
+            if has_rebooted(line, boots) { ["-- Reboot --", &text].join(" ") } else { text }
         };
         match wrapper.get_or_insert_with(|| Wrapper::of(&text)) {
             Wrapper::None => text,
@@ -88,17 +89,14 @@ impl Wrapper {
     }
 }
 
-/// True if a journal's entry has another boot id than the last one of the same host. Updates `last`.
-fn has_rebooted(line: &str, last: &mut Option<(String, String)>) -> bool {
+/// True if a journal's entry has another boot id than the last one of the same host. Updates `boots`.
+fn has_rebooted(line: &str, boots: &mut Sorted<String, String>) -> bool {
     if !line.contains("\"_BOOT_ID\"") {
         return false;
     }
     let field = |name| Value(line.trim_start()).member(name).map(|value| value.text().to_owned());
-    let Some(boot) = field("_HOSTNAME").zip(field("_BOOT_ID")) else { return false };
-
-    let has_rebooted = last.as_ref().is_some_and(|(host, id)| *host == boot.0 && *id != boot.1);
-    *last = Some(boot);
-    has_rebooted
+    let Some((host, id)) = field("_HOSTNAME").zip(field("_BOOT_ID")) else { return false };
+    boots.insert(host, id.clone()).is_some_and(|last| last != id)
 }
 
 /// Splits a CRI line into its timestamp, true if the line continues, and its text.

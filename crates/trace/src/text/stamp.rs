@@ -1,5 +1,6 @@
 //! Times as programs write them, and the unit that they count in.
 
+use crate::text::calendar::{NumericDate, civil, days};
 use crate::text::scan::Value;
 use alloc::string::String;
 
@@ -19,6 +20,8 @@ pub(crate) enum Timestamp {
     Seconds(Stamp),
     /// The seconds of a timestamp without a day or a year, which repeats in this cycle.
     Cyclic(Stamp, Cycle),
+    /// The time of day on a date whose order the whole file decides.
+    Numeric(Stamp, NumericDate),
 }
 
 /// The least number that is taken for a Unix timestamp in milliseconds. It is a day in 1973.
@@ -157,6 +160,11 @@ impl Stamp {
         Self { whole: day * 86_400 + self.whole, billionths: self.billionths }
     }
 
+    /// The days since 1970 of these seconds.
+    pub(crate) const fn day(self) -> u64 {
+        self.whole / DAY
+    }
+
     /// The same time of day, at most 18 hours before the Unix time `next` and 6 hours after it.
     pub(crate) fn on_day_of(self, next: Self) -> Self {
         let time = Self { whole: self.whole % DAY, ..self };
@@ -230,7 +238,7 @@ impl Timestamp {
             Stamp { whole: if is_ahead { whole.saturating_sub(DAY) } else { whole }, ..stamp }
         };
         match self {
-            Self::Number(_) => self,
+            Self::Number(_) | Self::Numeric(..) => self,
             Self::Seconds(stamp) => Self::Seconds(shift(stamp)),
             Self::Cyclic(stamp, Cycle::Year) => Self::Cyclic(shift(stamp), Cycle::Year),
             Self::Cyclic(stamp, Cycle::Day) => {
@@ -243,7 +251,9 @@ impl Timestamp {
     const fn time_of_day(self) -> Option<u64> {
         match self {
             Self::Number(_) => None,
-            Self::Seconds(stamp) | Self::Cyclic(stamp, _) => Some(stamp.whole % DAY),
+            Self::Seconds(stamp) | Self::Cyclic(stamp, _) | Self::Numeric(stamp, _) => {
+                Some(stamp.whole % DAY)
+            }
         }
     }
 
@@ -251,7 +261,7 @@ impl Timestamp {
     pub(crate) fn counted_in(self, unit: Option<Unit>) -> Self {
         match (self, unit) {
             (Self::Number(stamp), Some(unit)) => Self::Seconds(stamp.in_seconds(unit)),
-            (Self::Number(_) | Self::Seconds(_) | Self::Cyclic(..), _) => self,
+            (Self::Number(_) | Self::Seconds(_) | Self::Cyclic(..) | Self::Numeric(..), _) => self,
         }
     }
 
@@ -294,29 +304,6 @@ impl Timestamp {
 /// Splits a text after its leading digits.
 fn split_digits(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
-}
-
-/// The days from 1970 to this one.
-pub(crate) fn days(year: u64, month: u64, day: u64) -> Option<u64> {
-    if !(1..=12).contains(&month) || !(1..=31).contains(&day) || !(1970..10_000).contains(&year) {
-        return None;
-    }
-    // The calendar repeats every 400 years; a year that begins in March has its leap day last.
-    let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day;
-    days.checked_sub(719_469)
-}
-
-/// Returns the year, month and day that lie so many days after 1970 began. It inverts [`days`].
-pub(crate) const fn civil(days: u64) -> (u64, u64, u64) {
-    let era = (days + 719_468) / 146_097;
-    let day = (days + 719_468) % 146_097;
-    let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
-    let day = day - (365 * year + year / 4 - year / 100);
-    let month = (5 * day + 2) / 153;
-    let year = era * 400 + year;
-    let day = day - (153 * month + 2) / 5 + 1;
-    if month < 10 { (year, month + 3, day) } else { (year + 1, month - 9, day) }
 }
 
 /// Formats a Unix timestamp in milliseconds or a finer unit as a date; none for a smaller number.
@@ -390,7 +377,7 @@ mod tests {
             Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _) => {
                 Some(stamp.microseconds(Unit::Seconds))
             }
-            Timestamp::Number(_) => None,
+            Timestamp::Number(_) | Timestamp::Numeric(..) => None,
         }
     }
 
@@ -423,7 +410,7 @@ mod tests {
             Some(Timestamp::Seconds(stamp) | Timestamp::Cyclic(stamp, _)) => {
                 Some(stamp.microseconds(Unit::Seconds))
             }
-            Some(Timestamp::Number(_)) | None => None,
+            Some(Timestamp::Number(_) | Timestamp::Numeric(..)) | None => None,
         };
         assert_eq!(micros("2026/01/02 12:00:00 S1 leads"), Some(1_767_355_200_000_000));
         assert_eq!(micros("[12:00:00.5] S1 leads"), Some(43_200_500_000));

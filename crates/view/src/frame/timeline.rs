@@ -453,6 +453,10 @@ fn kind(act: &Act) -> MarkerKind {
 fn mark(mark: &Mark, language: Language) -> Option<(MarkerKind, String)> {
     Some(match mark {
         Mark::Act(it) | Mark::Trouble(it) => (kind(it), scenario::mark(it, language)),
+        // An imported log may state no term.
+        Mark::Election(server, raft::Term(0)) => {
+            (MarkerKind::Election, say!(language, "leads-no-term", server = server))
+        }
         Mark::Election(server, term) => {
             (MarkerKind::Election, say!(language, "leads", server = server, term = term))
         }

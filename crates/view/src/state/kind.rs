@@ -240,6 +240,7 @@ impl DrawerMsg {
         match self {
             Self::Patterns(_)
             | Self::LogUnit(_)
+            | Self::LogDateOrder(_)
             | Self::ReadAgain
             | Self::SaveLog
             | Self::ShowBroken(_)

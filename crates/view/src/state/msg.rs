@@ -12,7 +12,7 @@ use scenario::{Change, Profile};
 use sim::{
     Act, Amount, BranchId, Edge, LinkSelector, MessageId, RandomFaults, ReadBy, Setting, Time,
 };
-pub use trace::Unit;
+pub use trace::{DateOrder, Unit};
 
 /// A message from the user, the clock or the browser.
 #[derive(Clone, Debug, PartialEq)]
@@ -284,6 +284,8 @@ pub enum DrawerMsg {
     Patterns(String),
     /// The unit of its times.
     LogUnit(Unit),
+    /// The numeric dates of the log have this order.
+    LogDateOrder(DateOrder),
     /// Read it again with these patterns.
     ReadAgain,
     /// Save the page with the log as one file.

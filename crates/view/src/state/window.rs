@@ -16,7 +16,7 @@ impl Window {
     pub(crate) const STEPS: Span = Span(16 * sim::internal::STEP.0);
     /// A microsecond is the world's smallest time.
     pub(crate) const SHORTEST: Span = Span(1);
-    /// An hour.
+    /// An hour. Only a fit to a longer run or log exceeds it.
     pub(crate) const LONGEST: Span = Span(3_600_000_000);
 
     /// The initial length for a run with this long election timeout, or without one.
@@ -43,14 +43,15 @@ impl Window {
     pub(crate) fn fit(&mut self, end: Time) {
         let length = end.since(Time::ZERO).0;
         self.from = Time::ZERO;
-        self.length = Span(length + length / 8).clamp(Self::USUAL, Self::LONGEST);
+        self.length = Span(length + length / 8).max(Self::USUAL);
     }
 
     /// `factor` times as long; `at` stays where it is.
     pub(crate) fn zoom(&mut self, factor: f64, at: Time) {
         let share = at.since(self.from).0 as f64 / self.length.0 as f64;
         let length = self.length.0 as f64 * factor.clamp(0.01, 100.0);
-        self.length = Span(length.round() as u64).clamp(Self::SHORTEST, Self::LONGEST);
+        let longest = Self::LONGEST.max(self.length);
+        self.length = Span(length.round() as u64).clamp(Self::SHORTEST, longest);
         self.from = Time(at.since(Time((self.length.0 as f64 * share) as u64)).0);
     }
 

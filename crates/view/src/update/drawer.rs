@@ -74,6 +74,7 @@ impl Store {
             DrawerMsg::OpenLog(..)
             | DrawerMsg::Patterns(_)
             | DrawerMsg::LogUnit(_)
+            | DrawerMsg::LogDateOrder(_)
             | DrawerMsg::ReadAgain
             | DrawerMsg::SaveLog => return delegate(ToolId::Import, msg),
         }

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use playback::internal::{Claim, Period, Quoted};
+use playback::internal::{Claim, LeaderRow, Period, Quoted};
 use scenario::say;
 use view::internal::LogReport;
 use view::msg::Msg;
@@ -10,7 +10,7 @@ use view::words::Language;
 use yew::prelude::*;
 
 pub(crate) fn diagnosis(
-    LogReport { is_guessed, diagnosis, warnings, checked }: &LogReport,
+    LogReport { is_guessed, diagnosis, leaders, warnings, checked }: &LogReport,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
@@ -77,7 +77,31 @@ pub(crate) fn diagnosis(
             { for warnings.iter().map(warning) }
             { for diagnosis.periods.iter().chain(&diagnosis.symptoms).enumerate().map(period) }
             { for diagnosis.omitted.iter().map(hint) }
+            if !leaders.is_empty() {
+                <section key="leaders" class="leaders">
+                    <b>{ say!(language, "log-leaders") }</b>
+                    <ul>{ for leaders.iter().map(|row| leader(row, dispatch)) }</ul>
+                </section>
+            }
         </div>
+    }
+}
+
+fn leader(row: &LeaderRow, dispatch: &Dispatch) -> Html {
+    match row {
+        LeaderRow::Leader { time, sentence, record } => html! {
+            <li key={format!("{record} {}", row.text())}>
+                <button
+                    class="link"
+                    translate="no"
+                    onclick={on_click(dispatch, Msg::SeekRecord(*record))}
+                >
+                    { time }
+                </button>
+                <span>{ " " }{ sentence }</span>
+            </li>
+        },
+        LeaderRow::Omitted(summary) => html! { <li key={summary.clone()}>{ summary }</li> },
     }
 }
 

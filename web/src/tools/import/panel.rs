@@ -8,7 +8,7 @@ use scenario::say;
 use view::frame::{ClusterRow, LeftOutView, LogFile, LogView};
 use view::intent::Intent;
 use view::internal::ImportView;
-use view::msg::{DrawerMsg, Msg, Unit};
+use view::msg::{DateOrder, DrawerMsg, Msg, Unit};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
@@ -186,6 +186,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
             </h3>
             <dl class="counts">{ for file.counts.iter().map(count) }</dl>
             if let Some(unit) = file.unit { { units(unit, language, dispatch) } }
+            if let Some(order) = file.date_order { { date_orders(order, language, dispatch) } }
             { for file.notes.iter().map(note) }
             if !file.left_out.is_empty() {
                 <h3>{ say!(language, "log-left-out") }</h3>
@@ -234,6 +235,24 @@ fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
         <label class="unit">
             <span>{ say!(language, "log-unit") }</span>
             <select translate="no" {onchange}>{ for Unit::ALL.iter().map(option) }</select>
+        </label>
+    }
+}
+
+/// The order of the file's numeric dates, to be set right if it was guessed wrongly.
+fn date_orders(chosen: DateOrder, language: Language, dispatch: &Dispatch) -> Html {
+    let onchange = dispatch.reform(move |event: Event| {
+        let name = event.target_unchecked_into::<HtmlSelectElement>().value();
+        Msg::Drawer(DrawerMsg::LogDateOrder(DateOrder::named(&name).unwrap_or(chosen)))
+    });
+    let option = |order: &DateOrder| {
+        let name = language.part("date-order", order.id(), 0);
+        html! { <option value={order.id()} selected={*order == chosen}>{ name }</option> }
+    };
+    html! {
+        <label class="unit">
+            <span>{ say!(language, "log-date-order") }</span>
+            <select {onchange}>{ for DateOrder::ALL.iter().map(option) }</select>
         </label>
     }
 }

@@ -34,6 +34,7 @@ impl Handler for Import {
                 DrawerMsg::OpenLog(name, bytes) => update::open_logs(store, vec![(name, bytes)]),
                 DrawerMsg::Patterns(typed) => update::type_patterns(store, typed),
                 DrawerMsg::LogUnit(unit) => update::choose_unit(store, unit),
+                DrawerMsg::LogDateOrder(order) => update::choose_date_order(store, order),
                 DrawerMsg::ReadAgain => update::read_again(store),
                 DrawerMsg::SaveLog => return update::save_log(store),
                 _ => {}

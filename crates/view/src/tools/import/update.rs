@@ -7,8 +7,8 @@ use crate::tools::import::state::Load;
 use playback::OpenLog;
 use playback::internal::{Chunk, Position, Reading};
 use sim::{Span, Time};
-use trace::Unit;
 use trace::internal::{Limit, Note, Options};
+use trace::{DateOrder, Unit};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
 pub(super) fn open_logs(store: &mut Store, files: Vec<(String, Vec<u8>)>) {
@@ -96,6 +96,11 @@ pub(super) fn type_patterns(store: &mut Store, patterns: String) {
 
 pub(super) fn choose_unit(store: &mut Store, unit: Unit) {
     store.play.change_log(|log| OpenLog { unit: Some(unit), ..log });
+    read_again(store);
+}
+
+pub(super) fn choose_date_order(store: &mut Store, order: DateOrder) {
+    store.play.change_log(|log| OpenLog { date_order: Some(order), ..log });
     read_again(store);
 }
 
@@ -284,6 +289,26 @@ mod tests {
         );
         let lamps = &frame.lamps.named;
         assert!(lamps.iter().all(|it| it.property != sim::Property::ElectionSafety), "{lamps:?}");
+    }
+
+    #[test]
+    fn a_log_opens_on_its_last_leader_and_lists_all_in_its_own_times() {
+        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let log =
+            "09:00:00 a1 became leader\n10:30:00 a1 became follower\n12:00:00 b2 became leader\n";
+        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
+        assert_eq!(now(&store).0, 3);
+
+        let report = crate::tools::import::view::ImportView::of(&store).report.expect("a report");
+        let rows: Vec<String> = report.leaders.iter().map(|row| row.text()).collect();
+        assert_eq!(rows[1], "12:00:00  b2 was leader, in an unknown term.");
+
+        store.dispatch(Msg::Fit);
+        assert!(store.window.from == Time::ZERO && store.window.to() >= store.play.now());
+
+        // The log has no terms, so the page shows none.
+        let page = format!("{:?}", crate::page::Page::of(&mut store, false));
+        assert_eq!(page.find("term 0").map(|at| &page[at - 60..at + 6]), None);
     }
 
     #[test]

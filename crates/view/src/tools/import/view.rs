@@ -1,7 +1,7 @@
 //! The drawer of a log: what was understood of its file, and what was left out.
 
 use crate::state::store::Store;
-use playback::internal::{Claim, Diagnosis, checked, warnings};
+use playback::internal::{Claim, Diagnosis, LeaderRow, checked, warnings};
 use playback::messages::{LogFile, count_broken};
 use scenario::say;
 use std::rc::Rc;
@@ -92,6 +92,8 @@ pub struct LogReport {
     pub is_guessed: bool,
     /// The final state and the leaderless periods.
     pub diagnosis: Diagnosis,
+    /// The leaders, in order.
+    pub leaders: Vec<LeaderRow>,
     /// The warnings.
     pub warnings: Vec<Claim>,
     /// The sentence about the properties that were checked.
@@ -105,6 +107,7 @@ impl LogReport {
         (0 < trace.records()).then(|| Self {
             is_guessed: trace.is_guessed(),
             diagnosis: Diagnosis::of(trace, language),
+            leaders: LeaderRow::short_list(trace, language),
             warnings: warnings(trace).map(|it| Claim::of(trace, it, language)).collect(),
             checked: checked(trace, language),
         })
