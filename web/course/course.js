@@ -200,12 +200,6 @@
     keep('raft-playground.theme', root.dataset.theme);
   };
 
-  /** Goes on to the page that now has the text of this address. */
-  const followMove = () => {
-    const link = document.getElementById(location.hash.slice(1))?.closest('.moved') ?? document.querySelector('.successor');
-    if (link instanceof window.HTMLAnchorElement) location.replace(link.pathname + location.hash);
-  };
-
   const closeMenu = () => document.querySelector('.site-menu')?.removeAttribute('open');
 
   /** Opens the search for the playground, which has none of its own. Closing it without a result returns there. */
@@ -262,7 +256,6 @@
     for (const fold of document.querySelectorAll('.steps .fold')) fold.toggleAttribute('open', true);
   });
   addEventListener('click', keepEarlyClick);
-  for (const type of ['DOMContentLoaded', 'hashchange']) addEventListener(type, followMove);
   addEventListener('pageshow', markFinished);
   addEventListener('load', () => {
     watchSteps();

@@ -100,7 +100,7 @@ test('each link from a tool has its section in the manual', () => {
 test('the manual fits a phone, and its scenarios open in the lab', async (t) => {
   const watched = await open(t, 'manual/', { width: 390 });
   const { page } = watched;
-  for (const file of readdirSync(join(DIST, 'manual')).filter((it) => it.endsWith('.html') && !['gallery.html', 'glossary.html'].includes(it))) {
+  for (const file of readdirSync(join(DIST, 'manual')).filter((it) => it.endsWith('.html') && it !== 'gallery.html')) {
     await page.goto(`${here.dist.url}manual/${file}`);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, file);
   }
@@ -267,17 +267,6 @@ test('no static page has a dead link', () => {
     }
   }
   assert.deepEqual(dead, []);
-});
-
-test('the released address of a moved section leads to its text', async (t) => {
-  const { page } = await open(t, 'manual/');
-  for (const [old, heading] of [
-    ['link-format.html#bytes', 'Bytes'],
-    ['glossary.html#translations', 'Translations'], ['glossary.html#playground-terms', 'Playground terms'],
-  ]) {
-    await page.goto(`${here.dist.url}manual/${old}`, { waitUntil: 'commit' });
-    await page.locator('h2:target').getByText(heading).waitFor();
-  }
 });
 
 test('colours leave the text of every language as it is written', async (t) => {

@@ -60,7 +60,6 @@
 extern crate alloc;
 
 mod combined;
-mod compat;
 mod exhaustive;
 mod faults;
 mod judge;
@@ -76,7 +75,6 @@ pub mod history {
     pub use crate::linearizability::*;
 }
 
-pub use compat::*;
 pub use faults::{Fault, Mix, Share};
 pub use judge::{Failure, Found, MAX_RECORDS, Wanted};
 pub use random::coverage::Reached;

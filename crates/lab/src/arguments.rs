@@ -510,13 +510,7 @@ fn time_or_end(text: &str) -> Result<Moment, String> {
 /// Parses a fault's frequency, such as `crashes=often`.
 fn fault(text: &str) -> Result<(Fault, Share), String> {
     let (kind, share) = text.split_once('=').unwrap_or((text, ""));
-    let mut kind = kind.trim();
-    // `cuts` is the released name for cut links.
-    if kind.eq_ignore_ascii_case("cuts") {
-        kind = Fault::Links.id();
-    }
-
-    let fault = Fault::ALL.into_iter().find(|fault| fault.id().eq_ignore_ascii_case(kind));
+    let fault = Fault::ALL.into_iter().find(|fault| fault.id().eq_ignore_ascii_case(kind.trim()));
     let share = Share::ALL.into_iter().find(|known| known.id().eq_ignore_ascii_case(share.trim()));
     if let (Some(fault), Some(share)) = (fault, share) {
         return Ok((fault, share));

@@ -28,7 +28,6 @@
 //! - Both QuickJS builds give the same digest, and user code cannot reach the browser
 //!   (`web/tests/own.test.mjs`).
 
-mod compat;
 mod exercises;
 mod host;
 mod js;
@@ -37,7 +36,6 @@ mod prepared;
 mod refused;
 pub mod tokens;
 
-pub use compat::*;
 pub use exercises::Exercise;
 pub use host::program::OwnServer;
 pub use js::engine::SERVER;

@@ -19,7 +19,6 @@
 //! - Nothing here depends on a page, a browser or a clock.
 
 pub mod clock;
-mod compat;
 mod failover;
 mod health;
 pub mod messages;
@@ -29,7 +28,6 @@ mod shown;
 mod state;
 mod update;
 
-pub use compat::*;
 pub use playback::Playback;
 pub use remark::Remark;
 pub use shown::{Observed, Seen};

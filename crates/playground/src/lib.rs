@@ -8,7 +8,6 @@
 //!   Nothing panics, and a failed call changes nothing.
 //! - A link and a text give the same run as in the page (`a_link_and_a_text_lead_to_the_same_run`).
 
-mod compat;
 #[cfg(target_arch = "wasm32")]
 mod js;
 mod options;

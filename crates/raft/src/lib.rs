@@ -27,7 +27,6 @@
 
 extern crate alloc;
 
-mod compat;
 mod config;
 mod election;
 #[doc(hidden)]
@@ -44,7 +43,6 @@ mod snapshot;
 mod storage;
 mod types;
 
-pub use compat::*;
 pub use config::Config;
 pub use io::message::{Body, Conflict, Message, SnapshotInfo, Verdict};
 pub use io::{Answer, Effect, Input, Out, Output, ReadMode, Request, Timer};

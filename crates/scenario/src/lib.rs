@@ -41,7 +41,6 @@
 
 extern crate alloc;
 
-mod compat;
 mod explain;
 mod format;
 mod judge;

@@ -68,7 +68,6 @@ mod bytes;
 mod check;
 mod client;
 mod cluster;
-mod compat;
 mod draw;
 #[doc(hidden)]
 pub mod internal;
@@ -135,8 +134,6 @@ pub use settings::sites::{Site, Sites};
 pub use settings::values::{ClientSettings, Settings};
 pub use sorted::{Sorted, ascend};
 pub use time::{Span, SpanRange, Time};
-
-pub use compat::*;
 
 /// The version of the engine: it grows when the same script gives another digest than before.
 pub const ENGINE_VERSION: u32 = 3;

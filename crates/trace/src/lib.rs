@@ -73,7 +73,6 @@
 extern crate alloc;
 
 mod cluster;
-mod compat;
 mod diagnosis;
 mod export;
 mod file;

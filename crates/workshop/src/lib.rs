@@ -16,7 +16,6 @@
 #![allow(clippy::float_arithmetic, reason = "real time is a float; nothing of a run depends on it")]
 
 mod cells;
-mod compat;
 mod dots;
 mod editing;
 mod editor;
@@ -33,7 +32,6 @@ mod trial;
 mod update;
 mod view_model;
 
-pub use compat::*;
 pub use dots::Dots;
 pub use editor::{CellView, Line, Mark, Tone};
 pub use exercise::Exercise;

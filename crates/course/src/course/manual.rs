@@ -3,7 +3,6 @@
 use super::catalog::Catalog;
 use super::glossary;
 use super::header::{Header, side_link};
-use super::moved::{self, MOVED};
 use super::site::{Site, docs_folder};
 use crate::article::{Article, Kind, Text, decoded};
 use crate::render::document::{self, Head};
@@ -108,7 +107,6 @@ impl Manual {
                 )?;
             }
         }
-        files::write(to, "manual/glossary.html", self.former_glossary(catalog)?.as_bytes())?;
         files::write(to, "manual/gallery.html", self.gallery(to, catalog)?.as_bytes())
     }
 
@@ -127,30 +125,13 @@ impl Manual {
 
         let body = html! {
             (self.header(&guide.file, article, catalog)?)
-            main.manual { (render::body(context, &html! {})?) (self.moved_links(&guide.file, article)) }
+            main.manual { (render::body(context, &html! {})?) }
             footer { p { (texts.get("source-file")) " " code { "docs/" (guide.file) } } }
         };
         let extra = html! {
             @if let Some(address) = site.absolute(&guide.path()) { link rel="canonical" href=(address); }
         };
         Ok(framed(&article.title, &article.opening.plain(), texts, extra, &body))
-    }
-
-    fn moved_links(&self, file: &str, article: &Article) -> Markup {
-        let successor = self.0.iter().find(|guide| MOVED.contains(&(file, &guide.file)));
-        html! { @if let Some(new) = successor { (moved::links(article, &new.article, &new.page_name())) } }
-    }
-
-    /// The page at a released address, which leads to the website's one glossary.
-    fn former_glossary(&self, catalog: &Catalog) -> Outcome<String> {
-        let body = html! {
-            main.manual {
-                a.successor href=(self.resolve(glossary::FILE, catalog)?) { "Open the glossary" }
-                (self.moved_links(glossary::FILE, &Article::default()))
-            }
-        };
-        let extra = html! { meta name="robots" content="noindex"; };
-        Ok(framed("Moved", "", &catalog.0[0].texts, extra, &body))
     }
 
     /// The player's gallery, within the website. The player keeps its own, which needs no other page.

@@ -6,7 +6,6 @@ mod guides;
 mod header;
 mod index;
 mod manual;
-mod moved;
 mod pages;
 mod preview;
 mod search;

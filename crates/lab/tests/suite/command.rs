@@ -343,8 +343,6 @@ fn a_search_goes_on_from_a_moment_and_only_what_may_go_wrong_does() {
     assert!(!told.contains("crash"), "{told}");
     let (code, checked, _) = lab(&["check", "-"], &told);
     assert_eq!((code, checked.contains("1 passed")), (0, true), "{told}\n{checked}");
-    let earlier = ["find", "--faults", "cuts=never", "--records", "50000"];
-    assert_eq!(lab(&earlier, "").0, 0);
     let (code, _, errors) = lab(&["find", "--faults", "crashes=always"], "");
     assert_eq!((code, errors.contains("never, seldom, usual, often")), (2, true), "{errors}");
     let broken = "raft-scenario 1\nservers 2\nseed 1\nrules off commits\n";

@@ -14,8 +14,6 @@ mod initial;
 mod sites;
 mod strings;
 
-#[allow(deprecated, reason = "programs written for earlier versions keep working")]
-pub use crate::compat::Link;
 pub use error::{LINK_VERSION, LinkError};
 
 use crate::play::Play;

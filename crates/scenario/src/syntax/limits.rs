@@ -27,7 +27,6 @@ pub const MAX_LETTERS: usize = 1 << 16;
 /// The most records of one run: a script of few lines can ask for more than anyone waits for.
 pub const MAX_RECORDS: u64 = 2_000_000;
 
-pub use crate::compat::limits::*;
 /// The maximum number of buttons of a goal.
 pub(crate) const MAX_BUTTONS: usize = 3;
 /// The maximum number of actions of one button: enough to cut every link between two large sites.

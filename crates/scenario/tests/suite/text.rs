@@ -128,8 +128,7 @@ expect     finally all logs equal
     let scenario = parse(text).unwrap();
     assert_eq!(scenario.title.read(Language::KOREAN), "A cut-off leader cannot commit");
     assert_eq!(scenario.script.acts.len(), 4);
-    let note = scenario.note_at(Moment::new(Time::ms(800))).unwrap();
-    assert_eq!(note.moment, Moment::new(Time::ms(700)));
+    assert_eq!(scenario.notes[0].moment, Moment::new(Time::ms(700)));
     assert_eq!(scenario.expects.iter().map(|e| e.line.0).collect::<Vec<_>>(), [11, 12, 13]);
     assert_eq!(scenario.end, Time::ms(3_000));
     assert_eq!(scenario::check(&scenario), []);
