@@ -4,7 +4,7 @@ use crate::faults::Mix;
 use crate::liveness::{Liveness, LivenessWatch};
 use crate::target::Target;
 use raft::RuleSet;
-use sim::internal::{ActKind, ServerFault};
+use sim::internal::ServerFault;
 use sim::{
     Act, Amount, LinkAct, Property, Run, Script, SettingAct, Settings, Span, Time, TimedAction,
     Violation, World,
@@ -265,16 +265,16 @@ pub(crate) fn must_agree(script: &Script) -> bool {
 
 /// True if a server may keep disrupting the cluster after this action.
 fn may_disturb_for_ever(timed: &TimedAction) -> bool {
-    match ActKind::of(&timed.act) {
-        ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Edit(_) | ActKind::Clock(_) => true,
-        ActKind::Server(_)
-        | ActKind::Link(_)
-        | ActKind::Message(_)
-        | ActKind::Disk(_)
-        | ActKind::Client(_)
-        | ActKind::Caller(_)
-        | ActKind::Setting(_)
-        | ActKind::Trouble(_) => false,
+    match &timed.act {
+        Act::Member(_) | Act::Recovery(_) | Act::Edit(_) | Act::Clock(_) => true,
+        Act::Server(_)
+        | Act::Link(_)
+        | Act::Message(_)
+        | Act::Disk(_)
+        | Act::Client(_)
+        | Act::Caller(_)
+        | Act::Setting(_)
+        | Act::Trouble(_) => false,
     }
 }
 
@@ -327,7 +327,7 @@ fn keeps_all_rules(script: &Script) -> bool {
 
 /// The rules that are off after this action, if it switches any.
 const fn disabled_rules(act: &Act) -> Option<RuleSet> {
-    let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) = ActKind::of(act) else {
+    let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = act else {
         return None;
     };
     Some(*off)

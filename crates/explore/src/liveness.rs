@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
-use sim::internal::{ActKind, back_offs, broadcast_time, elects_reliably};
+use sim::internal::{back_offs, broadcast_time, elects_reliably};
 use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
@@ -69,8 +69,7 @@ impl LivenessWatch {
     #[must_use]
     pub fn new(script: &Script, world: &World) -> Self {
         let record = world.record();
-        let is_write =
-            matches!(record.act().map(ActKind::of), Some(ActKind::Client(sim::ClientAct::Put(..))));
+        let is_write = matches!(record.act(), Some(Act::Client(sim::ClientAct::Put(..))));
         let is_refused =
             record.followed.settled.iter().any(|(_, outcome)| *outcome == Outcome::Refused);
 
@@ -211,16 +210,16 @@ pub(crate) fn is_idle(world: &World) -> bool {
 
 /// True if the action can keep a cluster from working after its faults are healed.
 const fn is_lasting(act: &Act) -> bool {
-    match ActKind::of(act) {
-        ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Edit(_) | ActKind::Trouble(_) => true,
-        ActKind::Server(act) => matches!(act, ServerAct::Wipe(_)),
-        ActKind::Disk(act) => !matches!(act, DiskAct::Becomes(..)),
-        ActKind::Link(_)
-        | ActKind::Message(_)
-        | ActKind::Clock(_)
-        | ActKind::Client(_)
-        | ActKind::Caller(_)
-        | ActKind::Setting(_) => false,
+    match act {
+        Act::Member(_) | Act::Recovery(_) | Act::Edit(_) | Act::Trouble(_) => true,
+        Act::Server(act) => matches!(act, ServerAct::Wipe(_)),
+        Act::Disk(act) => !matches!(act, DiskAct::Becomes(..)),
+        Act::Link(_)
+        | Act::Message(_)
+        | Act::Clock(_)
+        | Act::Client(_)
+        | Act::Caller(_)
+        | Act::Setting(_) => false,
     }
 }
 

@@ -14,8 +14,7 @@ use explore::{Mix, Wanted};
 use finding::Finding;
 use raft::{Rule, RuleSet};
 use scenario::Language;
-use sim::internal::Edit;
-use sim::{Property, Settings};
+use sim::{Act, Property, Settings};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
@@ -40,8 +39,10 @@ pub(crate) fn find(args: &Find) -> Result<ExitCode> {
         script = Some(scenario.script);
     }
 
-    let has_edits =
-        script.iter().flat_map(|script| &script.acts).any(|timed| Edit::of(&timed.act).is_some());
+    let has_edits = script
+        .iter()
+        .flat_map(|script| &script.acts)
+        .any(|timed| matches!(timed.act, Act::Edit(_)));
     if has_edits && args.at.is_none() {
         note!(
             "warning: the search ignores the actions of the run, including its edits; --at TIME keeps them"

@@ -29,7 +29,7 @@ mod state;
 mod update;
 
 pub use playback::Playback;
-pub use remark::Remark;
+pub use remark::{Remark, refusal};
 pub use shown::{Observed, Seen};
 pub use state::explanation::Explanation;
 pub use state::files::Files;
@@ -65,7 +65,6 @@ pub mod internal {
     pub use crate::messages::report::StateReport;
     pub use crate::messages::status::cause;
     pub use crate::messages::story::{Narrator, RowReason, RowStep, StepFocus, StoryStep, causes};
-    pub use crate::remark::refusal_of;
     pub use crate::shown::Gaps;
     pub use crate::state::log::Position;
     pub use crate::state::reading::{Chunk, Reading, is_tar};

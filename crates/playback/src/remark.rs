@@ -2,7 +2,7 @@
 
 use scenario::limits::MAX_RECORDS;
 use scenario::{Language, say};
-use sim::{Act, ENGINE_VERSION, NotActed, Refusal, Timeline};
+use sim::{ENGINE_VERSION, NotActed, Refusal, Timeline};
 
 /// Something that the user should know about what they asked for.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,12 +48,6 @@ impl Remark {
 #[must_use]
 pub fn refusal(refusal: &Refusal, language: Language) -> String {
     capitalized(scenario::why_not(refusal, language))
-}
-
-/// The same for the refusal of an action. An edit gives a [`Refusal`] a meaning of its own.
-#[must_use]
-pub fn refusal_of(act: &Act, refusal: &Refusal, language: Language) -> String {
-    capitalized(scenario::internal::why_not_act(act, refusal, language))
 }
 
 fn capitalized(mut why: String) -> String {

@@ -124,9 +124,7 @@ impl Playground {
         for act in acts {
             match self.timeline.act(act.clone()) {
                 Ok(()) => any_succeeded = true,
-                Err(NotActed::Refused(why)) => {
-                    refusal = scenario::internal::why_not_act(&act, &why, self.language)
-                }
+                Err(NotActed::Refused(why)) => refusal = scenario::why_not(&why, self.language),
                 Err(NotActed::TooManyBranches) => {
                     refusal = format!("there are {} branches already", Timeline::MAX_BRANCHES);
                 }

@@ -11,7 +11,7 @@ use crate::node::progress::Progress;
 use crate::node::role::Follower;
 use crate::node::role::Role;
 use crate::quorum::configuration::Configuration;
-use crate::rule::{Rule, RuleSet};
+use crate::rule::RuleSet;
 use crate::storage::Persistent;
 use crate::storage::durable::Durable;
 use crate::types::node_set::NodeSet;
@@ -53,12 +53,6 @@ pub fn report_refusals(node: &mut Node, refusing: NodeSet) {
 pub fn proposal_at(node: &Node, index: Index) -> Option<RequestId> {
     let Role::Leader(leader) = &node.role else { return None };
     leader.proposals.request_at(index)
-}
-
-/// The set of one rule, even if that cannot be switched off. It is for reports, and not for a `Config`.
-#[must_use]
-pub const fn set_of(rule: Rule) -> RuleSet {
-    RuleSet::only(rule)
 }
 
 /// Gives a server that has just started a `commitIndex`, and applies its entries up to there.

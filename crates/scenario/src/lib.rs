@@ -109,7 +109,7 @@ pub mod internal {
     pub use crate::explain::recovery::explain_cost;
     pub use crate::explain::rejection::rejection_in;
     pub use crate::explain::rules::did_in;
-    pub use crate::explain::sentences::{explain_named, why_not_act};
+    pub use crate::explain::sentences::explain_named;
     pub use crate::explain::sites::{describe_site_act, site_mark};
     pub use crate::format::default_end::default_end;
     pub use crate::format::outline::Outline;

@@ -1,15 +1,14 @@
 //! Items for the other crates of this workspace. They may change in any release.
 
-pub use crate::act::ActKind;
 pub use crate::act::setting::set;
 pub use crate::act::site::{ServerVerb, SiteAct, SiteFold, SiteLinks, crossing_links};
 pub use crate::check::properties::SentVote;
 pub use crate::check::properties::monitor::Monitor;
 pub use crate::cluster::console::Stamped;
 pub use crate::cluster::edit::{Edit, EditTarget, Field, PastEdit};
-pub use crate::cluster::editing::EditRefusal;
 pub use crate::cluster::manual::STEP;
 pub use crate::cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
+pub use crate::cluster::refusal::EditRefusal;
 pub use crate::network::fault::LinkFault;
 pub use crate::play::departures::{HARMFUL_VARIANTS, PastDeparture, PastDepartures};
 pub use crate::play::faults::NetworkFault;
@@ -303,7 +302,7 @@ pub fn world_at(timeline: &Timeline, time: Time) -> World {
 /// The mode that an action switches to, if it does: true for manual.
 #[must_use]
 pub fn switches_manual(act: &Act) -> Option<bool> {
-    let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(act) else {
+    let Act::Setting(SettingAct::Set((setting, amount))) = act else {
         return None;
     };
     (setting.name == "manual").then_some(*amount == Amount::Switch(true))

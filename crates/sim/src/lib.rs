@@ -93,7 +93,7 @@ pub use check::violation::{Property, Violation};
 pub use client::request::{
     ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
 };
-pub use cluster::consequences::{Consequences, Rerouted, Unsynced};
+pub use cluster::consequences::{Caveat, Consequences, Rerouted, Unsynced};
 pub use cluster::faults::{Faults, RandomFaults};
 pub use cluster::refusal::Refusal;
 pub use draw::{Draws, Purpose};

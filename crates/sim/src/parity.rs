@@ -115,11 +115,15 @@ fn script(seed: u64) -> Script {
                 None => any_act(run.world(), count, draw),
             }
         } else if UNEDITED < seed && count % 2 == 0 {
-            any_edit(run.world(), draw(0)).map(Edit::act)
+            any_edit(run.world(), draw(0)).map(Act::Edit)
         } else if UNFORCED < seed && (count % 20 == 14 || count % 20 == 15) {
             let server = run.world().all().iter().last().unwrap_or(FIRST);
             let recovery = Recovery { server, style: RecoveryStyle::ALL[place(seed, 2)] };
-            Some(if count % 20 == 14 { ServerAct::Crash(server).into() } else { recovery.act() })
+            Some(if count % 20 == 14 {
+                ServerAct::Crash(server).into()
+            } else {
+                Act::Recovery(recovery)
+            })
         } else if AUTOMATIC < seed && count % 30 == 29 {
             crate::internal::set_manual(!run.world().settings().manual)
         } else if AUTOMATIC < seed && count == 70 {
@@ -388,7 +392,7 @@ fn any_act(world: &World, count: u64, draw: impl Fn(u64) -> u64) -> Option<Act> 
         })
     };
     // Later rows must not change the older runs.
-    let verbs = Act::verbs().filter(|it| it.number < Recovery::VERB.number);
+    let verbs = Act::verbs().filter(|it| it.number < Recovery::VERB_NUMBER);
     let verb = verbs.clone().nth(place(draw(5), verbs.count()))?;
     Act::of(verb, &verb.takes.iter().map(value).collect::<Option<Vec<_>>>()?)
 }

@@ -24,7 +24,7 @@ pub struct Exercise {
 const OPENINGS: [(u64, u8); COURSE.len()] = [(109, 3), (158, 3), (688, 1), (95, 0)];
 
 /// All exercises, in their order.
-pub static ALL: [Exercise; COURSE.len()] = {
+pub static EXERCISES: [Exercise; COURSE.len()] = {
     let mut all = [const { Exercise::at(0) }; COURSE.len()];
     let mut position = 1;
     while position < COURSE.len() {
@@ -64,7 +64,7 @@ impl Exercise {
 
     /// The exercise of this name.
     pub(crate) fn named(name: &str) -> Option<&'static Self> {
-        ALL.iter().find(|exercise| exercise.name.eq_ignore_ascii_case(name))
+        EXERCISES.iter().find(|exercise| exercise.name.eq_ignore_ascii_case(name))
     }
 
     /// The fragment of its address.
@@ -75,7 +75,7 @@ impl Exercise {
 
     /// The exercise after this one.
     pub(crate) fn next(&self) -> Option<&'static Self> {
-        ALL.iter().skip_while(|exercise| exercise.name != self.name).nth(1)
+        EXERCISES.iter().skip_while(|exercise| exercise.name != self.name).nth(1)
     }
 
     /// True if it is the whole server.

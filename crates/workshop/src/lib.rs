@@ -45,6 +45,6 @@ pub use view_model::{Choice, ViewModel};
 pub mod internal {
     pub use crate::editing::{WHOLE_FILE, archive, earlier, follow, set_saved};
     pub use crate::editor::{API, cells, console, marks};
-    pub use crate::exercise::ALL;
+    pub use crate::exercise::EXERCISES;
     pub use crate::texts::row;
 }

@@ -3,7 +3,7 @@
 use crate::cells::Cells;
 use crate::dots::Dots;
 use crate::editing::archive;
-use crate::exercise::{ALL, Exercise, Step};
+use crate::exercise::{EXERCISES, Exercise, Step};
 use crate::job::{Job, News, Work};
 use crate::replay::Replay;
 use crate::report::{Outcome, Report};
@@ -39,7 +39,7 @@ impl Workshop {
         let fragment = scenario::unescaped(fragment);
         let (name, link) = name_and_link(&fragment);
 
-        let exercise = Exercise::named(name).unwrap_or(&ALL[0]);
+        let exercise = Exercise::named(name).unwrap_or(&EXERCISES[0]);
         let kept = kept(exercise);
         let mut workshop = Self {
             exercise,

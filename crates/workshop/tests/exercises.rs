@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use view::choice::{MenuOf, Theme};
 use view::frame::Frame;
 use view::store::Store;
-use workshop::{EXERCISES, Kept, Msg, News, Request, Tone, ViewModel, Workshop};
+use workshop::internal::EXERCISES;
+use workshop::{Kept, Msg, News, Request, Tone, ViewModel, Workshop};
 
 /// An exercise with a browser around it.
 struct Page {

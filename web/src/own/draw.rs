@@ -32,7 +32,7 @@ pub(super) fn exercises(open: &Exercise, language: Language) -> Html {
             </a>
         }
     };
-    html! { <nav>{ for internal::ALL.iter().map(link) }</nav> }
+    html! { <nav>{ for internal::EXERCISES.iter().map(link) }</nav> }
 }
 
 /// Everything below the header. `shared` is a link, and true if it was copied.

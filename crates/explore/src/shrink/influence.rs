@@ -4,8 +4,7 @@
 use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::internal::ActKind;
-use sim::{Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
+use sim::{Act, Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
 
 /// A set of actions, with one bit for each position in the script. Those after the 64th are in no set.
 type ActionSet = u64;
@@ -94,7 +93,7 @@ impl Spread {
             Action::Act(performed) => {
                 act = bit(self.acts);
                 self.acts += 1;
-                if let ActKind::Message(MessageAct::Deliver(id)) = ActKind::of(performed) {
+                if let Act::Message(MessageAct::Deliver(id)) = performed {
                     received = self.take_message(*id);
                 }
             }

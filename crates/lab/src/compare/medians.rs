@@ -7,8 +7,7 @@ use crate::records::seek_within_limit;
 use crate::table::aligned;
 use playback::internal::failover::{Options, percentile_rank};
 use scenario::{Comparison, Scenario};
-use sim::internal::Edit;
-use sim::{Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
+use sim::{Act, Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
 use std::sync::OnceLock;
 
 /// A row of the table.
@@ -71,7 +70,7 @@ impl Replays {
             }
         }
 
-        let has_edits = script.acts.iter().any(|timed| Edit::of(&timed.act).is_some());
+        let has_edits = script.acts.iter().any(|timed| matches!(timed.act, Act::Edit(_)));
         Ok(Self { variants, seeds, has_edits })
     }
 

@@ -4,7 +4,8 @@ use crate::arguments::Compare;
 use crate::records::seek_within_limit;
 use crate::table::aligned;
 use crate::{Result, print};
-use scenario::internal::{edit_label, why_not_act};
+use scenario::internal::edit_label;
+use scenario::why_not;
 use scenario::{Change, Comparison, Language, Scenario, described, told_apart, written};
 use serde_json::{Value, json};
 use sim::internal::{Disruptions, edits};
@@ -57,7 +58,7 @@ impl RunResult {
     fn json(&self, name: &str, language: Language) -> Value {
         let mut left_out = Vec::new();
         for LeftOut { time, act, refusal, .. } in &self.left_out {
-            let why = why_not_act(act, refusal, language);
+            let why = why_not(refusal, language);
             left_out.push(json!({ "act": written(act), "time": described::ms(*time), "why": why }));
         }
 
@@ -182,7 +183,7 @@ impl Pair {
                 text.push_str(&format!("modified Raft with {name}: edited {edits}\n"));
             }
             for LeftOut { time, act, refusal, .. } in &run.left_out {
-                let why = why_not_act(act, refusal, language);
+                let why = why_not(refusal, language);
                 let act = written(act);
                 text.push_str(&format!("skipped with {name}: {act} at {time}: {why}\n"));
             }

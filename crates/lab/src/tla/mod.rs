@@ -15,11 +15,11 @@ mod translate;
 use crate::Result;
 use raft::RuleSet;
 use scenario::Scenario;
-use sim::Settings;
+use sim::{Act, Settings};
 
 /// The module for TLC.
 pub(crate) fn behaviour(scenario: &Scenario) -> Result<String> {
-    if scenario.script.acts.iter().any(|timed| sim::internal::Edit::of(&timed.act).is_some()) {
+    if scenario.script.acts.iter().any(|timed| matches!(timed.act, Act::Edit(_))) {
         return Err(
             "raft.tla has no step for an edit: remove the edit lines to export this run".into()
         );

@@ -1,6 +1,5 @@
 //! The features of the built-in Raft that user servers lack.
 
-use sim::internal::ActKind;
 use sim::{Act, ClientAct, ReadBy, Script, ServerAct, SettingAct, Settings};
 
 /// A missing feature, ordered by priority: those that invalidate a verdict come first.
@@ -26,7 +25,7 @@ pub fn unsupported(script: &Script) -> Option<&'static str> {
     let mut features = Vec::from_iter(Feature::of_settings(&settings));
 
     for timed in &script.acts {
-        if let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(&timed.act) {
+        if let Act::Setting(SettingAct::Set((setting, amount))) = &timed.act {
             setting.set(&mut settings, *amount);
             features.extend(Feature::of_settings(&settings));
         }
@@ -42,22 +41,22 @@ impl Feature {
             return Some(Self::FastReads);
         }
 
-        match ActKind::of(act) {
-            ActKind::Recovery(_) => Some(Self::Recovery),
-            ActKind::Edit(_) => Some(Self::Edits),
-            ActKind::Member(_) => Some(Self::Membership),
-            ActKind::Server(ServerAct::Wipe(_)) => Some(Self::ReplacedDisks),
-            ActKind::Server(ServerAct::Transfer(_)) => Some(Self::Transfer),
-            ActKind::Server(ServerAct::Compact(_)) => Some(Self::Snapshots),
-            ActKind::Server(_)
-            | ActKind::Link(_)
-            | ActKind::Message(_)
-            | ActKind::Disk(_)
-            | ActKind::Clock(_)
-            | ActKind::Client(_)
-            | ActKind::Caller(_)
-            | ActKind::Setting(_)
-            | ActKind::Trouble(_) => None,
+        match act {
+            Act::Recovery(_) => Some(Self::Recovery),
+            Act::Edit(_) => Some(Self::Edits),
+            Act::Member(_) => Some(Self::Membership),
+            Act::Server(ServerAct::Wipe(_)) => Some(Self::ReplacedDisks),
+            Act::Server(ServerAct::Transfer(_)) => Some(Self::Transfer),
+            Act::Server(ServerAct::Compact(_)) => Some(Self::Snapshots),
+            Act::Server(_)
+            | Act::Link(_)
+            | Act::Message(_)
+            | Act::Disk(_)
+            | Act::Clock(_)
+            | Act::Client(_)
+            | Act::Caller(_)
+            | Act::Setting(_)
+            | Act::Trouble(_) => None,
         }
     }
 

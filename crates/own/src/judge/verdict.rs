@@ -9,7 +9,6 @@ use crate::js::mistake::Mistake;
 use crate::js::source::normalized;
 use explore::internal::{Liveness, LivenessWatch, Stall, is_limit};
 use raft::NodeId;
-use sim::internal::ActKind;
 use sim::{Act, Fault, Property, Run, Script, ServerAct, Span, Time, Violation};
 
 /// The time for which a run continues after a second vote, because two leaders show the consequence better.
@@ -57,9 +56,8 @@ pub struct Judgement {
 /// True if the outcome says nothing about the user's code after this action. A new server has no
 /// configuration, and one with a new disk has forgotten its votes.
 fn invalidates(act: &Act, outcome: &Outcome) -> bool {
-    let kind = ActKind::of(act);
-    let is_unsupported = kind.is_outside_raft() || matches!(kind, ActKind::Member(_));
-    let replaces_disk = matches!(kind, ActKind::Server(ServerAct::Wipe(_)));
+    let is_unsupported = act.is_outside_raft() || matches!(act, Act::Member(_));
+    let replaces_disk = matches!(act, Act::Server(ServerAct::Wipe(_)));
     is_unsupported || (replaces_disk && *outcome != Outcome::Passed)
 }
 

@@ -6,7 +6,7 @@ use raft::{Configuration, NodeId};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Change, Comparison};
 use sim::internal::ALL_LOST_PPM;
-use sim::internal::{ActKind, Edit, switches_manual};
+use sim::internal::switches_manual;
 use sim::{
     Act, Amount, LEADER, LinkAct, Run, Script, ServerAct, Setting, SettingAct, Settings, Site,
     Span, Time, TimedAction, Value, World,
@@ -69,7 +69,7 @@ impl Obstacle {
             Some(Self::UserServer)
         } else if script.settings.manual || acts().any(|act| switches_manual(act) == Some(true)) {
             Some(Self::Manual)
-        } else if acts().any(|act| Edit::of(act).is_some()) {
+        } else if acts().any(|act| matches!(act, Act::Edit(_))) {
             Some(Self::Edit)
         } else if acts().any(is_numbered) {
             Some(Self::Numbered)
@@ -172,7 +172,7 @@ impl Plan {
     /// True for a setting that is changed just before a fault, as the page does when it stands at that fault. A
     /// write that follows the setting would still be in flight, and blame it for the fault's outage.
     fn prepares_step(&self, timed: &TimedAction) -> bool {
-        if !matches!(ActKind::of(&timed.act), ActKind::Setting(_)) {
+        if !matches!(timed.act, Act::Setting(_)) {
             return false;
         }
 
@@ -196,9 +196,8 @@ impl Plan {
             return Time::ZERO;
         }
 
-        let is_timeout = |timed: &&TimedAction| {
-            matches!(ActKind::of(&timed.act), ActKind::Server(ServerAct::ElectionTimeout(_)))
-        };
+        let is_timeout =
+            |timed: &&TimedAction| matches!(timed.act, Act::Server(ServerAct::ElectionTimeout(_)));
         self.script.acts.iter().find(is_timeout).map_or(Time::ZERO, |timed| timed.at)
     }
 
@@ -220,9 +219,7 @@ pub(super) fn loses_most_round_trips(settings: &Settings) -> bool {
 
 /// The setting that an action changes, for the cluster or for some links.
 fn changed_setting(act: &Act) -> Option<&(&'static Setting, Amount)> {
-    if let ActKind::Link(LinkAct::Turn(_, change)) | ActKind::Setting(SettingAct::Set(change)) =
-        ActKind::of(act)
-    {
+    if let Act::Link(LinkAct::Turn(_, change)) | Act::Setting(SettingAct::Set(change)) = act {
         Some(change)
     } else {
         None
@@ -243,13 +240,13 @@ fn is_set_up(timed: &TimedAction) -> bool {
         settings.link.loss_ppm == ALL_LOST_PPM
     };
 
-    let kind = ActKind::of(&timed.act);
-    if let ActKind::Link(LinkAct::Turn(_, change)) = kind {
+    let act = &timed.act;
+    if let Act::Link(LinkAct::Turn(_, change)) = act {
         is_initial && !loses_all(change)
-    } else if let ActKind::Setting(SettingAct::Set(change)) = kind {
+    } else if let Act::Setting(SettingAct::Set(change)) = act {
         !is_initial || !loses_all(change)
     } else {
-        timed.act.asks().is_some() || matches!(kind, ActKind::Server(ServerAct::ElectionTimeout(_)))
+        act.asks().is_some() || matches!(act, Act::Server(ServerAct::ElectionTimeout(_)))
     }
 }
 
@@ -270,9 +267,7 @@ fn starts_with_timeout(script: &Script) -> bool {
     let Some(first) = script.acts.first() else { return false };
     let mut simultaneous = script.acts.iter().take_while(|timed| timed.at == first.at);
     first.at.0 < script.settings.election_timeout.least.0
-        && simultaneous.any(|timed| {
-            matches!(ActKind::of(&timed.act), ActKind::Server(ServerAct::ElectionTimeout(_)))
-        })
+        && simultaneous.any(|timed| matches!(timed.act, Act::Server(ServerAct::ElectionTimeout(_))))
 }
 
 pub(super) fn starts_with_leader(script: &Script) -> bool {

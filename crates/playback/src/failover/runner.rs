@@ -10,7 +10,6 @@ use super::progress::Progress;
 use super::trial::{Outage, Outcome, Skip, Trial};
 use scenario::limits::{LATEST, MAX_ACTS, MAX_RECORDS};
 use scenario::link::{self, ShareLink};
-use sim::internal::ActKind;
 use sim::{Act, Amount, Property, Refusal, Run, Script, ServerAct, Span, Time, TimedAction};
 
 impl Plan {
@@ -222,7 +221,7 @@ impl<'a> Runner<'a> {
         }
 
         self.progress.on_performed(self.run.world());
-        if let ActKind::Server(ServerAct::Restart(id)) = ActKind::of(&timed.act) {
+        if let Act::Server(ServerAct::Restart(id)) = &timed.act {
             self.catch_ups.on_started(*id, self.run.world());
         } else if let Some(id) = timed.act.joins() {
             self.catch_ups.on_started(id, self.run.world());

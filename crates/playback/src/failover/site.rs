@@ -2,10 +2,10 @@
 
 use super::plan::{Plan, SiteCrash, timed};
 use raft::{Configuration, NodeSet, Term};
-use sim::internal::{ActKind, ServerVerb};
+use sim::internal::ServerVerb;
 use sim::{
-    InitialLogs, LinkAct, LinkSelector, MemberAct, Run, Script, Settings, Site, Sites, Span, Time,
-    TimedAction,
+    Act, InitialLogs, LinkAct, LinkSelector, MemberAct, Run, Script, Settings, Site, Sites, Span,
+    Time, TimedAction,
 };
 
 impl Plan {
@@ -56,7 +56,7 @@ impl Plan {
         let initial = self.script.settings.all();
         let mut acts = Vec::new();
         for action in self.script.acts.iter().take_while(|action| action.at == Time::ZERO) {
-            let ActKind::Link(LinkAct::Turn(links, setting)) = ActKind::of(&action.act) else {
+            let Act::Link(LinkAct::Turn(links, setting)) = &action.act else {
                 continue;
             };
             if servers == initial {
@@ -87,8 +87,8 @@ impl Plan {
     fn final_membership(&self) -> (NodeSet, Configuration) {
         let servers = self.script.settings.all();
         let mut members = Configuration::of(servers);
-        let mut kinds = self.script.acts.iter().map(|timed| ActKind::of(&timed.act));
-        if !kinds.any(|kind| matches!(kind, ActKind::Member(_) | ActKind::Recovery(_))) {
+        let mut acts = self.script.acts.iter().map(|timed| &timed.act);
+        if !acts.any(|act| matches!(act, Act::Member(_) | Act::Recovery(_))) {
             return (servers, members);
         }
 
@@ -115,7 +115,7 @@ impl Plan {
 }
 
 fn sets_link(timed: &TimedAction) -> bool {
-    matches!(ActKind::of(&timed.act), ActKind::Link(LinkAct::Turn(..)))
+    matches!(timed.act, Act::Link(LinkAct::Turn(..)))
 }
 
 /// The actions that turn a cluster of voters into one with these members.

@@ -1,7 +1,7 @@
 //! Actions on the cluster, and undoing them.
 
 use crate::playback::Playback;
-use sim::internal::{ActKind, switches_manual};
+use sim::internal::switches_manual;
 use sim::{Act, NotActed};
 
 /// The result of the actions that the user chose.
@@ -24,7 +24,7 @@ impl Playback {
             // A changed setting keeps the script's later actions, unless it is a manual step or switches
             // that mode. Any other action replaces them.
             let is_step = self.is_manual() || switches_manual(&act).is_some();
-            let result = if matches!(ActKind::of(&act), ActKind::Setting(_)) && !is_step {
+            let result = if matches!(&act, Act::Setting(_)) && !is_step {
                 self.timeline.change(act.clone())
             } else {
                 self.timeline.act(act.clone())

@@ -4,7 +4,6 @@ use crate::playback::Playback;
 use crate::remark::Remark;
 use crate::state::pair::{Pair, SavedPair};
 use scenario::Comparison;
-use sim::internal::ActKind;
 use sim::{Act, Baseline, BranchId, DivergenceSearch, NotActed, SettingAct, Time};
 
 impl Playback {
@@ -135,7 +134,7 @@ impl Playback {
 
         // In both runs, a change of the compared setting would undo their difference.
         let compared = pair.comparison.change.values_for(self.timeline.branch().script());
-        if let ActKind::Setting(SettingAct::Set((changed, _))) = ActKind::of(act)
+        if let Act::Setting(SettingAct::Set((changed, _))) = act
             && compared.iter().any(|(setting, _)| setting == changed)
         {
             self.timeline.end_comparison();

@@ -2,8 +2,7 @@
 
 use crate::playback::Playback;
 use raft::RuleSet;
-use sim::internal::Edit;
-use sim::{Amount, Difference, DivergenceSearch, NotActed, Script, Setting, Time};
+use sim::{Act, Amount, Difference, DivergenceSearch, NotActed, Script, Setting, Time};
 
 /// The departures from Raft that a replay leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +18,7 @@ impl Correction {
         match self {
             Self::Edits => {
                 let mut script = original.clone();
-                script.acts.retain(|timed| Edit::of(&timed.act).is_none());
+                script.acts.retain(|timed| !matches!(timed.act, Act::Edit(_)));
                 script
             }
             Self::Rules => {

@@ -40,11 +40,6 @@ impl RuleSet {
         if rule.can_be_off() { Self(self.0 | rule.bit()) } else { self }
     }
 
-    /// The set of one rule, even if that cannot be switched off.
-    pub(crate) const fn only(rule: Rule) -> Self {
-        Self(rule.bit())
-    }
-
     /// The set without `rule`.
     #[must_use]
     pub const fn without(self, rule: Rule) -> Self {

@@ -9,7 +9,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Body, Fired, Message, NodeId, Operand, Rule, Sum, Sums, Verdict};
-use sim::{ClientOperation, ReadBy, Record};
+use sim::{Caveat, ClientOperation, ReadBy, Record};
 
 /// The reason why a rule fired, and its consequence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -172,8 +172,8 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         return Some(crate::say!(language, "steps-down-early"));
     }
 
-    let has_other_timeout = record.followed.passed_over.contains(rule);
-    if rule == Rule::LosesQuorum && has_other_timeout {
+    let caveats = &record.followed.caveats;
+    if rule == Rule::LosesQuorum && caveats.contains(&Caveat::FastStepDown) {
         return Some(crate::say!(language, "steps-down-fast"));
     }
     if let Fired::HeardFromLeader { leader, .. } = fired {
@@ -182,7 +182,7 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
         match (is_leader, matches!(request, Some(Body::PreVoteRequest { .. }))) {
             (true, true) => return Some(crate::say!(language, "sticky-leader-pre-vote")),
             (true, false) => return Some(crate::say!(language, "sticky-leader")),
-            (false, _) if has_other_timeout => {
+            (false, _) if caveats.contains(&Caveat::Polling) => {
                 return Some(crate::say!(language, "sticky-polling"));
             }
             (false, true) => return Some(crate::say!(language, "sticky-pre-vote")),
@@ -217,7 +217,7 @@ fn exception_line(record: &Record, fired: &Fired, language: Language) -> Option<
 
     let is_vote = matches!(rule, Rule::CountsVote | Rule::CountsPreVote);
     let is_counted = record.followed.rules.contains(&Fired::Disregards { rule });
-    if !is_vote || !record.followed.repeats_vote() || is_counted {
+    if !is_vote || !record.followed.caveats.contains(&Caveat::RepeatedVote) || is_counted {
         return None;
     }
     Some(if rule == Rule::CountsVote {

@@ -11,8 +11,6 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
-use sim::internal::{ActKind, Recovery};
-use sim::internal::{Edit, EditRefusal};
 use sim::{
     Act, Action, Amount, Bounds, ClientOperation, Consequences, Event, Kind, LinkSelector,
     MessageKind, Outcome, ReadBy, Record, Refusal, Several, Target, Unsynced, Value, Verb,
@@ -79,7 +77,7 @@ pub fn headline(record: &Record, language: Language) -> String {
     });
 
     // The sentence trusts the message, whose sender may have said the opposite.
-    if record.followed.is_edited() {
+    if record.followed.is_edited {
         return join([sentence.as_str(), crate::say!(language, "edited-delivery")]);
     }
     sentence
@@ -317,27 +315,8 @@ pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> 
         (Action::Act(_), Refusal::NothingToSync(server)) => {
             crate::say!(language, "torn-idle", server = server)
         }
-        (Action::Act(act), _) => why_not_act(act, refusal, language),
-        (Action::Event(_), _) => why_not(refusal, language),
+        (_, _) => why_not(refusal, language),
     })
-}
-
-/// The reason why this action was refused. Edits and forced recoveries give a [`Refusal`] a meaning of their own.
-#[must_use]
-pub fn why_not_act(act: &Act, refusal: &Refusal, language: Language) -> String {
-    if let Some(edit) = Edit::of(act) {
-        return why_not_edit(edit, EditRefusal::of(*refusal), language);
-    }
-    if matches!(ActKind::of(act), ActKind::Recovery(_)) && *refusal == Recovery::USER_SERVER_REFUSAL
-    {
-        return crate::say!(language, "recovery-user-server").into();
-    }
-    if let (ActKind::Server(sim::ServerAct::Resume(_)), Refusal::Frozen(server)) =
-        (ActKind::of(act), refusal)
-    {
-        return crate::say!(language, "fault-blocked", server = server);
-    }
-    why_not(refusal, language)
 }
 
 /// The reason of a refusal, without a full stop.
@@ -345,6 +324,9 @@ pub fn why_not_act(act: &Act, refusal: &Refusal, language: Language) -> String {
 pub fn why_not(refusal: &Refusal, language: Language) -> String {
     let mut values = Values::default();
     match refusal {
+        Refusal::Edit(edit, why) => return why_not_edit(*edit, *why, language),
+        Refusal::UserServer => return crate::say!(language, "recovery-user-server").into(),
+        Refusal::Blocked(server) => return crate::say!(language, "fault-blocked", server = server),
         Refusal::NoSuchServer(server)
         | Refusal::Down(server)
         | Refusal::Up(server)

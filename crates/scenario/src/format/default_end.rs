@@ -3,7 +3,7 @@
 use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::limits::LATEST;
-use sim::internal::{ActKind, WorkingLeader};
+use sim::internal::WorkingLeader;
 use sim::{Act, LinkAct, Script, SettingAct, Settings, Span, Time};
 
 /// The number of election timeouts for which a leader is awaited.
@@ -66,7 +66,7 @@ fn late_election(script: &Script, end: Time) -> Option<Time> {
 fn latest_election(script: &Script, end: Time) -> Option<Time> {
     let mut settings = script.settings;
     for timed in &script.acts {
-        if let ActKind::Setting(SettingAct::Set((setting, amount))) = ActKind::of(&timed.act) {
+        if let Act::Setting(SettingAct::Set((setting, amount))) = &timed.act {
             setting.set(&mut settings, *amount);
         }
     }
@@ -84,11 +84,5 @@ const fn awaited(settings: &Settings) -> Span {
 }
 
 fn changes_timing(act: &Act) -> bool {
-    matches!(
-        ActKind::of(act),
-        ActKind::Setting(_)
-            | ActKind::Clock(_)
-            | ActKind::Disk(_)
-            | ActKind::Link(LinkAct::Turn(..))
-    )
+    matches!(act, Act::Setting(_) | Act::Clock(_) | Act::Disk(_) | Act::Link(LinkAct::Turn(..)))
 }

@@ -21,7 +21,6 @@ use crate::model::scenario::Scenario;
 use crate::model::teaching::Goal;
 use crate::syntax::limits::MAX_RECORDS;
 use alloc::vec::Vec;
-use sim::internal::ActKind;
 use sim::{Act, Refusal, Run, Script, Span, Time, TimedAction, World};
 
 /// The number of records at which a turn is cut short, so that a click cannot freeze the page.
@@ -59,8 +58,8 @@ pub struct Attempt {
 pub enum Obstacle {
     /// Its request was sent already.
     Used,
-    /// All its actions are impossible. This is the first.
-    Refused(Act, Refusal),
+    /// All its actions are impossible. This is why the first is.
+    Refused(Refusal),
 }
 
 impl Attempt {
@@ -122,7 +121,7 @@ impl Attempt {
     pub fn obstacle(&self, position: usize) -> Option<Obstacle> {
         let acts = &self.buttons.get(position)?.acts;
         // Repeated writes would scroll the logs.
-        if self.clicks.contains(&position) && acts.iter().any(|act| ActKind::of(act).is_request()) {
+        if self.clicks.contains(&position) && acts.iter().any(|act| act.is_request()) {
             return Some(Obstacle::Used);
         }
         if acts.iter().any(|act| self.world().allows(act).is_ok()) {
@@ -130,7 +129,7 @@ impl Attempt {
         }
 
         let first = acts.first()?;
-        Some(Obstacle::Refused(first.clone(), self.world().allows(first).err()?))
+        Some(Obstacle::Refused(self.world().allows(first).err()?))
     }
 
     /// Performs the possible actions of a button, and plays a turn. Returns those actions; none if the button does nothing.

@@ -13,7 +13,6 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::{self, Write};
 use raft::{Body, Message, NodeId, RequestId, Timer, Verdict};
-use sim::internal::ActKind;
 use sim::{
     Act, Action, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct,
     MessageId, Outcome, Record, Response,
@@ -111,7 +110,7 @@ fn is_quiet(record: &Record) -> bool {
 /// True if the record delivers one of the `released` messages. Updates that list.
 fn is_delivered_by_hand(record: &Record, released: &mut Vec<MessageId>) -> bool {
     if let Some(act) = record.act()
-        && let ActKind::Message(MessageAct::DeliverAll(_)) = ActKind::of(act)
+        && let Act::Message(MessageAct::DeliverAll(_)) = act
     {
         released.extend(record.followed.rerouted.iter().map(|message| message.id));
     }
@@ -139,7 +138,7 @@ fn write_record(f: &mut String, world: &World) -> fmt::Result {
         let text = crate::headline(record, Language::ENGLISH);
         writeln!(f, "{:REASONS$} {text}", "")?;
     }
-    if record.followed.is_edited() {
+    if record.followed.is_edited {
         writeln!(f, "{:REASONS$} {}", "", crate::say!(Language::ENGLISH, "edited-delivery"))?;
     }
     if record.followed.corrupt.is_some() {
@@ -205,12 +204,10 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
             (Event::Patience(request), _) => write_client_timeout(f, *request, &record.followed),
             (Event::Timeout(server, timer), _) => write_timeout(f, *server, *timer),
         },
-        Action::Act(act) => match (ActKind::of(act), message) {
-            (ActKind::Server(to), _) => write_server_act(f, act, to),
-            (ActKind::Message(MessageAct::Drop(id)), Some(message)) => {
-                lost(f, id, "dropped", message)
-            }
-            (ActKind::Message(MessageAct::Deliver(_)), Some(message)) => {
+        Action::Act(act) => match (act, message) {
+            (Act::Server(to), _) => write_server_act(f, act, to),
+            (Act::Message(MessageAct::Drop(id)), Some(message)) => lost(f, id, "dropped", message),
+            (Act::Message(MessageAct::Deliver(_)), Some(message)) => {
                 writeln!(f, "{:4}{}", "", Written(act))?;
                 write!(f, "{} ", clock(record.time))?;
 
@@ -221,34 +218,34 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
                     write_delivery(f, message, &record.followed)
                 }
             }
-            (ActKind::Link(LinkAct::Partition(groups)), _) => {
+            (Act::Link(LinkAct::Partition(groups)), _) => {
                 let groups: Vec<_> = groups.iter().map(ToString::to_string).collect();
                 let rest = if groups.len() == 1 { " | the others" } else { "" };
                 writeln!(f, "{:4}network partition: {}{rest}", "", groups.join(" | "))
             }
-            (ActKind::Link(LinkAct::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
+            (Act::Link(LinkAct::Heal()), _) => writeln!(f, "{:4}the network heals", ""),
             (
-                ActKind::Trouble(_)
-                | ActKind::Setting(_)
-                | ActKind::Message(_)
-                | ActKind::Disk(_)
-                | ActKind::Clock(_)
-                | ActKind::Link(_)
-                | ActKind::Recovery(_)
-                | ActKind::Edit(_),
+                Act::Trouble(_)
+                | Act::Setting(_)
+                | Act::Message(_)
+                | Act::Disk(_)
+                | Act::Clock(_)
+                | Act::Link(_)
+                | Act::Recovery(_)
+                | Act::Edit(_),
                 _,
             ) => writeln!(f, "{:4}{}", "", Written(act)),
-            (ActKind::Client(asks), _) => write_request(f, None, asks, &record.followed),
-            (ActKind::Caller(CallerAct::As(client, asks)), _) => {
+            (Act::Client(asks), _) => write_request(f, None, asks, &record.followed),
+            (Act::Caller(CallerAct::As(client, asks)), _) => {
                 write_request(f, Some(*client), asks, &record.followed)
             }
-            (ActKind::Caller(CallerAct::Retry(request, _)), _) => {
+            (Act::Caller(CallerAct::Retry(request, _)), _) => {
                 write_retry(f, *request, &record.followed)
             }
-            (ActKind::Caller(CallerAct::Unwatch(request)), _) => {
+            (Act::Caller(CallerAct::Unwatch(request)), _) => {
                 writeln!(f, "{:4}the client of request {} stops watching", "", request.0)
             }
-            (ActKind::Member(_), _) => write_change(f, act, &record.followed),
+            (Act::Member(_), _) => write_change(f, act, &record.followed),
         },
     }
 }

@@ -13,7 +13,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 use raft::Rule;
-use sim::internal::{ActKind, ServerVerb, site_folds};
+use sim::internal::{ServerVerb, site_folds};
 use sim::{
     Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, Record, ServerAct, Value, World,
 };
@@ -46,8 +46,8 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
         let rejection = rejected_change(record, language);
         let Some((position, timed)) = written.next() else { break };
         let names_role = matches!(
-            ActKind::of(&timed.act),
-            ActKind::Server(ServerAct::Restart(id) | ServerAct::Resume(id)) if [LEADER, FOLLOWER].contains(id)
+            &timed.act,
+            Act::Server(ServerAct::Restart(id) | ServerAct::Resume(id)) if [LEADER, FOLLOWER].contains(id)
         );
         let idle = refusal
             .map(|why| if names_role { say!(language, "warn-role", why = why) } else { why })
@@ -78,7 +78,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
 /// The warning about a membership change that the leader rejects at once. The rest of the run has other members than
 /// its author may think.
 fn rejected_change(record: &Record, language: Language) -> Option<String> {
-    let ActKind::Member(_) = ActKind::of(record.act()?) else { return None };
+    let Act::Member(_) = record.act()? else { return None };
     let why = rejection_in(record, language)?;
     Some(say!(language, "warn-rejected-change", server = record.followed.server?, why = why))
 }
@@ -103,7 +103,7 @@ fn actions_on_all(scenario: &Scenario) -> Vec<Range<usize>> {
 /// promises, and stays silent under its old name.
 #[must_use]
 pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<String> {
-    let ActKind::Member(MemberAct::Add(id) | MemberAct::AddLearner(id)) = ActKind::of(act) else {
+    let Act::Member(MemberAct::Add(id) | MemberAct::AddLearner(id)) = act else {
         return None;
     };
     let is_replaced = world.server(*id)?.disk().durable().replaced;
@@ -117,14 +117,14 @@ pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<Stri
 
 /// The actual meaning of an action that is easy to misread.
 fn doubt(act: &Act, world: &World, language: Language) -> Option<String> {
-    if let ActKind::Link(LinkAct::Partition(groups)) = ActKind::of(act)
+    if let Act::Link(LinkAct::Partition(groups)) = act
         && let [group] = groups[..]
         && let [one, other] = group.iter().collect::<Vec<_>>()[..]
         && 2 < world.servers().len()
     {
         return Some(say!(language, "warn-pair", one = one, other = other));
     }
-    if let ActKind::Clock(&ClockAct::Rate(_, ppm)) = ActKind::of(act)
+    if let Act::Clock(ClockAct::Rate(_, ppm)) = *act
         && ppm < 300_000
     {
         let rate = ppm / 10_000;

@@ -10,7 +10,6 @@ use crate::syntax::value;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Index, NodeId, NodeSet, RequestId};
-use sim::internal::ActKind;
 use sim::{
     Act, Amount, ClientId, Command, Kind, Leaves, LinkSelector, MessageId, MessageKind, Mutability,
     Prior, Section, Setting, Several, Span, Target, Time, TimedAction, Value, Verb, Which, roles,
@@ -264,7 +263,7 @@ impl<'a> Acts<'a> {
         };
 
         let act = self.verb_and_values(known.as_ref())?;
-        let ActKind::Client(_) = ActKind::of(&act) else {
+        let Act::Client(_) = &act else {
             return Err(bad("a client without a request"));
         };
         let (number, operands) = act.apart();

@@ -11,7 +11,6 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, RequestId};
-use sim::internal::ActKind;
 use sim::internal::{Edit, EditTarget, Field};
 use sim::{
     Act, Amount, ClientId, Command, Kind, MessageId, MessageKind, Mutability, Section, Setting,
@@ -53,7 +52,7 @@ fn plain(words: &mut Words<'_>, servers: NodeSet) -> Result<Act, ParseError> {
     let names: Vec<(&str, &Verb)> = verbs.map(|verb| (verb.name, verb)).collect();
     let verb = words.choice(&names, Some(phrase!("wants-verb")))?;
     if verb.name == Edit::VERB_NAME {
-        return edit(words, servers).map(Edit::act);
+        return edit(words, servers).map(Act::Edit);
     }
 
     let mut values = Vec::new();
@@ -186,11 +185,7 @@ fn asks(words: &mut Words<'_>, servers: NodeSet) -> Result<Value, ParseError> {
     let act = parse(words, servers)?;
     let (number, values) = act.apart();
     let wrong = || start.error(start.peek(), phrase!("wants-request-of-client"));
-    if let ActKind::Client(_) = ActKind::of(&act) {
-        Ok(Value::Asks(number, values))
-    } else {
-        Err(wrong())
-    }
+    if let Act::Client(_) = &act { Ok(Value::Asks(number, values)) } else { Err(wrong()) }
 }
 
 /// A server of the cluster.

@@ -1,8 +1,9 @@
 //! Edits in scenarios: their syntax, their guards and their verdicts.
 
-use scenario::internal::{explain_violation_in, modifications, why_not_act};
-use scenario::{Language, Scenario, check, link, parse, play, print};
-use sim::internal::{Edit, edits};
+use scenario::internal::{explain_violation_in, modifications};
+use scenario::{Language, Scenario, check, link, parse, play, print, why_not};
+use sim::Act;
+use sim::internal::edits;
 
 fn scenario(lines: &str) -> Scenario {
     parse(&format!("raft-scenario 1\nservers 3\n{}", lines.replace("; ", "\n"))).expect(lines)
@@ -19,7 +20,7 @@ fn each_report_is_retold_only_with_its_edits() {
         assert_eq!(check(&report), [], "{text}");
         assert_eq!(parse(&print(&report)).as_ref(), Ok(&report));
 
-        report.script.acts.retain(|timed| Edit::of(&timed.act).is_none());
+        report.script.acts.retain(|timed| !matches!(timed.act, Act::Edit(_)));
         assert_ne!(check(&report), [], "{text}");
         assert_eq!(play(&report).world.broken(), [], "{text}");
     }
@@ -51,7 +52,7 @@ fn a_refused_edit_names_its_remedy_and_changes_nothing() {
 
         let act = scenario::act(&format!("edit {edit}"), world.all()).unwrap();
         let refusal = world.step(act.clone()).refused.expect(edit);
-        let reason = why_not_act(&act, &refusal, Language::ENGLISH);
+        let reason = why_not(&refusal, Language::ENGLISH);
         assert!(reason.contains(remedy), "{edit}: {reason}");
         assert_eq!(state(&world), unedited, "{edit}");
     }

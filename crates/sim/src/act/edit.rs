@@ -1,19 +1,13 @@
-//! The action of an edit. Only this file knows how one is stored.
-//!
-//! The action enums are released and exhaustive, so these verbs have rows but no variant. An edit is stored as a
-//! `MemberAct::Become` without voters, which is not a valid membership change. Four more groups each hold a number:
-//! the server or the link, the message's number, the field and the value.
+//! The action of an edit.
 
-use super::member::MemberAct;
-use super::verb::{Kind, Prior, Value, Verb, Which};
+use super::verb::{Kind, Prior, Value, Verb, Which, words_of};
 use crate::cluster::consequences::Consequences;
 use crate::cluster::edit::{Edit, EditTarget, Field, as_set};
 use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
-use crate::network::message::MessageId;
 use alloc::vec;
 use alloc::vec::Vec;
-use raft::NodeId;
+use raft::StableHash;
 
 const OF_SERVER: u8 = 51;
 const OF_MESSAGE: u8 = 52;
@@ -35,37 +29,8 @@ impl Edit {
         verb(OF_MEMBERS, &[SERVER, Kind::Choice(&["members"]), Kind::Members]),
     ];
 
-    /// The edit that a stored membership change stands for, if it stands for one.
-    #[inline(never)]
-    pub(super) const fn decode(act: &MemberAct) -> Option<Self> {
-        let MemberAct::Become(groups) = act else { return None };
-        let [voters, ends, number, field, value] = *groups.as_slice() else { return None };
-        let field = field.bits() >> 1;
-        if !voters.is_empty() || field >= Field::ALL.len() as u64 {
-            return None;
-        }
-
-        let [from, to, ..] = (ends.bits() >> 1).to_le_bytes();
-        let number = (number.bits() >> 1) as u32;
-        let target = match (NodeId::new(from), NodeId::new(to)) {
-            (Some(from), Some(to)) => EditTarget::Message(MessageId { from, to, number }),
-            (Some(server), None) => EditTarget::Server(server),
-            (None, _) => return None,
-        };
-        Self::new(target, Field::ALL[field as usize], value.bits() >> 1)
-    }
-
-    pub(super) fn encode(self) -> MemberAct {
-        let (ends, number) = match self.target {
-            EditTarget::Message(id) => ([id.from.number(), id.to.number()], id.number),
-            EditTarget::Server(id) => ([id.number(), 0], 0),
-        };
-        let numbers =
-            [0, u16::from_le_bytes(ends).into(), number.into(), self.field as u64, self.value];
-        MemberAct::Become(numbers.map(as_set).into())
-    }
-
-    pub(super) fn from_operands(values: &[Value]) -> Option<Self> {
+    /// The edit with these operands. Their kinds tell its three verbs apart.
+    pub(super) fn of(_verb: u8, values: &[Value]) -> Option<Self> {
         let (target, name, word) = match values {
             [Value::Server(id), Value::Choice(_), Value::Groups(groups)] if groups.len() == 1 => {
                 return Self::of_members(*id, groups[0]);
@@ -99,10 +64,8 @@ impl Edit {
         (number, vec![target, Value::Text(name.into()), Value::Text(self.field.show(self.value))])
     }
 
-    /// The value that it would replace.
-    #[inline(never)]
-    pub(super) fn allows(self, cluster: &Cluster) -> Result<u64, Refusal> {
-        cluster.check_edit(self).map_err(|why| why.released(cluster.settings.raft.paxos))
+    pub(super) fn allows(self, cluster: &Cluster) -> Result<(), Refusal> {
+        self.old_value(cluster).map(drop)
     }
 
     pub(super) fn perform(
@@ -110,8 +73,18 @@ impl Edit {
         cluster: &mut Cluster,
         consequences: &mut Consequences,
     ) -> Result<(), Refusal> {
-        let old = self.allows(cluster)?;
+        let old = self.old_value(cluster)?;
         cluster.edit(self, old, consequences);
         Ok(())
+    }
+
+    fn old_value(self, cluster: &Cluster) -> Result<u64, Refusal> {
+        cluster.check_edit(self).map_err(|why| Refusal::Edit(self, why))
+    }
+}
+
+impl StableHash for Edit {
+    fn words(&self, sink: &mut impl FnMut(u64)) {
+        words_of(self.apart(), sink);
     }
 }

@@ -50,44 +50,10 @@ macro_rules! subjects {
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum Act { $($(#[$doc])* $name($act)),+ }
 
-        /// An action as our own code matches it. Unlike the released [`Act`], this enum can grow.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub enum ActKind<'a> {
-            $($(#[$doc])* $name(&'a $act),)+
-            /// A forced recovery.
-            Recovery(Recovery),
-            /// An edit of a message or a server.
-            Edit(Edit),
-        }
-
-        impl<'a> ActKind<'a> {
-            /// Decodes an action.
-            #[must_use]
-            pub const fn of(act: &'a Act) -> Self {
-                if let Act::Member(member) = act
-                    && let Some(recovery) = Recovery::decode(member)
-                {
-                    return Self::Recovery(recovery);
-                }
-                if let Act::Member(member) = act
-                    && let Some(edit) = Edit::decode(member)
-                {
-                    return Self::Edit(edit);
-                }
-                match act { $(Act::$name(act) => Self::$name(act)),+ }
-            }
-
-            /// True if a client sends a request.
-            #[must_use]
-            pub const fn is_request(self) -> bool {
-                matches!(self, Self::Client(_) | Self::Caller(_))
-            }
-        }
-
         impl Act {
             /// Every verb there is.
             pub fn verbs() -> impl Iterator<Item = &'static Verb> + Clone {
-                [$($act::VERBS,)+ &[Recovery::VERB], Edit::VERBS].into_iter().flatten()
+                [$($act::VERBS),+].into_iter().flatten()
             }
 
             /// The action of this verb with these operands; none if they do not fit.
@@ -97,32 +63,18 @@ macro_rules! subjects {
                 $(if $act::VERBS.iter().any(|verb| verb.number == number) {
                     return $act::of(number, values).map(Self::$name);
                 })+
-                if number == Recovery::VERB.number {
-                    return Recovery::from_operands(values).map(Recovery::act);
-                }
-                if verb.name == Edit::VERB_NAME {
-                    return Edit::from_operands(values).map(Edit::act);
-                }
                 None
             }
 
             /// The number of the verb, and its operands.
             #[must_use]
             pub fn apart(&self) -> (u8, Vec<Value>) {
-                match ActKind::of(self) {
-                    $(ActKind::$name(act) => act.apart(),)+
-                    ActKind::Recovery(recovery) => (Recovery::VERB.number, recovery.operands()),
-                    ActKind::Edit(edit) => edit.apart(),
-                }
+                match self { $(Self::$name(act) => act.apart()),+ }
             }
 
             /// An error if the action cannot be done now.
             pub(crate) fn allows(&self, cluster: &Cluster) -> Result<(), Refusal> {
-                match ActKind::of(self) {
-                    $(ActKind::$name(act) => act.allows(cluster),)+
-                    ActKind::Recovery(recovery) => recovery.allows(cluster),
-                    ActKind::Edit(edit) => edit.allows(cluster).map(drop),
-                }
+                match self { $(Self::$name(act) => act.allows(cluster)),+ }
             }
 
             pub(crate) fn perform(
@@ -133,14 +85,7 @@ macro_rules! subjects {
                 if cluster.settings.strict_reconfig {
                     cluster.note_disconnections();
                 }
-                match ActKind::of(self) {
-                    $(ActKind::$name(act) => act.perform(cluster, consequences),)+
-                    ActKind::Recovery(recovery) => {
-                        recovery.perform(cluster, consequences);
-                        Ok(())
-                    }
-                    ActKind::Edit(edit) => edit.perform(cluster, consequences),
-                }
+                match self { $(Self::$name(act) => act.perform(cluster, consequences)),+ }
             }
         }
 
@@ -152,13 +97,7 @@ macro_rules! subjects {
 
         impl StableHash for Act {
             fn words(&self, sink: &mut impl FnMut(u64)) {
-                match ActKind::of(self) {
-                    $(ActKind::$name(act) => act.words(sink),)+
-                    // Released digests hash a recovery as it is stored.
-                    ActKind::Recovery(recovery) => recovery.encode().words(sink),
-                    // A digest must not depend on how a later action is stored.
-                    ActKind::Edit(_) => verb::words_of(self.apart(), sink),
-                }
+                match self { $(Self::$name(act) => act.words(sink)),+ }
             }
         }
     };
@@ -185,6 +124,10 @@ subjects! {
     Setting(SettingAct),
     /// The start or the end of random faults.
     Trouble(TroubleAct),
+    /// A forced recovery.
+    Recovery(Recovery),
+    /// An edit of a message or a server.
+    Edit(Edit),
 }
 
 impl Act {
@@ -204,42 +147,40 @@ impl Act {
     /// The server that the action adds to the cluster, which may be a new one.
     #[must_use]
     pub const fn joins(&self) -> Option<NodeId> {
-        match ActKind::of(self) {
-            ActKind::Member(MemberAct::Add(server) | MemberAct::AddLearner(server)) => {
-                Some(*server)
-            }
-            ActKind::Member(MemberAct::Remove(_) | MemberAct::Become(_))
-            | ActKind::Server(_)
-            | ActKind::Link(_)
-            | ActKind::Message(_)
-            | ActKind::Disk(_)
-            | ActKind::Clock(_)
-            | ActKind::Client(_)
-            | ActKind::Caller(_)
-            | ActKind::Setting(_)
-            | ActKind::Trouble(_)
-            | ActKind::Recovery(_)
-            | ActKind::Edit(_) => None,
+        match self {
+            Self::Member(MemberAct::Add(server) | MemberAct::AddLearner(server)) => Some(*server),
+            Self::Member(MemberAct::Remove(_) | MemberAct::Become(_))
+            | Self::Server(_)
+            | Self::Link(_)
+            | Self::Message(_)
+            | Self::Disk(_)
+            | Self::Clock(_)
+            | Self::Client(_)
+            | Self::Caller(_)
+            | Self::Setting(_)
+            | Self::Trouble(_)
+            | Self::Recovery(_)
+            | Self::Edit(_) => None,
         }
     }
 
     /// The client and its request, if the action sends one for the first time.
     #[must_use]
     pub const fn asks(&self) -> Option<(ClientId, &ClientAct)> {
-        match ActKind::of(self) {
-            ActKind::Client(asks) => Some((ClientId::FIRST, asks)),
-            ActKind::Caller(CallerAct::As(client, asks)) => Some((*client, asks)),
-            ActKind::Caller(CallerAct::Retry(..) | CallerAct::Unwatch(_))
-            | ActKind::Member(_)
-            | ActKind::Server(_)
-            | ActKind::Link(_)
-            | ActKind::Message(_)
-            | ActKind::Disk(_)
-            | ActKind::Clock(_)
-            | ActKind::Setting(_)
-            | ActKind::Trouble(_)
-            | ActKind::Recovery(_)
-            | ActKind::Edit(_) => None,
+        match self {
+            Self::Client(asks) => Some((ClientId::FIRST, asks)),
+            Self::Caller(CallerAct::As(client, asks)) => Some((*client, asks)),
+            Self::Caller(CallerAct::Retry(..) | CallerAct::Unwatch(_))
+            | Self::Member(_)
+            | Self::Server(_)
+            | Self::Link(_)
+            | Self::Message(_)
+            | Self::Disk(_)
+            | Self::Clock(_)
+            | Self::Setting(_)
+            | Self::Trouble(_)
+            | Self::Recovery(_)
+            | Self::Edit(_) => None,
         }
     }
 
@@ -249,12 +190,16 @@ impl Act {
         let (_, values) = self.apart();
         values.iter().find_map(Value::server)
     }
-}
 
-impl ActKind<'_> {
+    /// True if a client sends a request.
+    #[must_use]
+    pub const fn is_request(&self) -> bool {
+        matches!(self, Self::Client(_) | Self::Caller(_))
+    }
+
     /// True if the action changes a server's state or a message in a way that Raft never does.
     #[must_use]
-    pub const fn is_outside_raft(self) -> bool {
+    pub const fn is_outside_raft(&self) -> bool {
         match self {
             Self::Recovery(_) | Self::Edit(_) => true,
             Self::Server(_)
@@ -268,27 +213,5 @@ impl ActKind<'_> {
             | Self::Setting(_)
             | Self::Trouble(_) => false,
         }
-    }
-}
-
-impl Recovery {
-    /// The action.
-    #[must_use]
-    pub fn act(self) -> Act {
-        Act::Member(self.encode())
-    }
-}
-
-impl Edit {
-    /// The action.
-    #[must_use]
-    pub fn act(self) -> Act {
-        Act::Member(self.encode())
-    }
-
-    /// The edit that an action makes, if it makes one.
-    #[must_use]
-    pub const fn of(act: &Act) -> Option<Self> {
-        if let Act::Member(member) = act { Self::decode(member) } else { None }
     }
 }

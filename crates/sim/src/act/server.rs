@@ -75,7 +75,7 @@ impl ServerAct {
             }
             Self::Resume(id) => match &running(cluster, *id)?.frozen {
                 Some(frozen) if frozen.is_paused => Ok(()),
-                Some(_) => Err(Refusal::Frozen(*id)),
+                Some(_) => Err(Refusal::Blocked(*id)),
                 None => Err(Refusal::NotFrozen(*id)),
             },
             Self::ElectionTimeout(id) => require_timer(cluster, *id, Timer::Election),

@@ -2,7 +2,7 @@
 //!
 //! Invariant: folding the actions of a [`SiteAct`] gives one with the same actions.
 
-use super::{Act, ActKind, LinkAct, ServerAct};
+use super::{Act, LinkAct, ServerAct};
 use crate::settings::link::LinkSelector;
 use crate::settings::sites::Site;
 use alloc::vec::Vec;
@@ -141,8 +141,8 @@ impl SiteAct {
             sites.iter().copied().find(|it| id.is_some_and(|id| it.servers().contains(id)))
         };
         let mut candidates = Vec::new();
-        match ActKind::of(act) {
-            ActKind::Server(
+        match act {
+            Act::Server(
                 ServerAct::Crash(id)
                 | ServerAct::Restart(id)
                 | ServerAct::Pause(id)
@@ -152,7 +152,7 @@ impl SiteAct {
                     candidates.extend(ServerVerb::ALL.map(|verb| Self::Servers(verb, site)));
                 }
             }
-            ActKind::Link(LinkAct::Cut(links) | LinkAct::Mend(links)) => {
+            Act::Link(LinkAct::Cut(links) | LinkAct::Mend(links)) => {
                 if let Some(from) = site_of(links.from) {
                     for to in [None, site_of(links.to).filter(|to| *to != from)] {
                         let links = SiteLinks { from, to, both: links.both };
@@ -160,7 +160,7 @@ impl SiteAct {
                     }
                 }
             }
-            ActKind::Link(LinkAct::Partition(groups)) => {
+            Act::Link(LinkAct::Partition(groups)) => {
                 let within = |group: &NodeSet| {
                     sites
                         .iter()
@@ -170,18 +170,18 @@ impl SiteAct {
                 };
                 candidates.push(Self::Partition(groups.iter().map(within).collect()));
             }
-            ActKind::Server(_)
-            | ActKind::Link(LinkAct::Heal() | LinkAct::Turn(..))
-            | ActKind::Message(_)
-            | ActKind::Disk(_)
-            | ActKind::Clock(_)
-            | ActKind::Client(_)
-            | ActKind::Caller(_)
-            | ActKind::Member(_)
-            | ActKind::Setting(_)
-            | ActKind::Trouble(_)
-            | ActKind::Recovery(_)
-            | ActKind::Edit(_) => {}
+            Act::Server(_)
+            | Act::Link(LinkAct::Heal() | LinkAct::Turn(..))
+            | Act::Message(_)
+            | Act::Disk(_)
+            | Act::Clock(_)
+            | Act::Client(_)
+            | Act::Caller(_)
+            | Act::Member(_)
+            | Act::Setting(_)
+            | Act::Trouble(_)
+            | Act::Recovery(_)
+            | Act::Edit(_) => {}
         }
         candidates
     }

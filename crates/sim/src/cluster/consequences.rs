@@ -46,6 +46,19 @@ impl Unsynced {
     }
 }
 
+/// A circumstance of a step that its fired rules do not show. Those are part of the digest, so they cannot change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Caveat {
+    /// A vote or a pre-vote arrived that its receiver already had.
+    RepeatedVote,
+    /// A follower rejected an index that it had acknowledged, and has lost since.
+    LostEntries,
+    /// `raft polling` replaced the timeout of leader stickiness.
+    Polling,
+    /// `raft fast-step-down` replaced the timeout of check-quorum.
+    FastStepDown,
+}
+
 /// The consequences of an action: fired rules, sent messages, violations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Consequences {
@@ -55,9 +68,10 @@ pub struct Consequences {
     pub message: Option<Message>,
     /// The rules that decided, in order.
     pub rules: Vec<Fired>,
-    /// The rules that are off and would have decided otherwise, where no fired rule says so. A rule
-    /// that cannot be off is here if it had no effect, as `counts-vote` for a duplicated vote.
-    pub passed_over: RuleSet,
+    /// The reasons why those rules alone would give a false explanation.
+    pub caveats: Vec<Caveat>,
+    /// True if the delivered message is not as its sender wrote it.
+    pub is_edited: bool,
     /// The disabled rules that mattered: with one of them on, the same input gives the same state another result.
     pub decisive: RuleSet,
     /// The sent messages, with their fates if nobody interferes.
@@ -91,26 +105,13 @@ pub struct Consequences {
 }
 
 impl Consequences {
-    /// Marks an edited message in `passed_over`, since this released struct cannot grow. The rule is never disabled.
-    const EDITED: Rule = Rule::Disregards;
-
-    pub(crate) fn mark_as_edited(&mut self) {
-        self.passed_over = self.passed_over.or(raft::internal::set_of(Self::EDITED));
-    }
-
-    /// True if the delivered message is not as its sender wrote it.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_edited(&self) -> bool {
-        self.passed_over.contains(Self::EDITED)
-    }
-
     /// Clears it for the next action, and keeps the allocations.
     pub(crate) fn clear(&mut self) {
         self.server = None;
         self.message = None;
         self.rules.clear();
-        self.passed_over = RuleSet::NONE;
+        self.caveats.clear();
+        self.is_edited = false;
         self.decisive = RuleSet::NONE;
         self.sent.clear();
         self.cut_off.clear();

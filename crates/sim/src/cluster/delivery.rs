@@ -21,7 +21,7 @@ impl Cluster {
         if self.running_mut(id.to).is_some() {
             self.count_arrival(&flight);
             if self.edits.has_changed(id) {
-                consequences.mark_as_edited();
+                consequences.is_edited = true;
             }
             if !self.recoveries.is_empty() && self.is_ignored_by_survivor(&flight.message) {
                 consequences.server = Some(id.to);

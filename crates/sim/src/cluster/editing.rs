@@ -4,8 +4,7 @@
 
 use super::consequences::Consequences;
 use super::edit::{Edit, EditTarget, Field, PastEdit, as_set};
-use super::recovery::Recovery;
-use super::refusal::Refusal;
+use super::refusal::EditRefusal;
 use super::results::StepResults;
 use super::state::Cluster;
 use crate::server::role_kind::RoleKind;
@@ -13,67 +12,6 @@ use crate::server::state::Server;
 use alloc::vec::Vec;
 use raft::internal::{force_members, force_vote, force_win};
 use raft::{Configuration, Index, Input, NodeId, Role, Term};
-
-/// The reason why an edit is refused. The released [`Refusal`] cannot grow, so each travels as the nearest of those.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EditRefusal {
-    /// The run is in Paxos mode, or has user servers.
-    OtherAlgorithm,
-    /// No such message with the field is in flight.
-    NoMessage,
-    /// The target, or a server in the value, does not exist.
-    NoServer(NodeId),
-    /// The server is frozen.
-    Frozen(NodeId),
-    /// The server's role, or its being up or down, does not allow the field.
-    WrongState(NodeId),
-    /// The server's disk has unfinished writes.
-    BusyDisk(NodeId),
-    /// The server's disk is corrupt.
-    CorruptDisk(NodeId, Index),
-    /// The value lies beyond this limit, which the server's log sets.
-    Limit(NodeId, u64),
-    /// The field has the value already.
-    Unchanged,
-}
-
-impl EditRefusal {
-    /// The [`Refusal`] that stands for this reason. [`Self::of`] is the inverse.
-    pub(crate) const fn released(self, is_paxos: bool) -> Refusal {
-        match self {
-            Self::OtherAlgorithm if is_paxos => Refusal::NotInPaxos,
-            Self::OtherAlgorithm => Recovery::USER_SERVER_REFUSAL,
-            Self::NoMessage => Refusal::NoneOnTheirWay,
-            Self::NoServer(id) => Refusal::NoSuchServer(id),
-            Self::Frozen(id) => Refusal::Frozen(id),
-            Self::WrongState(id) => Refusal::NoMember(id),
-            Self::BusyDisk(id) => Refusal::SameDisk(id),
-            Self::CorruptDisk(id, index) => Refusal::Corrupt(id, index),
-            Self::Limit(id, limit) => Refusal::NotOnDisk(id, Index(limit)),
-            Self::Unchanged => Refusal::SameMembers,
-        }
-    }
-
-    /// The reason for which the refusal of an edit stands.
-    #[must_use]
-    #[allow(
-        clippy::wildcard_enum_match_arm,
-        reason = "an edit gets only the refusals of `released`"
-    )]
-    pub const fn of(refusal: Refusal) -> Self {
-        match refusal {
-            Refusal::NoneOnTheirWay => Self::NoMessage,
-            Refusal::NoSuchServer(id) => Self::NoServer(id),
-            Refusal::Frozen(id) => Self::Frozen(id),
-            Refusal::NoMember(id) => Self::WrongState(id),
-            Refusal::SameDisk(id) => Self::BusyDisk(id),
-            Refusal::Corrupt(id, index) => Self::CorruptDisk(id, index),
-            Refusal::NotOnDisk(id, limit) => Self::Limit(id, limit.0),
-            Refusal::SameMembers => Self::Unchanged,
-            _ => Self::OtherAlgorithm,
-        }
-    }
-}
 
 impl Cluster {
     /// The edit of the oldest message with the field, if it names only a link.

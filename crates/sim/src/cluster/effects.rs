@@ -6,16 +6,16 @@
 //! Invariant: effects are performed in the order in which the server emitted them. The digest depends on it.
 
 use crate::cluster::capture::{ServerStep, capture};
+use crate::cluster::caveats::variant_caveat;
 use crate::cluster::consequences::Consequences;
 use crate::cluster::console::Stamped;
-use crate::cluster::exceptions::variant_marker;
 use crate::cluster::output::StepOutput;
 use crate::cluster::results::StepResults;
 use crate::cluster::state::Cluster;
 use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::server::state::{Status, Summary};
 use alloc::sync::Arc;
-use raft::{Answer, Effect, Input, Node, NodeId, Rule};
+use raft::{Answer, Effect, Input, Node, NodeId, Rule, RuleSet};
 
 impl Cluster {
     /// Passes `input` to a server, and performs its effects. A server that is down receives nothing, and a paused
@@ -37,11 +37,8 @@ impl Cluster {
         results: &mut StepResults,
         consequences: &mut Consequences,
     ) {
-        let explanation_marker = if let Input::Receive(message) = &input {
-            self.explanation_marker(message)
-        } else {
-            None
-        };
+        let caveat =
+            if let Input::Receive(message) = &input { self.message_caveat(message) } else { None };
 
         let slot = self.slot(id);
         let server = &mut self.servers[slot];
@@ -82,12 +79,9 @@ impl Cluster {
                 if !off.is_empty() && !self.verifies_skips {
                     consequences.decisive = consequences.decisive.or(output.skipped_rules());
                 }
-                if let Some(rule) =
-                    explanation_marker.or(variant_marker(&self.settings, &output.rules))
-                {
-                    debug_assert!(!rule.can_be_off(), "it would be taken for a disabled rule");
-                    output.passed_over = output.passed_over.or(raft::internal::set_of(rule));
-                }
+                consequences
+                    .caveats
+                    .extend(caveat.or(variant_caveat(&self.settings, &output.rules)));
             }
         }
 
@@ -134,8 +128,7 @@ impl Cluster {
         let mut output = core::mem::take(&mut self.output);
         consequences.server = Some(id);
         consequences.rules.append(&mut output.rules);
-        consequences.passed_over =
-            consequences.passed_over.or(core::mem::take(&mut output.passed_over));
+        output.passed_over = RuleSet::NONE;
         consequences.counted.append(&mut output.counted);
         if self.settings.own.is_some() {
             self.collect_program_output(id, &mut output, consequences);

@@ -3,6 +3,7 @@
 
 mod back_off;
 pub(crate) mod capture;
+mod caveats;
 mod checking;
 pub(crate) mod consequences;
 pub(crate) mod console;
@@ -12,7 +13,6 @@ mod disks;
 pub(crate) mod edit;
 pub(crate) mod editing;
 pub(crate) mod effects;
-mod exceptions;
 pub(crate) mod faults;
 pub(crate) mod freeze;
 mod health_check;

@@ -4,7 +4,6 @@
 //! snapshot. etcd appends removal entries instead, but those could reuse the index and term of a lost entry, which
 //! would hide the loss from the checks.
 
-use crate::cluster::refusal::Refusal;
 use crate::machine::state::{Applied, Asked, StateMachine};
 use crate::server::state::Server;
 use crate::time::Time;
@@ -40,12 +39,6 @@ pub struct Recovery {
     pub server: NodeId,
     /// The style.
     pub style: RecoveryStyle,
-}
-
-impl Recovery {
-    /// The refusal in a cluster with user servers. [`Refusal`] is released and exhaustive, so it has no variant for
-    /// this.
-    pub const USER_SERVER_REFUSAL: Refusal = Refusal::NotMembers;
 }
 
 /// A forced recovery that has happened.

@@ -1,5 +1,6 @@
 //! The reasons why an action cannot be done.
 
+use crate::cluster::edit::Edit;
 use crate::machine::command::{Command, Keys};
 use crate::network::message::MessageId;
 use crate::settings::setting::{OutOfBounds, Setting};
@@ -80,7 +81,7 @@ pub enum Refusal {
     NoSuchSpan,
     /// No server that is up believes that it leads.
     NoLeader,
-    /// Paxos mode has no membership changes, snapshots, edits or forced recoveries.
+    /// Paxos mode has no membership changes, snapshots or forced recoveries.
     NotInPaxos,
     /// The setting cannot change while the cluster runs.
     OnlyForANewRun(&'static Setting),
@@ -107,6 +108,35 @@ pub enum Refusal {
     /// The key or the value is longer than [`Command::LONGEST`](crate::Command::LONGEST), or the key
     /// is empty.
     BadCommand,
+    /// A disk sync blocks the server, so it cannot be resumed.
+    Blocked(NodeId),
+    /// User servers have no forced recovery.
+    UserServer,
+    /// This edit is impossible.
+    Edit(Edit, EditRefusal),
+}
+
+/// The reason why an edit is refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EditRefusal {
+    /// The run is in Paxos mode, or has user servers.
+    OtherAlgorithm,
+    /// No such message with the field is in flight.
+    NoMessage,
+    /// The target, or a server in the value, does not exist.
+    NoServer(NodeId),
+    /// The server is frozen.
+    Frozen(NodeId),
+    /// The server's role, or its being up or down, does not allow the field.
+    WrongState(NodeId),
+    /// The server's disk has unfinished writes.
+    BusyDisk(NodeId),
+    /// The server's disk is corrupt.
+    CorruptDisk(NodeId, Index),
+    /// The value lies beyond this limit, which the server's log sets.
+    Limit(NodeId, u64),
+    /// The field has the value already.
+    Unchanged,
 }
 
 impl Refusal {
@@ -164,6 +194,9 @@ impl Refusal {
             Self::ManyKeys => "many-keys",
             Self::NoRange => "no-range",
             Self::BadCommand => "bad-command",
+            Self::Blocked(_) => "blocked",
+            Self::UserServer => "user-server",
+            Self::Edit(..) => "edit",
         }
     }
 }

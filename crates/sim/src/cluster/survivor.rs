@@ -17,7 +17,7 @@ impl Cluster {
         }
         let runs_user_code = self.settings.own.is_some();
         if runs_user_code {
-            return Err(Recovery::USER_SERVER_REFUSAL);
+            return Err(Refusal::UserServer);
         }
 
         let server = self.server(id).ok_or(Refusal::NoSuchServer(id))?;

@@ -4,7 +4,7 @@
 //! it, committed it), the votes of one term, who led, and what was done to the servers that took part in that. A
 //! disabled rule is named only where `blame` shows that it caused the violation.
 
-use crate::act::{Act, ActKind, ServerAct};
+use crate::act::{Act, ServerAct};
 use crate::check::violation::{Property, Violation};
 use crate::cluster::consequences::Unsynced;
 use crate::network::flight::Flight;
@@ -84,7 +84,7 @@ impl Step {
     /// True for a forced recovery or an edit.
     #[must_use]
     pub fn is_outside_raft(&self) -> bool {
-        self.record.act().is_some_and(|act| ActKind::of(act).is_outside_raft())
+        self.record.act().is_some_and(|act| act.is_outside_raft())
     }
 }
 
@@ -185,7 +185,7 @@ impl Scope {
 
     /// True if a server lost data in this step that the violation is about.
     fn is_relevant_loss(&self, step: &Step) -> bool {
-        if let Some(ActKind::Server(ServerAct::Wipe(_))) = done(&step.record).map(ActKind::of) {
+        if let Some(Act::Server(ServerAct::Wipe(_))) = done(&step.record) {
             return true;
         }
 

@@ -3,7 +3,7 @@
 //! Both have the same seed and the same actions, and differ in settings. [`Timeline::turn`] plays the
 //! other one instead, so that whatever works on a run works on either.
 
-use crate::act::{ActKind, CallerAct};
+use crate::act::{Act, CallerAct};
 use crate::cluster::refusal::Refusal;
 use crate::play::branch::{Branch, BranchId, ComparedPosition};
 use crate::play::run::{Run, TimedAction};
@@ -148,10 +148,8 @@ impl Timeline {
             Some(found.wish.clone())
         };
         self.branch().script().acts.iter().take(self.run.acts_done()).filter(move |timed| {
-            let (
-                ActKind::Caller(CallerAct::Retry(id, _) | CallerAct::Unwatch(id)),
-                Some((_, other)),
-            ) = (ActKind::of(&timed.act), self.beside())
+            let (Act::Caller(CallerAct::Retry(id, _) | CallerAct::Unwatch(id)), Some((_, other))) =
+                (&timed.act, self.beside())
             else {
                 return false;
             };

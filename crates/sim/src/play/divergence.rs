@@ -4,8 +4,8 @@
 //! handles the same input differently. Once their timing differs, each server's decisions are compared in their order
 //! and not by their times, so a slower network alone is no difference.
 
+use crate::act::Act;
 use crate::act::action::Action;
-use crate::act::{Act, ActKind};
 use crate::network::flight::MessageKind;
 use crate::play::branch::BranchId;
 use crate::play::run::{Run, Script};
@@ -179,7 +179,7 @@ fn messages(record: &Record) -> impl Iterator<Item = (MessageKind, NodeId)> {
 
 /// True for the actions in which the scripts of compared runs may differ.
 fn is_intervention(act: &Act) -> bool {
-    matches!(ActKind::of(act), ActKind::Setting(_) | ActKind::Edit(_))
+    matches!(act, Act::Setting(_) | Act::Edit(_))
 }
 
 /// True if the clients or the property checks have had different results.

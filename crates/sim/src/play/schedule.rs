@@ -1,6 +1,6 @@
 //! The values that a script gives its settings over time, and the same script with other values.
 
-use crate::act::{Act, ActKind, SettingAct};
+use crate::act::{Act, SettingAct};
 use crate::play::run::{Script, TimedAction};
 use crate::settings::setting::{Amount, Setting};
 use crate::settings::values::Settings;
@@ -13,7 +13,7 @@ pub type Schedule = Vec<(Time, Amount)>;
 
 /// The setting that an action changes, with its new value.
 fn assignment(act: &Act) -> Option<(&'static Setting, Amount)> {
-    let ActKind::Setting(SettingAct::Set(assignment)) = ActKind::of(act) else { return None };
+    let Act::Setting(SettingAct::Set(assignment)) = act else { return None };
     Some(*assignment)
 }
 

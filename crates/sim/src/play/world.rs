@@ -2,13 +2,12 @@
 //!
 //! Invariant: apart from the clock, only [`World::step`] changes it, and every step adds one record to the digest.
 
+use crate::act::Act;
 use crate::act::action::Action;
 use crate::act::event::Event;
-use crate::act::{Act, ActKind};
 use crate::check::violation::Violation;
 use crate::client::request::RequestLife;
 use crate::cluster::consequences::Consequences;
-use crate::cluster::edit::Edit;
 use crate::cluster::faults::RandomFaults;
 use crate::cluster::queue::{Alarm, Next};
 use crate::cluster::refusal::Refusal;
@@ -190,10 +189,10 @@ impl World {
         let act = with_server_ids.as_ref().unwrap_or(act);
 
         // An edit may omit the message's number in any mode, other actions only in manual mode.
-        let with_message_id = if let Some(edit) = Edit::of(act) {
-            self.cluster.edit_of_oldest(edit).map(Edit::act)
+        let with_message_id = if let Act::Edit(edit) = *act {
+            self.cluster.edit_of_oldest(edit).map(Act::Edit)
         } else if self.settings().manual
-            && let ActKind::Message(message_act) = ActKind::of(act)
+            && let Act::Message(message_act) = act
         {
             message_act.on_oldest(&self.cluster).map(Act::from)
         } else {

@@ -1,6 +1,6 @@
 //! Marks on the timeline.
 
-use crate::act::{Act, ActKind, MessageAct, ServerAct, SettingAct};
+use crate::act::{Act, MessageAct, ServerAct, SettingAct};
 use crate::check::violation::Property;
 use crate::settings::setting::Section;
 use crate::time::Time;
@@ -54,10 +54,10 @@ impl MarkKind {
     /// The kind of mark that an action leaves.
     #[must_use]
     pub const fn of(act: &Act) -> Self {
-        match ActKind::of(act) {
-            ActKind::Client(_) | ActKind::Caller(_) | ActKind::Member(_) => Self::Request,
+        match act {
+            Act::Client(_) | Act::Caller(_) | Act::Member(_) => Self::Request,
             // Changes of the configuration come from the operator.
-            ActKind::Setting(SettingAct::Set((setting, _)))
+            Act::Setting(SettingAct::Set((setting, _)))
                 if !matches!(
                     setting.section,
                     Section::Network | Section::Disk | Section::Rules
@@ -65,15 +65,15 @@ impl MarkKind {
             {
                 Self::Request
             }
-            ActKind::Server(_)
-            | ActKind::Message(_)
-            | ActKind::Link(_)
-            | ActKind::Disk(_)
-            | ActKind::Clock(_)
-            | ActKind::Trouble(_)
-            | ActKind::Recovery(_)
-            | ActKind::Edit(_)
-            | ActKind::Setting(_) => Self::Fault,
+            Act::Server(_)
+            | Act::Message(_)
+            | Act::Link(_)
+            | Act::Disk(_)
+            | Act::Clock(_)
+            | Act::Trouble(_)
+            | Act::Recovery(_)
+            | Act::Edit(_)
+            | Act::Setting(_) => Self::Fault,
         }
     }
 }
@@ -95,8 +95,8 @@ impl Mark {
 #[must_use]
 pub const fn is_routine(act: &Act) -> bool {
     matches!(
-        ActKind::of(act),
-        ActKind::Message(MessageAct::Deliver(_) | MessageAct::DeliverAll(_))
-            | ActKind::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_))
+        act,
+        Act::Message(MessageAct::Deliver(_) | MessageAct::DeliverAll(_))
+            | Act::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_))
     )
 }

@@ -2,8 +2,8 @@
 
 use crate::act::action::Action;
 use crate::act::event::Event;
-use crate::act::{Act, ActKind, LinkAct, MessageAct, ServerAct};
-use crate::cluster::consequences::Consequences;
+use crate::act::{Act, LinkAct, MessageAct, ServerAct};
+use crate::cluster::consequences::{Caveat, Consequences};
 use crate::cluster::refusal::Refusal;
 use crate::network::flight::MessageKind;
 use crate::network::message::MessageId;
@@ -65,7 +65,7 @@ impl Record {
         if let Action::Event(Event::Deliver(id)) = self.action {
             return Some(id);
         }
-        let ActKind::Message(MessageAct::Deliver(id)) = ActKind::of(self.act()?) else {
+        let Act::Message(MessageAct::Deliver(id)) = self.act()? else {
             return None;
         };
         Some(*id)
@@ -115,9 +115,7 @@ impl Record {
             Action::Event(
                 Event::Sync(_) | Event::Batch(_) | Event::Timeout(_, Timer::Heartbeat),
             ) => false,
-            Action::Act(act) => {
-                !matches!(ActKind::of(act), ActKind::Server(ServerAct::HeartbeatTimeout(_)))
-            }
+            Action::Act(act) => !matches!(act, Act::Server(ServerAct::HeartbeatTimeout(_))),
         }
     }
 
@@ -127,7 +125,7 @@ impl Record {
     #[must_use]
     pub fn is_about_lost_entries(&self, fired: &Fired) -> bool {
         let is_reaction = matches!(fired.rule(), Rule::StaleResponse | Rule::StepsBack);
-        is_reaction && self.followed.shows_lost_entries()
+        is_reaction && self.followed.caveats.contains(&Caveat::LostEntries)
     }
 
     /// True if a message reached no server, and nothing followed.

@@ -150,8 +150,8 @@ pub(crate) fn any_edit(world: &World, dice: &mut Dice) -> Act {
             continue;
         };
         tries += 1;
-        if tries == 12 || world.allows(&edit.act()).is_ok() {
-            return edit.act();
+        if tries == 12 || world.allows(&Act::Edit(edit)).is_ok() {
+            return Act::Edit(edit);
         }
     }
 }

@@ -96,7 +96,7 @@ fn the_predicted_cost_equals_the_actual_one_in_both_styles() {
             };
             let mut after = before.clone();
             world.all().iter().for_each(|id| _ = after.act(ServerAct::Crash(id)));
-            does(&mut after, recovery.act());
+            does(&mut after, Act::Recovery(recovery));
             let (kept, forced) = (stored(after.world(), id), keys(&cost.forced));
             // Without sessions a retry is a write of its own, which shares its key with the first attempt.
             let clients = world.settings().clients;
@@ -179,7 +179,7 @@ fn old_members_form_a_second_cluster_and_the_recovery_is_among_the_causes() {
     let mut timeline = quorum_lost();
     let recovery = Recovery { server: server(3), style: RecoveryStyle::Etcd };
     does(&mut timeline, LinkAct::Heal());
-    does(&mut timeline, recovery.act());
+    does(&mut timeline, Act::Recovery(recovery));
     (1..=2).for_each(|id| does(&mut timeline, ServerAct::Restart(server(id))));
     on(&mut timeline, 1_500);
     let world = timeline.world();
@@ -189,7 +189,10 @@ fn old_members_form_a_second_cluster_and_the_recovery_is_among_the_causes() {
     assert!(!world.broken().is_empty());
     for (record, violation) in world.broken() {
         let steps = timeline.account_of(*record, *violation).expect("a chain").steps;
-        assert!(steps.iter().any(|it| it.record.act() == Some(&recovery.act())), "{violation:?}");
+        assert!(
+            steps.iter().any(|it| it.record.act() == Some(&Act::Recovery(recovery))),
+            "{violation:?}"
+        );
     }
     assert!(
         matches!(recovery.cost(world), Err(CostError::Diverged(it)) if Property::FIGURE_3.contains(&it))
@@ -202,7 +205,7 @@ fn another_survivor_that_keeps_campaigning_does_not_depose_the_recovered_server(
         let mut timeline = start(Settings::default(), 1);
         on(&mut timeline, 200);
         (1..=4).for_each(|id| does(&mut timeline, ServerAct::Crash(server(id))));
-        does(&mut timeline, Recovery { server: server(4), style }.act());
+        does(&mut timeline, Act::Recovery(Recovery { server: server(4), style }));
         on(&mut timeline, 3_000);
         let node = timeline.world().server(server(4)).expect("S4").node();
         assert_eq!((timeline.world().leader(), node.current_term().0), (Some(server(4)), 2));
@@ -213,7 +216,10 @@ fn another_survivor_that_keeps_campaigning_does_not_depose_the_recovered_server(
 #[test]
 fn a_recovered_cluster_grows_again() {
     let mut timeline = quorum_lost();
-    does(&mut timeline, Recovery { server: server(1), style: RecoveryStyle::Hashicorp }.act());
+    does(
+        &mut timeline,
+        Act::Recovery(Recovery { server: server(1), style: RecoveryStyle::Hashicorp }),
+    );
     on(&mut timeline, 500);
     does(&mut timeline, MemberAct::Add(server(4)));
     on(&mut timeline, 500);
@@ -229,7 +235,9 @@ fn a_running_server_and_an_empty_or_corrupt_disk_are_refused() {
     does(&mut timeline, ServerAct::Wipe(server(2)));
     does(&mut timeline, DiskAct::Corrupt(server(3), Index(2)));
     let refusals = [1, 2, 3].map(|id| {
-        timeline.world().allows(&Recovery { server: server(id), style: RecoveryStyle::Etcd }.act())
+        timeline
+            .world()
+            .allows(&Act::Recovery(Recovery { server: server(id), style: RecoveryStyle::Etcd }))
     });
     let expected = [
         Refusal::Up(server(1)),

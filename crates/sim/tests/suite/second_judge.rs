@@ -65,7 +65,7 @@ fn action(world: &World, dice: &mut Dice, value: u64, has_recoveries: bool) -> A
         3 => ServerAct::Restart(one).into(),
         4 => LinkAct::Partition(vec![[one].into_iter().collect()]).into(),
         5 if has_recoveries => {
-            Recovery { server: one, style: dice.one_of(&RecoveryStyle::ALL) }.act()
+            Act::Recovery(Recovery { server: one, style: dice.one_of(&RecoveryStyle::ALL) })
         }
         // An automatic snapshot would replace entries in the record that applies them, unseen by the oracle.
         6 => ServerAct::Compact(one).into(),

@@ -307,7 +307,7 @@ fn a_restart_brings_back_a_write_that_a_forced_recovery_left_behind() {
     for id in 1..=3 {
         does(&mut timeline, ServerAct::Crash(server(id)));
     }
-    does(&mut timeline, Recovery { server: server(3), style: RecoveryStyle::Etcd }.act());
+    does(&mut timeline, Act::Recovery(Recovery { server: server(3), style: RecoveryStyle::Etcd }));
     assert!(is_first_entry_lost(&timeline, Index(2)));
 
     does(&mut timeline, ServerAct::Restart(server(1)));

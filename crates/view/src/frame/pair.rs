@@ -88,7 +88,7 @@ pub(crate) fn warning(play: &Playback, language: Language) -> Option<String> {
 }
 pub(crate) fn not_done(name: &str, left_out: &LeftOut, language: Language) -> String {
     let LeftOut { time, act, refusal, .. } = left_out;
-    let why = scenario::internal::why_not_act(act, refusal, language);
+    let why = scenario::why_not(refusal, language);
     let act = written(act);
     say!(
         language,

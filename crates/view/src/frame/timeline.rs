@@ -13,7 +13,7 @@ use playback::Observed;
 use raft::{NodeId, Term};
 use scenario::say;
 use sim::MessageKind;
-use sim::internal::{ActKind, is_routine, manual_since, steps, switches_manual};
+use sim::internal::{is_routine, manual_since, steps, switches_manual};
 use sim::{Act, Flight, History, Mark, MarkKind, Marker, RoleKind, Span, Time, TimedAction};
 use trace::internal::Details;
 
@@ -350,7 +350,7 @@ impl Past<'_> {
             && steps(self.history).binary_search_by_key(&marker.record, |it| it.1).is_ok()
         {
             // The line of a delivered message shows its step.
-            if matches!(ActKind::of(act), ActKind::Message(_)) {
+            if matches!(act, Act::Message(_)) {
                 return None;
             }
             kind = MarkerKind::Request;
@@ -377,7 +377,7 @@ impl Past<'_> {
 /// True if the first marker is the crash that a forced recovery begins with.
 fn is_part_of(first: &Marker, next: &Marker) -> bool {
     let (Mark::Act(crash), Mark::Act(act)) = (&first.mark, &next.mark) else { return false };
-    let ActKind::Recovery(recovery) = ActKind::of(act) else { return false };
+    let Act::Recovery(recovery) = act else { return false };
     first.time == next.time && *crash == sim::ServerAct::Crash(recovery.server).into()
 }
 

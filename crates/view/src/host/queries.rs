@@ -110,7 +110,7 @@ impl Asked {
         for act in acts {
             match world.allows(&act) {
                 Ok(()) => possible.push(act),
-                Err(why) => refusal = playback::internal::refusal_of(&act, &why, store.language),
+                Err(why) => refusal = playback::refusal(&why, store.language),
             }
         }
         match &possible[..] {

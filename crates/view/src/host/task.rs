@@ -43,9 +43,7 @@ impl TaskRequest {
             // At a dead end, one button's own reason does not help.
             Some(_) if task.stuck => Err(task.says),
             Some(Obstacle::Used) => Err(say!(store.language, "task-used").to_owned()),
-            Some(Obstacle::Refused(act, why)) => {
-                Err(playback::internal::refusal_of(&act, &why, store.language))
-            }
+            Some(Obstacle::Refused(why)) => Err(playback::refusal(&why, store.language)),
         }
     }
 }

@@ -14,7 +14,6 @@ use crate::panel::chrome::Chrome;
 use crate::run::RunView;
 use crate::tools::algorithm::view::{Pointed, with_values, without_values};
 use listing::internal::{Handler, Row, State};
-use playback::internal::refusal_of;
 use raft::NodeId;
 use scenario::internal::typography::join;
 use scenario::internal::{Game, MAX_MOVES, Obstacle};
@@ -196,13 +195,13 @@ impl Session {
         if self.game.turns.len() == MAX_MOVES {
             return Some(say!(language, "puzzle-limit", most = MAX_MOVES));
         }
-        if let Some((button, Obstacle::Refused(act, why))) = self.game.lost_button() {
+        if let Some((button, Obstacle::Refused(why))) = self.game.lost_button() {
             let name = buttons::name(button, &self.game, language);
             return Some(say!(
                 language,
                 "puzzle-lost-button",
                 name = name,
-                reason = refusal_of(&act, &why, language)
+                reason = playback::refusal(&why, language)
             ));
         }
         Some(self.game.attempt.wrong_choice()?.text.read(language).to_owned())

@@ -5,8 +5,8 @@ use crate::text::words::Language;
 use core::ops::Range;
 use playback::internal::founder;
 use scenario::say;
-use sim::internal::{ActKind, recoveries};
-use sim::{Server, Timeline, World};
+use sim::internal::recoveries;
+use sim::{Act, Server, Timeline, World};
 
 /// Neighbouring servers of one cluster or site.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(super) fn of(timeline: &Timeline, stage: &Stage, language: Language) -> Opti
     }
 
     let mut acts = timeline.branch().script().acts.iter();
-    let will_recover = acts.any(|timed| matches!(ActKind::of(&timed.act), ActKind::Recovery(_)));
+    let will_recover = acts.any(|timed| matches!(timed.act, Act::Recovery(_)));
     will_recover.then(Vec::new)
 }
 

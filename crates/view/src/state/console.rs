@@ -1,7 +1,6 @@
 //! The parser of the client's console: a client's verb with its operands.
 
 use raft::{Index, NodeId};
-use sim::internal::ActKind;
 use sim::{Act, CallerAct, ClientAct, ClientId, Kind, ReadBy, Refusal, Target, Value, Verb};
 
 /// The mistake in a typed command.
@@ -66,8 +65,8 @@ pub fn parse(text: &str, target: Target, by: Option<ReadBy>) -> Result<Act, Cons
         let key = key.trim_start();
         plain(&format!("put {} {value}", key.strip_prefix("put ").unwrap_or(key))).or(Err(error))
     })?;
-    let act = match (ActKind::of(&act), by) {
-        (ActKind::Client(ClientAct::Get(key, target)), Some(by)) => {
+    let act = match (&act, by) {
+        (Act::Client(ClientAct::Get(key, target)), Some(by)) => {
             ClientAct::Read(key.clone(), by, *target).into()
         }
         _ => act,

@@ -7,7 +7,7 @@ use playback::Lesson;
 use scenario::{
     Choice, Claim, Language, Marked, Pin, Scenario, StageDetail, Text, Variable, Word, say,
 };
-use sim::internal::ActKind;
+use sim::Act;
 
 /// The details of one note.
 #[derive(Clone, Copy, Debug, Default)]
@@ -68,7 +68,7 @@ pub(crate) fn has_indexes(lesson: &Scenario) -> bool {
     // A configuration entry is hidden with the no-ops, and a pinned index counts both.
     let scripted = lesson.script.acts.iter().map(|timed| &timed.act);
     let mut acts = scripted.chain(lesson.teaching.buttons().flat_map(|button| &button.acts));
-    let changes_members = acts.any(|act| matches!(ActKind::of(act), ActKind::Member(_)));
+    let changes_members = acts.any(|act| matches!(act, Act::Member(_)));
     let pins_index = marks.clone().any(is_pinned_index);
 
     is_violated

@@ -4,7 +4,7 @@ use super::details;
 use raft::{Index, NodeId, Payload};
 use scenario::internal::Attempt;
 use scenario::{Aim, Scenario};
-use sim::internal::{ActKind, switches_manual};
+use sim::internal::switches_manual;
 use sim::{Act, Action, RoleKind, Run, Script, Server, Timeline, World};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
@@ -158,8 +158,7 @@ fn has_manual_steps(script: &Script) -> bool {
 }
 
 fn is_of_clocks(act: &Act) -> bool {
-    matches!(ActKind::of(act), ActKind::Clock(_))
-        && act.said().is_some_and(|(verb, _)| verb.name != "align")
+    matches!(act, Act::Clock(_)) && act.said().is_some_and(|(verb, _)| verb.name != "align")
 }
 
 /// True if the stage shows every fault of this world.

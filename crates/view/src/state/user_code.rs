@@ -2,7 +2,6 @@
 
 use crate::state::choice::Tool;
 use scenario::link::{self, LinkError, Reached, Reading, ShareLink};
-use sim::internal::ActKind;
 use sim::{
     Act, ClientAct, ENGINE_VERSION, ReadBy, Script, ServerAct, Setting, SettingAct, Time, World,
 };
@@ -68,19 +67,15 @@ pub fn is_ours(setting: &Setting) -> bool {
 
 /// True if the action needs something that only our algorithm has.
 pub(crate) fn lacks(act: &Act) -> bool {
-    match ActKind::of(act) {
-        ActKind::Member(_) | ActKind::Recovery(_) | ActKind::Edit(_) => true,
-        ActKind::Setting(SettingAct::Set((setting, _))) => is_ours(setting),
-        ActKind::Server(act) => matches!(act, ServerAct::Transfer(_) | ServerAct::Compact(_)),
-        ActKind::Client(_) | ActKind::Caller(_) => matches!(
+    match act {
+        Act::Member(_) | Act::Recovery(_) | Act::Edit(_) => true,
+        Act::Setting(SettingAct::Set((setting, _))) => is_ours(setting),
+        Act::Server(act) => matches!(act, ServerAct::Transfer(_) | ServerAct::Compact(_)),
+        Act::Client(_) | Act::Caller(_) => matches!(
             act.asks(),
             Some((_, ClientAct::Read(_, ReadBy::ReadIndex | ReadBy::Lease, _)))
         ),
-        ActKind::Link(_)
-        | ActKind::Message(_)
-        | ActKind::Disk(_)
-        | ActKind::Clock(_)
-        | ActKind::Trouble(_) => false,
+        Act::Link(_) | Act::Message(_) | Act::Disk(_) | Act::Clock(_) | Act::Trouble(_) => false,
     }
 }
 

@@ -8,7 +8,6 @@ use crate::state::store::{Store, Toolbox};
 use crate::state::window::Window;
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
-use sim::internal::ActKind;
 use sim::{Span, Time};
 
 impl Store {
@@ -91,7 +90,7 @@ impl Store {
 
     fn first_request(&self) -> Option<Time> {
         let mut acts = self.timeline().branch().script().acts.iter();
-        acts.find(|timed| ActKind::of(&timed.act).is_request()).map(|timed| timed.at)
+        acts.find(|timed| timed.act.is_request()).map(|timed| timed.at)
     }
 
     /// The reason why an embed has no run. It then shows nothing else, until it opens another run.

@@ -5,7 +5,6 @@ use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
 use raft::NodeId;
 use sim::Act;
-use sim::internal::ActKind;
 
 impl Store {
     /// Opens the menu without a selection, or closes it.
@@ -59,7 +58,7 @@ impl Store {
     /// Performs a chosen action. The forced recovery in a menu only opens the list of costs.
     pub(crate) fn choose_action(&mut self, act: Act) {
         let is_in_menu = self.selected.is_menu_open && !self.selected.is_recovery_open;
-        if is_in_menu && let ActKind::Recovery(recovery) = ActKind::of(&act) {
+        if is_in_menu && let Act::Recovery(recovery) = &act {
             self.open_recoveries(recovery.server);
         } else {
             self.act(act);

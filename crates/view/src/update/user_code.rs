@@ -71,9 +71,9 @@ impl Store {
             return Some(scenario::say!(self.language, "own-lacks").to_owned());
         }
         // A bare refusal would lose the remedy of an edit.
-        if sim::internal::Edit::of(act).is_some() {
+        if matches!(act, Act::Edit(_)) {
             let refusal = self.timeline().world().allows(act).err()?;
-            return Some(scenario::internal::why_not_act(act, &refusal, self.language));
+            return Some(scenario::why_not(&refusal, self.language));
         }
         scenario::stays_silent(act, self.timeline().world(), self.language)
     }

@@ -5,8 +5,7 @@ use crate::support::clusters::random_cluster;
 use crate::support::scenario_of;
 use raft::{Node, Rule, RuleSet};
 use scenario::{Comparison, Language, Scenario, corpus, told_apart};
-use sim::internal::ActKind;
-use sim::{Difference, DivergenceSearch, Run, Script, Server, Time, Timeline, World};
+use sim::{Act, Difference, DivergenceSearch, Run, Script, Server, Time, Timeline, World};
 
 /// The most records of a run that are compared. Some disabled rules cause a storm of messages.
 const MAX_RECORDS: u64 = 3_000;
@@ -42,7 +41,7 @@ fn are_alike(one: &World, other: &World) -> bool {
 /// Plays the next record that does not change a setting.
 fn advance(run: &mut Run, script: &Script, end: Time) -> bool {
     while let Some(record) = run.step(script, end) {
-        if !matches!(record.act().map(ActKind::of), Some(ActKind::Setting(_))) {
+        if !matches!(record.act(), Some(Act::Setting(_))) {
             return true;
         }
     }

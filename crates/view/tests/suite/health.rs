@@ -45,12 +45,12 @@ fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
         23 => MemberAct::Add(world.next_server()?).into(),
         34 => MemberAct::AddLearner(world.next_server()?).into(),
         35 => MemberAct::AddLearner(one).into(),
-        24 => Recovery { server: one, style: RecoveryStyle::Etcd }.act(),
+        24 => Act::Recovery(Recovery { server: one, style: RecoveryStyle::Etcd }),
         25 => set_manual(!world.settings().manual)?,
         26 => set("pre-vote", Amount::Switch(true))?,
         27 => LinkAct::Cut(LinkSelector { from: None, ..LinkSelector::one(one, world.leader()?) })
             .into(),
-        28..34 => random_edit(world, one, side, rng)?.act(),
+        28..34 => Act::Edit(random_edit(world, one, side, rng)?),
         _ => put(Target::Leader, "x"),
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::support::{act, open, server};
 use playback::internal::Narrator;
-use sim::{ServerAct, Time, Timeline};
+use sim::{Act, ServerAct, Time, Timeline};
 use view::frame::Frame;
 use view::intent::Intent;
 use view::internal::{Page, StoryMsg, StoryView};
@@ -84,7 +84,7 @@ fn a_recovery_names_the_writes_that_its_cost_has_predicted() {
         let mut store = played(&lines, 500);
         let recovery = Recovery { server: survivor, style };
         let cost = recovery.cost(store.timeline().world()).expect("a cost");
-        store.dispatch(Msg::Act(recovery.act()));
+        store.dispatch(Msg::Act(Act::Recovery(recovery)));
 
         let told = sentences(&store);
         let kinds = [(cost.lost, " was acknowledged at 0."), (cost.forced, "The recovery of")];

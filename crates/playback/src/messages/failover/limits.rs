@@ -3,7 +3,7 @@
 use crate::failover::{Series, Study};
 use scenario::internal::typography::colon;
 use scenario::{Language, Profile, say};
-use sim::internal::{ALL_LOST_PPM, ActKind};
+use sim::internal::ALL_LOST_PPM;
 use sim::{Act, DiskAct, DiskState, LinkAct, Script, SettingAct, Settings, Span};
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
@@ -80,11 +80,9 @@ impl Exposure {
         for moment in script.acts.chunk_by(|one, next| one.at == next.at) {
             for timed in moment {
                 exposure.random_loss |= makes_link_lossy(&timed.act);
-                if let ActKind::Setting(SettingAct::Set((setting, amount))) =
-                    ActKind::of(&timed.act)
-                {
+                if let Act::Setting(SettingAct::Set((setting, amount))) = &timed.act {
                     setting.set(&mut settings, *amount);
-                } else if let ActKind::Disk(DiskAct::Becomes(id, state)) = ActKind::of(&timed.act) {
+                } else if let Act::Disk(DiskAct::Becomes(id, state)) = &timed.act {
                     disks.retain(|(other, _)| other != id);
                     disks.push((*id, *state));
                 }
@@ -115,7 +113,7 @@ fn is_lossy(settings: &Settings) -> bool {
 }
 
 fn makes_link_lossy(act: &Act) -> bool {
-    let ActKind::Link(LinkAct::Turn(_, (setting, amount))) = ActKind::of(act) else { return false };
+    let Act::Link(LinkAct::Turn(_, (setting, amount))) = act else { return false };
     let mut settings = Settings::default();
     setting.set(&mut settings, *amount);
     is_lossy(&settings)

@@ -6,8 +6,7 @@ use crate::failover::{IdleLine, Outcome, Plan, Series, Skip, Study};
 use raft::NodeSet;
 use scenario::internal::typography::colon;
 use scenario::{Language, say};
-use sim::internal::ActKind;
-use sim::{LinkAct, Property, Time};
+use sim::{Act, LinkAct, Property, Time};
 
 /// The number of lines without effect that get a note, in each series.
 const MAX_LINES_WITHOUT_EFFECT: usize = 4;
@@ -151,7 +150,7 @@ impl Subject<'_> {
 
         let added = servers.without(original.script.settings.all());
         for timed in &plan.script.acts {
-            let ActKind::Link(LinkAct::Partition(groups)) = ActKind::of(&timed.act) else {
+            let Act::Link(LinkAct::Partition(groups)) = &timed.act else {
                 continue;
             };
             let omitted = groups.iter().copied().fold(added, NodeSet::without);

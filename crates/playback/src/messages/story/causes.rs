@@ -10,9 +10,8 @@ use crate::playback::Playback;
 use raft::{Index, NodeId, Term};
 use scenario::Language;
 use scenario::internal::typography::join;
-use sim::internal::ActKind;
 use sim::internal::story::{Event, EventKind, Step, Story, Subject};
-use sim::{Action, CausalChain, Property, ServerAct, Violation};
+use sim::{Act, Action, CausalChain, Property, ServerAct, Violation};
 
 /// The most rows, apart from forced recoveries and edits. Beyond that the oldest are left out, but no essential one.
 const MAX_ROWS: usize = 8;
@@ -85,8 +84,8 @@ struct Cause {
 /// True for a timeout before the violation. The election that it starts has a row if it matters.
 fn is_timeout(step: &sim::Step, chain: &CausalChain) -> bool {
     let is_timeout = matches!(
-        step.record.act().map(ActKind::of),
-        Some(ActKind::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_)))
+        step.record.act(),
+        Some(Act::Server(ServerAct::ElectionTimeout(_) | ServerAct::HeartbeatTimeout(_)))
     );
     is_timeout && step.record.number < chain.broke
 }

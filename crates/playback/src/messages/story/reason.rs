@@ -5,9 +5,8 @@ use crate::clock;
 use raft::{Fired, RequestId, Rule};
 use scenario::internal::typography::join;
 use scenario::say;
-use sim::internal::ActKind;
 use sim::internal::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
-use sim::{Amount, ClientOperation, Outcome, ReadBy, Record, SettingAct};
+use sim::{Act, Amount, ClientOperation, Outcome, ReadBy, Record, SettingAct};
 
 /// The maximum number of steps in a reason. Earlier ones are left out.
 const MAX_STEPS: usize = 60;
@@ -161,9 +160,7 @@ impl Narrator<'_> {
         let mut paragraphs = Vec::new();
         match &event.kind {
             EventKind::Action(action) => {
-                if let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) =
-                    ActKind::of(&action.act)
-                {
+                if let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &action.act {
                     for rule in off.iter() {
                         let instead = language.part("off", rule.id(), 0);
                         paragraphs.push((

@@ -9,9 +9,8 @@ use raft::{NodeId, Term};
 use scenario::internal::did_in;
 use scenario::internal::typography::join;
 use scenario::{key, say};
-use sim::internal::ActKind;
 use sim::internal::story::{Entry, EventKind, Loss, MAX_EVENTS, Performed, Request, Row, Step};
-use sim::{LinkAct, MessageAct, Outcome, Property, Response, ServerAct, Violation};
+use sim::{Act, LinkAct, MessageAct, Outcome, Property, Response, ServerAct, Violation};
 
 /// The most entries that a row of appends names.
 const MAX_NAMED_APPENDS: usize = 4;
@@ -93,7 +92,7 @@ impl Narrator<'_> {
                 self.line(row.event.record).unwrap_or_else(|| self.action(action))
             }
             EventKind::Refused(act, refusal) => {
-                let why = scenario::internal::why_not_act(act, refusal, language);
+                let why = scenario::why_not(refusal, language);
                 say!(language, "story-impossible", act = scenario::written(act), why = why)
             }
             EventKind::Server(id, term, step) => {
@@ -146,21 +145,21 @@ impl Narrator<'_> {
 
         let act = &action.act;
         #[allow(clippy::wildcard_enum_match_arm, reason = "each verb has a sentence in its table")]
-        match ActKind::of(act) {
-            ActKind::Server(ServerAct::Crash(id)) => say!(language, "story-crashed", server = id),
-            ActKind::Server(ServerAct::ElectionTimeout(id)) => {
+        match act {
+            Act::Server(ServerAct::Crash(id)) => say!(language, "story-crashed", server = id),
+            Act::Server(ServerAct::ElectionTimeout(id)) => {
                 say!(language, "story-timeout", server = id)
             }
-            ActKind::Server(ServerAct::Transfer(id)) => {
+            Act::Server(ServerAct::Transfer(id)) => {
                 say!(language, "story-transfer", server = id)
             }
-            ActKind::Message(MessageAct::Deliver(id)) => {
+            Act::Message(MessageAct::Deliver(id)) => {
                 say!(language, "story-delivered", from = id.from, to = id.to)
             }
-            ActKind::Link(LinkAct::Heal()) if action.resets_links => {
+            Act::Link(LinkAct::Heal()) if action.resets_links => {
                 say!(language, "story-healed-links").to_owned()
             }
-            ActKind::Member(_) => {
+            Act::Member(_) => {
                 say!(language, "story-asked-change", act = scenario::mark(act, language))
             }
             _ => match &action.record {

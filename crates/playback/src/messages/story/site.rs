@@ -2,7 +2,8 @@
 
 use super::narrator::Narrator;
 use raft::NodeSet;
-use scenario::internal::{describe_site_act, why_not_act};
+use scenario::internal::describe_site_act;
+use scenario::why_not;
 use scenario::{key, say};
 use sim::Value;
 use sim::internal::story::{Event, EventKind, Row};
@@ -48,8 +49,8 @@ impl<'a> Narrator<'a> {
     pub(super) fn site_sentence(&self, row: &Row<'_>) -> Option<String> {
         let language = self.language;
         let Group { fold, parts } = self.group_of(row)?;
-        if let EventKind::Refused(act, refusal) = &row.event.kind {
-            let why = why_not_act(act, refusal, language);
+        if let EventKind::Refused(_, refusal) = &row.event.kind {
+            let why = why_not(refusal, language);
             return Some(say!(language, "story-impossible", act = fold.act, why = why));
         }
 

@@ -20,7 +20,7 @@ use crate::syntax::{value, verb};
 use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
-use sim::internal::{ActKind, STEP, switches_manual};
+use sim::internal::{STEP, switches_manual};
 use sim::{Act, Time, TimedAction, Value};
 
 impl Reader {
@@ -297,7 +297,7 @@ fn with_plausible_unit(error: ParseError, last: Time) -> ParseError {
 
 /// True if the action is on the oldest message of a link.
 fn lacks_message_number(act: &Act) -> bool {
-    let ActKind::Message(_) = ActKind::of(act) else { return false };
+    let Act::Message(_) = act else { return false };
     let (_, operands) = act.apart();
     operands.iter().any(|operand| matches!(operand, Value::Message(id) if id.number == 0))
 }

@@ -47,7 +47,7 @@ impl Candidacy {
             message.body,
             Body::AppendEntriesRequest { .. } | Body::InstallSnapshotRequest { .. }
         );
-        if followed.is_edited() {
+        if followed.is_edited {
             Defeat::Unknown
         } else if message.term > self.term {
             Defeat::HigherTerm

@@ -4,7 +4,7 @@ use super::duplicates;
 use super::entries::{holders, identify, known};
 use super::previous::Previous;
 use super::report::Report;
-use crate::act::{ActKind, ServerAct};
+use crate::act::{Act, ServerAct};
 use crate::client::request::ClientOperation;
 use crate::records::story::event::{Content, Entry, Loss, Overwrite, Step, Subject};
 use crate::server::role_kind::RoleKind;
@@ -102,11 +102,11 @@ fn first_change(old: &Log, new: &Log, report: &Report<'_>) -> Index {
 /// Reports the entries that a server has dropped while it crashed or was down, and that no other has.
 fn report_lost(previous: &Previous, server: &Server, report: &mut Report<'_>) {
     let log = server.node().log();
-    let act = report.record.act().or(report.record.did.as_ref()).map(ActKind::of);
+    let act = report.record.act().or(report.record.did.as_ref());
     let loss = match act {
         _ if previous.summary.standing != RoleKind::Down => Loss::Crash,
-        Some(ActKind::Server(ServerAct::Wipe(id))) if *id == previous.id => Loss::Wipe,
-        Some(ActKind::Recovery(recovery)) if recovery.server == previous.id => Loss::Recovery,
+        Some(Act::Server(ServerAct::Wipe(id))) if *id == previous.id => Loss::Wipe,
+        Some(Act::Recovery(recovery)) if recovery.server == previous.id => Loss::Recovery,
         Some(_) if report.edit().is_some() => Loss::Edit,
         Some(_) | None => return,
     };

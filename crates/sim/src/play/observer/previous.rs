@@ -73,7 +73,7 @@ impl Previous {
             // Within its term, a leader steps down by a rule that is reported as a decision.
             let is_decision = !is_new_term && !followed.rules.is_empty();
             if old.standing == RoleKind::Leader && is_up && !is_decision {
-                let is_edited = followed.is_edited();
+                let is_edited = followed.is_edited;
                 let sender = followed.message.as_ref().map(|it| Sender { id: it.from, is_edited });
                 report.step(self.id, Step::SteppedDown(if is_new_term { sender } else { None }));
             }
@@ -111,7 +111,7 @@ impl Previous {
     /// The edited votes, with the sender of an edited message in this record, unless its own vote came first.
     fn edited_after(&self, followed: &Consequences) -> NodeSet {
         let mut edited = self.edited_votes;
-        if followed.is_edited()
+        if followed.is_edited
             && let Some(message) = &followed.message
             && !self.tally.votes.contains(message.from)
         {

@@ -1,7 +1,7 @@
 //! The events that a record states itself.
 
 use crate::act::action::Action;
-use crate::act::{ActKind, CallerAct, ServerAct};
+use crate::act::{Act, CallerAct, ServerAct};
 use crate::client::request::{ClientOperation, Outcome, RequestLife};
 use crate::cluster::edit::{EditTarget, PastEdit};
 use crate::play::quorum::{Count, reached_by, servers_where};
@@ -80,10 +80,10 @@ impl Report<'_> {
         let Some(act) = record.act().or(record.did.as_ref()) else { return };
 
         let has_own_events = matches!(
-            ActKind::of(act),
-            ActKind::Client(_)
-                | ActKind::Caller(CallerAct::As(..) | CallerAct::Retry(..))
-                | ActKind::Server(ServerAct::Compact(_))
+            act,
+            Act::Client(_)
+                | Act::Caller(CallerAct::As(..) | CallerAct::Retry(..))
+                | Act::Server(ServerAct::Compact(_))
         );
         let is_implied = has_own_events || self.world.settings().manual && is_routine(act);
 

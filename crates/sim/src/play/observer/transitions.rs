@@ -6,7 +6,7 @@
 
 use super::previous::Previous;
 use super::report::Report;
-use crate::act::{Act, ActKind};
+use crate::act::Act;
 use crate::cluster::edit::Field;
 use crate::records::transition::{Transition, Trigger, diagram_role};
 use crate::server::role_kind::RoleKind::{self, Candidate, Down, Follower, Leader, PreCandidate};
@@ -76,11 +76,11 @@ fn of_action(act: &Act, old_role: RoleKind, new_role: RoleKind) -> Option<(RoleK
         return None;
     }
 
-    match (ActKind::of(act), old_role, new_role) {
-        (ActKind::Recovery(_), Down, _) => Some((Follower, Trigger::Recovery)),
-        (ActKind::Server(_), Down, Follower) => Some((Follower, Trigger::Restart)),
-        (ActKind::Server(_), _, Down) => Some((Down, Trigger::Crash)),
-        (ActKind::Edit(edit), ..) if edit.field == Field::Role => Some((Leader, Trigger::Edit)),
+    match (act, old_role, new_role) {
+        (Act::Recovery(_), Down, _) => Some((Follower, Trigger::Recovery)),
+        (Act::Server(_), Down, Follower) => Some((Follower, Trigger::Restart)),
+        (Act::Server(_), _, Down) => Some((Down, Trigger::Crash)),
+        (Act::Edit(edit), ..) if edit.field == Field::Role => Some((Leader, Trigger::Edit)),
         _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! Changes to a timeline's script: actions, Undo, and the branches that they start.
 
 use super::{NotActed, Timeline, is_at_or_before};
-use crate::act::{Act, ActKind};
+use crate::act::Act;
 use crate::cluster::manual::STEP;
 use crate::play::branch::{Branch, BranchId};
 use crate::play::observer::Observer;
@@ -146,8 +146,7 @@ impl Timeline {
         let steps = &self.branch().history().steps;
         let is_step = steps.iter().any(|(_, record, ..)| *record == first_record);
 
-        let are_settings =
-            undone.iter().all(|(act, ..)| matches!(ActKind::of(act), ActKind::Setting(_)));
+        let are_settings = undone.iter().all(|(act, ..)| matches!(act, Act::Setting(_)));
         let later = if are_settings { self.future_acts().to_vec() } else { Vec::new() };
 
         // If these actions started the branch, its parent is already the run without them.

@@ -3,8 +3,9 @@
 use crate::state::selection::{CardEdit, Selection};
 use crate::state::store::Store;
 use playback::internal::ServerState;
+use scenario::internal::did_in;
 use scenario::internal::typography::join;
-use scenario::internal::{did_in, why_not_act};
+use scenario::why_not;
 use scenario::{Language, by_weight, explain_violation, say};
 use sim::internal::{EditTarget, Field, edits_of};
 use sim::{Act, MessageAct, World};
@@ -132,7 +133,7 @@ fn action(store: &Store, target: EditTarget, field: Field) -> Result<Act, String
     };
     let line = format!("edit {subject} {} {}", field.name(), store.edited_value);
     let act = scenario::act(&line, world.all()).map_err(|error| error.say(store.language))?;
-    world.allows(&act).map_err(|refusal| why_not_act(&act, &refusal, store.language))?;
+    world.allows(&act).map_err(|refusal| why_not(&refusal, store.language))?;
     Ok(act)
 }
 

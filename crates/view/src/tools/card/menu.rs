@@ -71,8 +71,7 @@ impl MenuBuilder<'_> {
     pub(super) fn item(&self, label: String, key: &'static str, act: impl Into<Act>) -> Item {
         let act = act.into();
         let refusal = self.store.timeline().world().allows(&act).err();
-        let refusal =
-            refusal.map(|why| scenario::internal::why_not_act(&act, &why, self.store.language));
+        let refusal = refusal.map(|why| scenario::why_not(&why, self.store.language));
         let message = Msg::Act(act);
         Item { label, key, message, refusal, is_harm: false, is_on: false }
     }
@@ -270,8 +269,8 @@ impl MenuBuilder<'_> {
 
     /// The row that opens the list of recoveries, which gives the reason for each one that is not possible.
     fn recovery(&self, server: NodeId) -> Row {
-        let mut row =
-            self.destructive_row("", Recovery { server, style: RecoveryStyle::Etcd }.act());
+        let mut row = self
+            .destructive_row("", Act::Recovery(Recovery { server, style: RecoveryStyle::Etcd }));
         for it in &mut row.items {
             it.refusal = None;
         }

@@ -7,7 +7,7 @@ use scenario::internal::explain_cost;
 use scenario::internal::typography::join;
 use scenario::{Language, say};
 use sim::internal::{CostError, Recovery, RecoveryStyle};
-use sim::{ServerAct, World};
+use sim::{Act, ServerAct, World};
 
 /// The maximum number of writes in one list.
 const MAX_WRITES: usize = 6;
@@ -52,7 +52,7 @@ fn row(world: &World, recovery: Recovery, is_up: bool, language: Language) -> Ro
         Ok(_) | Err(CostError::Diverged(_)) => (explain_cost(&cost, MAX_WRITES, language), None),
     };
     let stop = if refusal.is_none() { stop } else { None };
-    let acts = stop.into_iter().chain([recovery.act()]);
+    let acts = stop.into_iter().chain([Act::Recovery(recovery)]);
     let item = Item {
         label: recovery.style.id().to_owned(),
         key: "",

@@ -16,9 +16,8 @@ use crate::state::writes::NextWrite;
 use raft::{NodeId, Term};
 use scenario::internal::typography::colon;
 use scenario::{Language, say, say_amount};
-use sim::internal::ActKind;
 use sim::internal::Field;
-use sim::{Amount, ClockAct, Fate, InFlight, LinkAct, MessageKind, RoleKind, Server};
+use sim::{Act, Amount, ClockAct, Fate, InFlight, LinkAct, MessageKind, RoleKind, Server};
 
 /// The subject of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -291,8 +290,7 @@ fn is_of_cluster(item: &Item, store: &Store) -> bool {
         return item.message == Msg::Compose(Composed::Several);
     };
     let adds_server = act.joins().is_some_and(|id| store.timeline().world().server(id).is_none());
-    adds_server
-        || matches!(ActKind::of(act), ActKind::Clock(ClockAct::Align() | ClockAct::Spread()))
+    adds_server || matches!(act, Act::Clock(ClockAct::Align() | ClockAct::Spread()))
 }
 
 /// The name of a section, which is also that of its part of the menu.
@@ -307,5 +305,5 @@ fn name(section: CardSection, language: Language) -> &'static str {
 
 fn is_cut(item: &Item) -> bool {
     let Msg::Act(act) = &item.message else { return false };
-    matches!(ActKind::of(act), ActKind::Link(LinkAct::Cut(_)))
+    matches!(act, Act::Link(LinkAct::Cut(_)))
 }

@@ -5,8 +5,7 @@ use explore::{Effect, effects};
 use raft::{Rule, RuleSet};
 use scenario::internal::typography::join;
 use scenario::{Claim, Language, Moment, Scenario, Text, say};
-use sim::internal::ActKind;
-use sim::{Action, Amount, Property, Run, SettingAct, Time};
+use sim::{Act, Action, Amount, Property, Run, SettingAct, Time};
 
 /// The run with its notes in this language. Its own expectation says what breaks; without one the
 /// servers never agree.
@@ -69,8 +68,7 @@ pub(crate) fn failure(property: Option<Property>, language: Language) -> String 
 /// The rules that are off from the beginning, or that an action switches off.
 fn off_in(scenario: &Scenario) -> RuleSet {
     let switched = scenario.script.acts.iter().filter_map(|timed| {
-        let ActKind::Setting(SettingAct::Set((_, Amount::Rules(off)))) = ActKind::of(&timed.act)
-        else {
+        let Act::Setting(SettingAct::Set((_, Amount::Rules(off)))) = &timed.act else {
             return None;
         };
         Some(*off)

@@ -4,8 +4,8 @@ use playback::internal::table::narrated;
 use raft::{Fired, NodeId, Rule};
 use scenario::internal::{Circumstances, did_in};
 use scenario::{Claim, Expect, Language, Scenario, SourceLine};
-use sim::internal::{ActKind, acts_done, switches_manual};
-use sim::{Action, Record, Run, Script, Time, Timeline, Violation};
+use sim::internal::{acts_done, switches_manual};
+use sim::{Act, Action, Record, Run, Script, Time, Timeline, Violation};
 
 /// A run that continues a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,10 +48,8 @@ impl Turn {
             return Some(Self::Rule(Box::new(record.clone()), server, *fired));
         }
         let Action::Act(act) = &record.action else { return None };
-        let is_fault = matches!(
-            ActKind::of(act),
-            ActKind::Disk(_) | ActKind::Link(_) | ActKind::Server(sim::ServerAct::Crash(_))
-        );
+        let is_fault =
+            matches!(act, Act::Disk(_) | Act::Link(_) | Act::Server(sim::ServerAct::Crash(_)));
         ((is_fault || !is_manual) && switches_manual(act).is_none())
             .then(|| Self::Act(Box::new(record.clone())))
     }
