@@ -2,7 +2,7 @@
 
 use crate::format::pattern::Pattern;
 use crate::line::Unread;
-use crate::text::calendar::DateOrder;
+use crate::text::calendar::DateDoubt;
 use crate::text::grep::Prefix;
 use crate::text::plain::Decoder;
 use crate::text::stamp::Unit;
@@ -33,8 +33,7 @@ pub(crate) struct File {
     /// True if the unit is a guess from the distance between timestamps.
     pub(crate) is_unit_guessed: bool,
     pub(crate) is_date_guessed: bool,
-    /// The order of numeric dates, if another one is possible and gives other durations.
-    pub(crate) guessed_date_order: Option<DateOrder>,
+    pub(crate) date_doubt: Option<DateDoubt>,
     /// The first lines that name a role and were not understood.
     pub(crate) unread: Vec<u32>,
     /// True if a line states a term.

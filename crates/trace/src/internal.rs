@@ -66,8 +66,8 @@ pub trait Details {
     fn is_unit_guessed(&self) -> bool;
     /// True if the day or the year of some timestamps is a guess.
     fn is_date_guessed(&self) -> bool;
-    /// The order of numeric dates, if another one is possible and gives other durations.
-    fn guessed_date_order(&self) -> Option<crate::DateOrder>;
+    /// The doubt about the order of day and month, if there is one.
+    fn date_doubt(&self) -> Option<&crate::DateDoubt>;
     /// True if a line's timestamp has no fraction of a second.
     fn has_whole_seconds(&self, line: u32) -> bool;
     /// True if no line has a timestamp.
@@ -159,8 +159,8 @@ impl Details for Trace {
         self.file.is_date_guessed
     }
 
-    fn guessed_date_order(&self) -> Option<crate::DateOrder> {
-        self.file.guessed_date_order
+    fn date_doubt(&self) -> Option<&crate::DateDoubt> {
+        self.file.date_doubt.as_ref()
     }
 
     fn has_whole_seconds(&self, line: u32) -> bool {

@@ -64,7 +64,9 @@ impl Reader {
             && let Some(prefix) = Prefix::of(line)
         {
             let ending = Ending::reboot(marker.place, Date::of_line(line));
-            if self.journal.is_reboot(marker, prefix.host) {
+            let stream = self.parts.stream(place.source).index();
+            let is_banner = prefix.program == "kernel" && line.contains(": Linux version ");
+            if self.journal.is_reboot(marker, stream, prefix.host) || is_banner {
                 self.end_processes(file, prefix.host, &Target::Host, ending);
             }
         }

@@ -95,6 +95,6 @@ pub use file::LeftOut;
 pub use format::pattern::{NoPattern, Pattern};
 pub use format::{Format, lines as pattern_lines};
 pub use line::Unread;
-pub use text::calendar::DateOrder;
+pub use text::calendar::{DateDoubt, DateOrder};
 pub use text::field::Field;
 pub use text::stamp::Unit;

@@ -176,6 +176,7 @@ fn run_name(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
         <button
             key={names.whole(side)}
             {class}
+            title={names.whole(side)}
             aria-pressed={is_on.to_string()}
             onclick={turn}
         >

@@ -20,7 +20,7 @@ struct Pair {
     /// The names of the runs.
     names: [String; 2],
     /// True if the original run has the difference already.
-    is_same_script: bool,
+    has_change_already: bool,
     first: Option<Difference>,
     runs: [RunResult; 2],
     /// The actions whose request number stands for different requests in the two runs.
@@ -140,7 +140,7 @@ impl Pair {
         Some(Self {
             change: comparison.change,
             names: comparison.names(scripts),
-            is_same_script: scripts[0] == scripts[1],
+            has_change_already: comparison.is_met_by(scripts[0]),
             first: divergence.found_at_end(),
             runs,
             renumbered,
@@ -213,7 +213,7 @@ impl Pair {
 
     /// The first difference, and what each server did.
     fn first_difference(&self, language: Language) -> String {
-        if self.is_same_script {
+        if self.has_change_already {
             return format!(
                 "\nboth runs are the same, because the scenario has {} already\n",
                 self.change

@@ -1,5 +1,6 @@
 //! A cause that the CLI states is a cause.
 
+use crate::command::lab;
 use crate::faults::rows;
 use crate::verdicts::on;
 
@@ -81,4 +82,47 @@ fn an_impossible_start_has_one_verdict_with_or_without_actions() {
         assert!(text.contains("commitIndex") && !text.contains("These logs can occur"), "{text}");
         assert!(output(&["analyze", "-", "--json"], &lines).contains("\"possible\": false"));
     }
+}
+
+#[test]
+fn an_earlier_acknowledgement_does_not_hide_what_a_setting_decides() {
+    let lines = "servers 3; seed 1; at 1ms timeout S1; at 300ms isolate S1; end 1500ms";
+    let text = output(&["compare", "-", "--with", "raft check-quorum on"], lines);
+    assert!(text.contains("raft check-quorum on: S1 stepped down"), "{text}");
+}
+
+#[test]
+fn a_decision_of_both_runs_is_no_contrast() {
+    let text = output(&["compare", "-", "--with", "raft leader-noop off"], "at 1ms timeout S1");
+    assert_eq!(text.matches("S1 became leader in term 1.").count(), 2, "{text}");
+}
+
+#[test]
+fn a_rule_that_was_off_earlier_can_be_compared_later() {
+    for (earlier, later) in [("commits keeps-vote", "commits"), ("commits", "commits keeps-vote")] {
+        let lines = format!("rules off {earlier}; at 100ms set rules off none; end 1s");
+        let with = format!("rules off {later}");
+        let text = output(&["compare", "-", "--with", &with, "--from", "300ms"], &lines);
+        let names = text.lines().find(|line| line.contains("rules off none")).unwrap();
+        let changed = names.rsplit("rules off").next().unwrap();
+        assert!(later.split(' ').all(|rule| changed.contains(rule)), "{text}");
+    }
+}
+
+#[test]
+fn a_value_that_lasts_no_time_names_no_run() {
+    let compare = |lines| output(&["compare", "-", "--with", "raft pre-vote on"], lines);
+    let text = compare("at 0ms set raft pre-vote on; end 1s");
+    assert!(text.contains("both runs are the same, because the scenario has"), "{text}");
+
+    let text = compare("at 300ms set raft pre-vote on; at 300ms set raft pre-vote off; end 1s");
+    assert!(!text.contains("until"), "{text}");
+}
+
+#[test]
+fn a_rule_has_an_effect_even_if_another_one_cancels_it() {
+    let run = scenario::corpus::run_without(raft::Rule::HasEntries).unwrap();
+    let run = run.replace("rules off has-entries", "rules off has-entries conflict-deleted");
+    let (_, text, _) = lab(&["run", "-"], &run);
+    assert!(text.contains("modified Raft") && !text.contains("conflict-deleted never"), "{text}");
 }

@@ -124,3 +124,27 @@ fn an_unreachable_network_is_no_missing_route_to_a_host() {
         error=\"dial tcp 192.0.2.1:0->192.0.2.3:8300: connect: network is unreachable\"\n";
     assert_says(&report(log), &["Last error: network is unreachable."], &["no route"]);
 }
+
+#[test]
+fn two_orders_that_give_the_same_span_can_give_other_durations() {
+    let last = "02/02/2026 10:00:00.000 a1 became leader at term 7\n";
+    assert_says(&report(&(across_midnight("01/01/2026", "02/01/2026") + last)), &[QUESTION], &[]);
+}
+
+#[test]
+fn an_order_that_does_not_fit_is_not_offered_and_not_accepted_in_silence() {
+    let text = report(&across_midnight("04/03/2026", "05/03/2026"));
+    assert_says(&text, &["--dates month-first"], &["year-first"]);
+
+    let log = across_midnight("31/03/2026", "01/04/2026");
+    let (_, text, _) = lab(&["show", "-", "--dates", "month-first"], &log);
+    assert_says(&text, &["cannot have the month first", "(5.0 s"], &[QUESTION]);
+}
+
+#[test]
+fn two_threads_are_not_two_leaders() {
+    let log = "2026-03-03 10:00:00.000 [7-21] became leader at term 5\n\
+        2026-03-03 10:00:01.000 [7-14] became leader at term 5\n";
+    let (_, text, _) = lab(&["show", "-"], log);
+    assert_says(&text, &["leader"], &["both leaders"]);
+}

@@ -1,5 +1,6 @@
 //! The end of a server's process, as systemd, the kernel and the journal report it.
 
+use crate::command::{folder, lab};
 use crate::outages::{assert_says, diagnosis, report};
 
 const ETCD: &str = "Mar 03 10:00:00 kv-a etcd[900]: 7a1c0e55d2b94f10 became leader at term 8\n";
@@ -391,4 +392,26 @@ fn an_exit_is_found_in_each_short_format_of_journalctl() {
         );
         assert_says(&report(&log), &[UNKNOWN, "was killed"], &[LEADS]);
     }
+}
+
+#[test]
+fn a_reboot_ends_the_servers_in_every_file_of_its_host() {
+    let folder = folder("rebooted-host");
+    let reboot = "-- Boot 2222222222222222bbbbbbbbbbbbbbbb --\n".to_owned()
+        + &later(&["systemd[1]: Starting Journal Service..."]);
+    let follower = "Mar 03 10:00:00 kv-a etcd[901]: 7a1c0e55d2b94f11 became follower at term 8\n";
+    std::fs::write(folder.join("etcd1.log"), [follower, &reboot].concat()).unwrap();
+    std::fs::write(folder.join("etcd2.log"), [ETCD, &reboot].concat()).unwrap();
+
+    let (_, text, _) = lab(&["show", folder.to_str().unwrap()], "");
+    assert_says(&text, &[UNKNOWN, "rebooted"], &[LEADS]);
+}
+
+#[test]
+fn the_banner_of_the_kernel_shows_the_first_reboot_among_several_hosts() {
+    let other_host = "-- Boot 2222222222222222bbbbbbbbbbbbbbbb --\n\
+        Mar 03 10:00:00 kv-b etcd[700]: 1b2c0e55d2b94f22 became follower at term 8\n\
+        -- Boot 3333333333333333aaaaaaaaaaaaaaaa --\n";
+    let text = report(&[ETCD, other_host, &later(&["kernel: Linux version 6.1.0"])].concat());
+    assert_says(&text, &["rebooted"], &[LEADS]);
 }

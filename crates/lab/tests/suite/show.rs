@@ -1,6 +1,7 @@
 //! `raft-lab show`: logs of other clusters, and our own runs as such logs.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use crate::command::lab;
 use serde_json::Value;
 use sim::Time;
 use std::collections::BTreeSet;
@@ -12,17 +13,6 @@ use view::frame::{Frame, Motion};
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
-
-/// The exit code and the output of `raft-lab` with these arguments and this standard input.
-fn lab(arguments: &[&str], input: &str) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
-    command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().unwrap();
-    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
-    let output = child.wait_with_output().unwrap();
-    let text = |bytes| String::from_utf8(bytes).unwrap();
-    (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
-}
 
 fn runs_in(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in std::fs::read_dir(folder).unwrap() {

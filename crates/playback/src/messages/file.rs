@@ -6,7 +6,7 @@ use raft::NodeId;
 use scenario::internal::typography::{comma, period};
 use scenario::{Language, say};
 use trace::internal::{Details, Symptom};
-use trace::{DateOrder, LeftOut, NoPattern, Trace, Unit, Unread};
+use trace::{DateDoubt, DateOrder, LeftOut, NoPattern, Trace, Unit, Unread};
 
 /// A file that was read.
 #[derive(Clone, Debug, PartialEq)]
@@ -75,7 +75,10 @@ fn file(log: &OpenLog, language: Language) -> LogFile {
         read: say!(language, "log-lines-of", count = counts.read, of = counts.lines),
         counts: rows.into_iter().map(|(name, count)| (name, count.to_string())).collect(),
         unit: log.trace.unit(),
-        date_order: log.date_order.or(log.trace.guessed_date_order()),
+        date_order: match log.trace.date_doubt() {
+            Some(DateDoubt::Guess { order, .. }) => Some(*order),
+            Some(DateDoubt::Misfit { .. }) | None => log.date_order,
+        },
         notes: notes(log, language),
         left_out: log.trace.left_out().iter().map(|it| left_out(log, it, language)).collect(),
         patterns: log.patterns.clone(),

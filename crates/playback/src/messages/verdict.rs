@@ -8,7 +8,7 @@ use scenario::internal::typography::comma;
 use scenario::{Language, say};
 use sim::{Property, Span};
 use trace::internal::{Details, Limit, Note, Quote, Skipped, Suspect};
-use trace::{Broken, DateOrder, Fact, Trace};
+use trace::{Broken, DateDoubt, DateOrder, Fact, Trace};
 
 /// The properties that a log can show.
 pub const PROPERTIES: [Property; 8] = [
@@ -185,13 +185,7 @@ pub fn file_notes(trace: &Trace, max: usize, language: Language) -> Vec<String> 
     if trace.is_date_guessed() {
         notes.push(say!(language, "log-date-guessed").to_owned());
     }
-    if let Some(order) = trace.guessed_date_order() {
-        let others = DateOrder::ALL.into_iter().filter(|other| *other != order);
-        let others = others.map(|other| format!("--dates {}", other.id()));
-        let others = with_or(others.collect(), language);
-        let order = language.part("date-order", order.id(), 0);
-        notes.push(say!(language, "log-order-guessed", order = order, others = others));
-    }
+    notes.extend(trace.date_doubt().map(|doubt| date_doubt(doubt, language)));
     if trace.is_exported() {
         notes.push(say!(language, "log-exported").to_owned());
     }
@@ -231,6 +225,20 @@ pub const fn skipped_id(why: Skipped) -> &'static str {
         Skipped::CutLine => "cut-line",
         Skipped::LongLine => "long-line",
         Skipped::NoEvents => "no-events",
+    }
+}
+
+fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
+    let name = |order: &DateOrder| language.part("date-order", order.id(), 0);
+    match doubt {
+        DateDoubt::Guess { order, others } => {
+            let flags = others.iter().map(|other| format!("--dates {}", other.id()));
+            let others = with_or(flags.collect(), language);
+            say!(language, "log-order-guessed", order = name(order), others = others)
+        }
+        DateDoubt::Misfit { chosen, order } => {
+            say!(language, "log-order-misfit", chosen = name(chosen), order = name(order))
+        }
     }
 }
 

@@ -35,7 +35,11 @@ fn decision(difference: &Difference, side: usize, language: Language) -> String 
     let own = difference.decisions_only_in(side);
     let sentence = match by_weight(&own).first() {
         Some(fired) if record.followed.server == Some(server) => {
-            did_in(record, server, fired, language)
+            let sentence = did_in(record, server, fired, language);
+            match shared_decision(difference, 1 - side, language) {
+                Some(shared) => join([shared.as_str(), &sentence]),
+                None => sentence,
+            }
         }
         Some(_) | None => headline(record, language),
     };
@@ -43,6 +47,18 @@ fn decision(difference: &Difference, side: usize, language: Language) -> String 
         return sentence;
     }
     say!(language, "compare-later", time = record.time, sentence = sentence)
+}
+
+/// The sentence of a run whose decisions the other one makes too. It would read as a contrast if it stood on one side
+/// only.
+fn shared_decision(difference: &Difference, side: usize, language: Language) -> Option<String> {
+    let record = difference.records[side].as_ref()?;
+    let has_decision = record.decisions().next().is_some();
+    if difference.has_same_input() && has_decision && difference.decisions_only_in(side).is_empty()
+    {
+        return Some(headline(record, language));
+    }
+    None
 }
 
 /// The sentence about a skipped rule, or else about the messages that the other run lacks.

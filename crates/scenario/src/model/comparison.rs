@@ -206,6 +206,14 @@ impl Comparison {
         values.iter().any(|(setting, _)| original.schedule(setting, from).len() > 1)
     }
 
+    /// True if a run has the difference already, so that both would be the same.
+    #[must_use]
+    pub fn is_met_by(&self, original: &Script) -> bool {
+        let from = self.from.unwrap_or_default();
+        let values = self.change.values_for(original);
+        values.iter().all(|(setting, value)| original.schedule(setting, from) == [(from, *value)])
+    }
+
     /// The names of the runs without and with the difference, in the words of a scenario:
     /// `raft pre-vote off until 500ms, then on`.
     #[must_use]

@@ -1,6 +1,7 @@
 //! The steps of servers within one record. A run stores none: they are captured while a copy replays that record.
 
-use crate::cluster::output::StepOutput;
+use crate::cluster::consequences::Consequences;
+use crate::cluster::output::{StepOutput, skipped_among};
 use alloc::vec::Vec;
 use raft::internal::set_disabled_rules;
 use raft::{Effect, Fired, Input, LocalTime, Node, Rule, RuleSet};
@@ -63,16 +64,21 @@ impl ServerStep {
         self.differs_with(switched, &self.result())
     }
 
-    /// The disabled rules on which the step depends.
-    pub(crate) fn decisive_rules(&self) -> RuleSet {
-        // Most steps are those of correct Raft, which one comparison shows for all rules.
-        let actual = self.result();
-        if !self.differs_with(RuleSet::NONE, &actual) {
-            return RuleSet::NONE;
-        }
-
+    /// Adds the disabled rules on which the step depends to its consequences.
+    pub(crate) fn test_disabled_rules(&self, consequences: &mut Consequences) {
         let off = self.node.config().off;
-        off.iter().filter(|rule| self.differs_with(off.without(*rule), &actual)).collect()
+        let actual = self.result();
+        let matters = |rule: &Rule| self.differs_with(off.without(*rule), &actual);
+
+        // Most steps are those of correct Raft, which one comparison shows for all rules.
+        if self.differs_with(RuleSet::NONE, &actual) {
+            consequences.decisive = consequences.decisive.or(off.iter().filter(matters).collect());
+        } else {
+            let skipped = skipped_among(&actual.rules).or(actual.passed_over);
+            if !skipped.is_empty() {
+                consequences.cancelled = off.iter().filter(matters).collect();
+            }
+        }
     }
 
     /// True if the step has another result than `actual` with just these rules disabled.

@@ -74,6 +74,8 @@ pub struct Consequences {
     pub is_edited: bool,
     /// The disabled rules that mattered: with one of them on, the same input gives the same state another result.
     pub decisive: RuleSet,
+    /// The disabled rules that would matter alone, but cancel each other: the step is that of correct Raft.
+    pub cancelled: RuleSet,
     /// The sent messages, with their fates if nobody interferes.
     pub sent: Vec<Flight>,
     /// The messages that an action dropped.
@@ -113,6 +115,7 @@ impl Consequences {
         self.caveats.clear();
         self.is_edited = false;
         self.decisive = RuleSet::NONE;
+        self.cancelled = RuleSet::NONE;
         self.sent.clear();
         self.cut_off.clear();
         self.rerouted.clear();

@@ -72,7 +72,7 @@ impl Cluster {
                 if !off.is_empty() && self.verifies_skips {
                     let node = server.node.clone();
                     let step = ServerStep { node, now, input: Some(input.clone()) };
-                    consequences.decisive = consequences.decisive.or(step.decisive_rules());
+                    step.test_disabled_rules(consequences);
                 }
 
                 server.node.step(now, input, output);

@@ -111,13 +111,29 @@ impl<'a> Blame<'a> {
         let (record, rule) = own_skips[averted];
         mistakes.push((record, Mistake { rule, corrected }));
 
-        for &(record, rule) in own_skips[..averted].iter().rev() {
-            if suspects.contains(&record)
-                && let Some(corrected) = self.avert(record, rules, record)
-            {
-                mistakes.push((record, Mistake { rule, corrected }));
+        // If that step decides alone, another one is a mistake only if it does too. Otherwise they decide together.
+        let decides_alone = self.avert(record, rules, record).is_some();
+        for &(other, rule) in own_skips.iter().rev() {
+            if other == record || !suspects.contains(&other) {
+                continue;
             }
+
+            let corrected = if !decides_alone {
+                self.corrected(other, rules)
+            } else if other < record {
+                self.avert(other, rules, other)
+            } else {
+                None
+            };
+            mistakes.extend(corrected.map(|corrected| (other, Mistake { rule, corrected })));
         }
+    }
+
+    /// A record as it would be with these rules on.
+    fn corrected(&self, record: u64, rules: RuleSet) -> Option<Record> {
+        let mut run = run_before(self.timeline, record);
+        enable(&mut run, rules);
+        run.step(self.timeline.branch().script(), self.until).cloned()
     }
 
     /// Replays the run with these rules on from record `first` to record `last`. Returns the first of those records

@@ -288,14 +288,14 @@ impl Search {
         let decisive = record.followed.decisive;
         if !decisive.is_empty() {
             self.skips.push((record.number, decisive));
-        }
-        let Some(id) = record.followed.server else { return };
-        if !decisive.is_empty() {
-            for rule in decisive.iter() {
+            for (id, rule) in
+                decisive.iter().filter_map(|rule| Some((record.followed.server?, rule)))
+            {
                 self.last_skips.insert((id, rule), record.number);
             }
         }
 
+        let Some(id) = record.followed.server else { return };
         for fired in &record.followed.rules {
             let Some(topic) = self.scope.topic(id, fired) else { continue };
             if !topic.is_said_again() || self.found.get(&topic).is_none() {

@@ -3,20 +3,23 @@
 //! As long as both runs have the same events at the same times, they are played in lockstep, and differ where a server
 //! handles the same input differently. Once their timing differs, each server's decisions are compared in their order
 //! and not by their times, so a slower network alone is no difference.
+//!
+//! Invariant: the result does not depend on the slices in which the runs are played.
 
 use crate::act::Act;
 use crate::act::action::Action;
+use crate::act::event::Event;
 use crate::network::flight::MessageKind;
 use crate::play::branch::BranchId;
 use crate::play::run::{Run, Script};
 use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::records::record::Record;
-use crate::time::{Span, Time};
+use crate::time::Time;
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
-use raft::{Fired, NodeId, NodeSet, Operand, Rule};
+use raft::{Fired, NodeId, NodeSet, Operand, Rule, Timer};
 
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,14 +42,22 @@ enum Timing {
     Different([Option<Box<Record>>; 2]),
 }
 
+/// A decision that the other run has not made yet.
+#[derive(Clone, Debug)]
+struct Unmatched {
+    record: Record,
+    /// The last time at which the other run can make the same decision.
+    deadline: Time,
+}
+
 /// A search for the first difference, which continues while the runs are played.
 #[derive(Clone, Debug)]
 pub struct DivergenceSearch {
     branches: [BranchId; 2],
     runs: [Run; 2],
     timing: Timing,
-    /// The decisions that the other run has not made yet, by server.
-    made: [Vec<VecDeque<Record>>; 2],
+    /// The unmatched decisions of each run, by server.
+    made: [Vec<VecDeque<Unmatched>>; 2],
     /// The servers that have decided differently. What they do later follows from that.
     parted: NodeSet,
     /// The earliest difference so far.
@@ -171,6 +182,16 @@ fn have_same_result([one, other]: [&World; 2]) -> bool {
         && messages(here).eq(messages(there))
 }
 
+/// True if a setting has changed the last step, but only in routine work such as an acknowledgement. That shifts the
+/// timing, and what the setting decides is still to come.
+fn differ_in_routine([one, other]: [&World; 2]) -> bool {
+    if one.settings() == other.settings() || one.settings().raft.off != other.settings().raft.off {
+        return false;
+    }
+    decisions(one.record()).eq(decisions(other.record()))
+        && one.record().followed.settled == other.record().followed.settled
+}
+
 /// The messages that a server sent, without the network's copies.
 fn messages(record: &Record) -> impl Iterator<Item = (MessageKind, NodeId)> {
     let originals = record.followed.sent.iter().filter(|flight| flight.id.as_copy().is_none());
@@ -221,7 +242,7 @@ impl DivergenceSearch {
     pub fn found(&self) -> Option<&Difference> {
         let found = self.found.as_ref()?;
         let mut waiting = self.made.iter().flatten().filter_map(VecDeque::front);
-        (!waiting.any(|record| record.time < found.at)).then_some(found)
+        (!waiting.any(|it| it.record.time < found.at)).then_some(found)
     }
 
     /// The first difference if the runs end here. Unlike [`Self::found`], it does not wait for a decision that the
@@ -234,7 +255,7 @@ impl DivergenceSearch {
 
         let mut unmatched = Vec::new();
         for (side, made) in self.made.iter().enumerate() {
-            unmatched.extend(made.iter().filter_map(VecDeque::front).map(|record| (side, record)));
+            unmatched.extend(made.iter().filter_map(VecDeque::front).map(|it| (side, &it.record)));
         }
         if let Some((side, record)) = unmatched.into_iter().min_by_key(|(_, record)| record.time) {
             let mut records = [None, None];
@@ -280,20 +301,22 @@ impl DivergenceSearch {
         let worlds = self.runs.each_ref().map(Run::world);
         let [here, there] = worlds.map(World::record);
         if has_record == [true, true] && have_same_input(here, there) {
-            if let Some(server) = here.followed.server
-                && !have_same_result(worlds)
-            {
+            let Some(server) = here.followed.server else { return true };
+            if have_same_result(worlds) {
+                return true;
+            }
+            if !differ_in_routine(worlds) {
                 let records = [Some(here.clone()), Some(there.clone())];
                 self.found = Some(Difference { at: here.time, server, records });
+                return true;
             }
-            return true;
         }
 
         let mut first_records = [None, None];
         for side in [0, 1].into_iter().filter(|side| has_record[*side]) {
             let record = self.runs[side].world().record().clone();
             first_records[side] = Some(Box::new(record.clone()));
-            self.add_record(side, record);
+            self.add_record(scripts, side, record);
         }
         self.timing = Timing::Different(first_records);
         true
@@ -313,12 +336,12 @@ impl DivergenceSearch {
                 }
             },
         };
-        self.add_record(side, record);
+        self.add_record(scripts, side, record);
         self.find_missing();
         true
     }
 
-    fn add_record(&mut self, side: usize, record: Record) {
+    fn add_record(&mut self, scripts: [&Script; 2], side: usize, record: Record) {
         let server = record.followed.server.filter(|server| !self.parted.contains(*server));
         if decisions(&record).next().is_none() {
             return;
@@ -330,11 +353,34 @@ impl DivergenceSearch {
                 made.resize_with(position + 1, VecDeque::new);
             }
         }
-        match self.made[1 - side][position].pop_front() {
-            None => self.made[side][position].push_back(record),
-            Some(other) if decisions(&other).eq(decisions(&record)) => {}
-            Some(other) => self.diverge(server, side, record, Some(other)),
+
+        let Some(other) = self.made[1 - side][position].pop_front() else {
+            let deadline = self.deadline(scripts, side, &record);
+            self.made[side][position].push_back(Unmatched { record, deadline });
+            return;
+        };
+
+        // One run may be ahead of the other, so either record can be the late one.
+        if other.deadline < record.time {
+            self.diverge(server, 1 - side, other.record, None);
+        } else if self.deadline(scripts, side, &record) < other.record.time {
+            self.diverge(server, side, record, None);
+        } else if decisions(&other.record).ne(decisions(&record)) {
+            self.diverge(server, side, record, Some(other.record));
         }
+    }
+
+    /// The last time at which the other run can make a decision that this one has just made: an election timeout
+    /// later. If that timeout is what differs, the time at which it expires is the difference.
+    fn deadline(&self, scripts: [&Script; 2], side: usize, record: &Record) -> Time {
+        let settings = self.runs[side].world().settings();
+        if let Action::Event(Event::Timeout(_, Timer::Election)) = record.action
+            && scripts[1 - side].settings_at(record.time).election_timeout
+                != settings.election_timeout
+        {
+            return record.time;
+        }
+        record.time + settings.longest_timeout()
     }
 
     /// A server has decided differently: `record` in the run `side`, and `other` in the other one.
@@ -353,17 +399,15 @@ impl DivergenceSearch {
         }
     }
 
-    /// A decision that the other run does not make within an election timeout is a difference.
+    /// A decision that the other run does not make in time is a difference.
     fn find_missing(&mut self) {
-        let Span(timeout) = self.runs[0].world().settings().longest_timeout();
         for side in [0, 1] {
             let now = self.runs[1 - side].world().now();
-            let is_late = |record: &&Record| record.time + Span(timeout) < now;
-            let late = self.made[side].iter().filter_map(VecDeque::front).find(is_late).cloned();
-            if let Some((record, server)) =
-                late.and_then(|it| it.followed.server.map(|id| (it, id)))
+            let mut oldest = self.made[side].iter().filter_map(VecDeque::front);
+            if let Some(late) = oldest.find(|it| it.deadline < now)
+                && let Some(server) = late.record.followed.server
             {
-                self.diverge(server, side, record, None);
+                self.diverge(server, side, late.record.clone(), None);
             }
         }
     }

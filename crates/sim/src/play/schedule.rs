@@ -17,6 +17,18 @@ fn assignment(act: &Act) -> Option<(&'static Setting, Amount)> {
     Some(*assignment)
 }
 
+/// The value that replaces `old` when a comparison asks for `requested`.
+///
+/// Rules are one setting, but a comparison is about those that it adds to `disabled` or drops from it. Any other rule
+/// stays off only while it was. A request for exactly `disabled` keeps them off all the time.
+fn replacement(old: Amount, requested: Amount, disabled: RuleSet) -> Amount {
+    let (Amount::Rules(old), Amount::Rules(rules)) = (old, requested) else { return requested };
+    if rules == disabled {
+        return requested;
+    }
+    Amount::Rules(rules.iter().filter(|it| old.contains(*it) || !disabled.contains(*it)).collect())
+}
+
 impl Script {
     /// The settings after all actions up to this time.
     #[must_use]
@@ -40,6 +52,7 @@ impl Script {
             if let Some((changed, amount)) = assignment(&timed.act)
                 && changed == setting
             {
+                schedule.pop_if(|(time, _)| *time == timed.at);
                 schedule.push((timed.at, amount));
             }
         }
@@ -47,11 +60,17 @@ impl Script {
         schedule
     }
 
-    /// The rules that are off at any time.
+    /// The number of actions before the beginning of a microsecond; none for the start.
+    fn acts_before(&self, from: Option<Time>) -> usize {
+        from.map_or(0, |from| self.acts.partition_point(|timed| timed.at < from))
+    }
+
+    /// The rules that are off at any time from the beginning of a microsecond, or else from the start.
     #[must_use]
-    pub fn disabled_rules(&self) -> RuleSet {
-        let mut disabled = self.settings.raft.off;
-        for timed in &self.acts {
+    pub fn disabled_rules(&self, from: Option<Time>) -> RuleSet {
+        let first = self.acts_before(from);
+        let mut disabled = self.settings_after(first).raft.off;
+        for timed in &self.acts[first..] {
             if let Some((_, Amount::Rules(off))) = assignment(&timed.act) {
                 disabled = disabled.or(off);
             }
@@ -61,27 +80,15 @@ impl Script {
 
     /// The same script with these values from the beginning of a microsecond, or else from the start. No later
     /// action undoes them.
-    ///
-    /// The disabled rules are one setting, although each rule is a subject of its own. So if a value adds or drops
-    /// a rule of [`Self::disabled_rules`], the others are off when they were before.
     #[must_use]
     pub fn with_settings(&self, values: &[(&'static Setting, Amount)], from: Option<Time>) -> Self {
-        let disabled = self.disabled_rules();
-        let replace = |old: Amount, new: Amount| match (old, new) {
-            (Amount::Rules(old), Amount::Rules(new)) if new != disabled => Amount::Rules(
-                new.iter()
-                    .filter(|rule| old.contains(*rule) || !disabled.contains(*rule))
-                    .collect(),
-            ),
-            _ => new,
-        };
-
-        let first = from.map_or(0, |from| self.acts.partition_point(|timed| timed.at < from));
+        let disabled = self.disabled_rules(from);
+        let first = self.acts_before(from);
         let mut settings = self.settings_after(first);
         let mut script = Self { acts: self.acts[..first].to_vec(), ..*self };
         for &(setting, value) in values {
             let old = setting.get(&settings);
-            let new = replace(old, value);
+            let new = replacement(old, value, disabled);
             if new == old {
                 continue;
             }
@@ -100,7 +107,7 @@ impl Script {
             if let Some((setting, old)) = assignment(&timed.act)
                 && let Some((_, value)) = values.iter().find(|(other, _)| *other == setting)
             {
-                let new = replace(old, *value);
+                let new = replacement(old, *value, disabled);
                 if new == setting.get(&settings) {
                     continue;
                 }

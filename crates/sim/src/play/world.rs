@@ -153,7 +153,7 @@ impl World {
     /// Counts the rules of the current record.
     fn count_rules(&mut self) {
         let Record { number, time, followed: consequences, .. } = &self.record;
-        let Consequences { server, rules, decisive, .. } = consequences;
+        let Consequences { server, rules, decisive, cancelled, .. } = consequences;
         let last = (*number, *time, *server);
 
         for fired in rules {
@@ -162,8 +162,10 @@ impl World {
             firing.last = last;
         }
 
-        if !decisive.is_empty() {
-            for rule in decisive.iter() {
+        // Iterating over an empty set tests every rule, which would slow down each record.
+        let missed = decisive.or(*cancelled);
+        if !missed.is_empty() {
+            for rule in missed.iter() {
                 let firing = &mut self.firings[rule as usize];
                 firing.missed += 1;
                 firing.last = last;

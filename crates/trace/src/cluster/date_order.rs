@@ -3,7 +3,7 @@
 use crate::line::Reader;
 use crate::line::names::NameId;
 use crate::line::report::Report;
-use crate::text::calendar::{DateOrder, NumericDate};
+use crate::text::calendar::{DateDoubt, DateOrder, NumericDate};
 use crate::text::stamp::Timestamp;
 use alloc::vec::Vec;
 use sim::Sorted;
@@ -15,8 +15,8 @@ use sim::Sorted;
 pub(crate) struct Calendar {
     /// The day since 1970 that each date stands for, by the stream that has it.
     days: Sorted<(NameId, NumericDate), u64>,
-    /// The preferred order, if another one fits too and gives other durations.
-    pub(crate) guess: Option<DateOrder>,
+    /// The reason to tell the user about the order, if there is one.
+    pub(crate) doubt: Option<DateDoubt>,
 }
 
 impl Calendar {
@@ -39,6 +39,10 @@ impl Calendar {
                 Some(_) | None => {}
             }
         }
+        if dates.is_empty() {
+            return Self::default();
+        }
+
         let dates: Vec<_> = dates.iter().map(|(date, ())| *date).collect();
         let other_days: Vec<u64> = other_days.iter().map(|(day, ())| *day).collect();
 
@@ -48,19 +52,31 @@ impl Calendar {
             let all = days.iter().chain(&other_days);
             all.clone().max().unwrap_or(&0) - all.min().unwrap_or(&0)
         };
-        let misfits = |order| dates.iter().filter(|(_, date)| date.days(order).is_none()).count();
+        let fits_a_file = |order| streams(&dates).any(|stream| fits(stream, order));
         let rank = |(order, days): &&(DateOrder, Vec<u64>)| {
-            (chosen != Some(*order), misfits(*order) > 0, length(days))
+            (chosen != Some(*order) || !fits_a_file(*order), !fits(&dates, *order), length(days))
         };
         let Some((order, days)) = readings.iter().min_by_key(rank) else { return Self::default() };
 
-        let is_ambiguous = readings
-            .iter()
-            .any(|(other, its_days)| misfits(*other) == 0 && length(its_days) != length(days));
-        Self {
-            days: dates.iter().copied().zip(days.iter().copied()).collect(),
-            guess: if is_ambiguous && chosen.is_none() { Some(*order) } else { None },
+        // Two readings give the same durations if one is the other, moved by some days.
+        let offsets = |days: &[u64]| {
+            let all = days.iter().chain(&other_days);
+            let first = all.clone().min().copied().unwrap_or_default();
+            all.map(|day| day - first).collect::<Vec<u64>>()
+        };
+        let mut others = Vec::new();
+        for (other, its_days) in &readings {
+            if fits(&dates, *other) && offsets(its_days) != offsets(days) {
+                others.push(*other);
+            }
         }
+
+        let doubt = match chosen {
+            Some(chosen) if chosen != *order => Some(DateDoubt::Misfit { chosen, order: *order }),
+            None if !others.is_empty() => Some(DateDoubt::Guess { order: *order, others }),
+            Some(_) | None => None,
+        };
+        Self { days: dates.iter().copied().zip(days.iter().copied()).collect(), doubt }
     }
 
     /// The timestamp of a report, with a numeric date as seconds. None for a date that the log did not have when it
@@ -72,14 +88,22 @@ impl Calendar {
     }
 }
 
-/// The day of each date. The dates of a stream are adjacent.
+/// The dates of each stream. They are adjacent.
+fn streams(dates: &[(NameId, NumericDate)]) -> impl Iterator<Item = &[(NameId, NumericDate)]> {
+    dates.chunk_by(|one, next| one.0 == next.0)
+}
+
+fn fits(dates: &[(NameId, NumericDate)], order: DateOrder) -> bool {
+    dates.iter().all(|(_, date)| date.days(order).is_some())
+}
+
+/// The day of each date.
 fn read(dates: &[(NameId, NumericDate)], preferred: DateOrder) -> Vec<u64> {
     let orders = || [preferred].into_iter().chain(DateOrder::ALL);
 
     let mut days = Vec::new();
-    for stream in dates.chunk_by(|one, next| one.0 == next.0) {
-        let fits = |order: &DateOrder| stream.iter().all(|(_, date)| date.days(*order).is_some());
-        let common = orders().find(fits);
+    for stream in streams(dates) {
+        let common = orders().find(|order| fits(stream, *order));
 
         // A file may mix the lines of programs with different orders.
         for (_, date) in stream {

@@ -3,7 +3,7 @@
 use crate::format::symptom::Symptom;
 use crate::text::field::{self, Field};
 use crate::text::scan::Value;
-use crate::text::words::{offset_in, start};
+use crate::text::words::{is_thread_id, offset_in, start};
 use alloc::borrow::ToOwned;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -257,11 +257,18 @@ impl Pattern {
         for (at, letter) in line.char_indices() {
             let is_boundary = !previous.is_alphanumeric() || !letter.is_alphanumeric();
             if is_boundary && let Some(captured) = self.captures_from(&line[at..]) {
-                return Some(captured);
+                return if self.starts_with_thread(&line[at..]) { None } else { Some(captured) };
             }
             previous = letter;
         }
         None
+    }
+
+    /// True if the first placeholder would take a thread, such as `[7-21]`, for a server.
+    fn starts_with_thread(&self, text: &str) -> bool {
+        let tag = text.strip_prefix('[').and_then(|rest| rest.split_once(']'));
+        self.parts.first() == Some(&Part::Word(Capture::Field(Field::Server)))
+            && tag.is_some_and(|(tag, _)| is_thread_id(tag))
     }
 
     /// The captures of a match at the very start of this text.

@@ -98,14 +98,7 @@ pub(crate) fn writer(line: &str) -> Option<&str> {
     {
         return Some(host);
     }
-    prose::tag(line, time).filter(|tag| !is_thread(tag))
-}
-
-/// True for the ids of a process and its thread, as in `[7-21]`.
-fn is_thread(tag: &str) -> bool {
-    let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-    tag.split_once(['-', ':'])
-        .is_some_and(|(process, thread)| is_number(process) && is_number(thread))
+    prose::tag(line, time)
 }
 
 /// The name in `node1  | …`, as Docker Compose writes it.

@@ -20,8 +20,8 @@ pub(crate) struct Journal {
     pub(crate) examined: usize,
     /// A boot marker. It has no time or host, so it waits for the next line.
     pub(crate) boot: Option<BootMarker>,
-    /// The last boot id of each host.
-    boot_ids: Sorted<String, String>,
+    /// The last boot id of each host, by the stream that has it.
+    boot_ids: Sorted<(usize, String), String>,
     /// The number of processes with doubtful stops.
     pub(crate) doubts: usize,
     /// The services that systemd has started, and that have not ended.
@@ -136,13 +136,13 @@ impl Journal {
 
     /// True if a marker before a line of this host means that the host was rebooted. The journal of several hosts has
     /// one at every change of host.
-    pub(crate) fn is_reboot(&mut self, marker: BootMarker, host: &str) -> bool {
+    pub(crate) fn is_reboot(&mut self, marker: BootMarker, stream: usize, host: &str) -> bool {
         let is_same_host = marker.previous_host.is_none_or(|previous| previous == host);
         if marker.id.is_empty() {
             return is_same_host;
         }
 
-        let last_id = self.boot_ids.insert(host.into(), marker.id.clone());
+        let last_id = self.boot_ids.insert((stream, host.into()), marker.id.clone());
         last_id.map_or(is_same_host, |last_id| last_id != marker.id)
     }
 

@@ -1,5 +1,7 @@
 //! Days since 1970, and dates such as `04/03/2026`, whose numbers do not say which of them is the day.
 
+use alloc::vec::Vec;
+
 /// The order of the numbers in a date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DateOrder {
@@ -30,6 +32,25 @@ impl DateOrder {
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|order| order.id().eq_ignore_ascii_case(name))
     }
+}
+
+/// A doubt about the order in which a log's dates were read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DateDoubt {
+    /// Other orders fit too, and give other durations.
+    Guess {
+        /// The order that was used.
+        order: DateOrder,
+        /// The others.
+        others: Vec<DateOrder>,
+    },
+    /// The user has named an order that fits no file.
+    Misfit {
+        /// That order.
+        chosen: DateOrder,
+        /// The order that was used.
+        order: DateOrder,
+    },
 }
 
 /// The three numbers of a date, as they are written.

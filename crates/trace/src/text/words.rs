@@ -111,6 +111,12 @@ pub(crate) fn is_number(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|digit| digit.is_ascii_digit())
 }
 
+/// True for the ids of a process and its thread, as in `[7-21]`.
+pub(crate) fn is_thread_id(word: &str) -> bool {
+    word.split_once(['-', ':'])
+        .is_some_and(|(process, thread)| is_number(process) && is_number(thread))
+}
+
 pub(crate) fn has_digit(word: &str) -> bool {
     word.bytes().any(|byte| byte.is_ascii_digit())
 }

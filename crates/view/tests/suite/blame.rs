@@ -160,3 +160,14 @@ fn a_story_keeps_the_first_of_many_edits_and_the_events_around_them() {
     assert!(rows.iter().any(|row| row.contains("committed x = 2")), "{rows:#?}");
     assert_eq!(rows.iter().filter(|row| row.contains("currentTerm")).count(), 14, "{rows:#?}");
 }
+
+#[test]
+fn every_vote_of_a_wrong_majority_is_blamed_if_no_single_one_decides() {
+    let rows = blamed(
+        "servers 5; seed 11; rules off up-to-date-log stale-response; at 730ms timeout S3; at 750ms timeout S4; \
+         at 795ms timeout S3; end 830ms",
+    );
+    for voter in ["S2", "S5"] {
+        assert!(rows.iter().any(|it| it.1.starts_with(&format!("{voter} voted"))), "{rows:?}");
+    }
+}

@@ -150,7 +150,7 @@ fn sentences(lines: &str, comparison: &str) -> Option<(Time, [String; 2])> {
 fn both_sides_show_what_the_server_did_with_the_same_message() {
     let lines = "servers 5; rules off wins-election; at 0ms timeout S1";
     let (_, [modified, correct]) = sentences(lines, "rules off none").unwrap();
-    assert_eq!(modified, "S1 became leader in term 1.");
+    assert_eq!(modified, format!("{correct} S1 became leader in term 1."));
     assert!(correct.ends_with("vote and now has 2."), "{correct}");
 }
 
@@ -166,4 +166,39 @@ fn a_write_that_only_the_faster_run_acknowledges_is_a_difference() {
     let lines = "servers 3; at 0ms timeout S1; at 200ms put x 1; end 250ms";
     let (_, [fast, slow]) = sentences(lines, "from 100ms network latency 40ms..50ms").unwrap();
     assert_eq!([fast, slow], ["S1 committed index 2.", "S1 made no such decision."]);
+}
+
+#[test]
+fn the_first_difference_is_the_same_however_the_runs_are_played() {
+    const CHANGES: [&str; 4] = [
+        "election timeout 400ms..600ms",
+        "network latency 60ms..90ms",
+        "raft check-quorum on",
+        "heartbeat 140ms",
+    ];
+
+    for seed in 0..scale::count(2_000).max(200) {
+        let lines = format!(
+            "seed {seed}; at 1ms timeout S1; at 300ms isolate S{}; at 1500ms heal; end 2500ms",
+            1 + seed % 3
+        );
+        let scenario = scenario_of(&lines);
+        let change = CHANGES[seed as usize % CHANGES.len()];
+        let timeline = compared(&scenario, change);
+
+        let branches = [timeline.current(), timeline.beside().unwrap().0];
+        let mut by_frames = DivergenceSearch::new(&timeline, branches).unwrap();
+        for ms in (0..=2_500).step_by(4) {
+            by_frames.go_on(&timeline, Time::ms(ms), usize::MAX);
+        }
+        assert_eq!(by_frames.found_at_end(), search(&timeline, scenario.end), "{lines}: {change}");
+    }
+}
+
+#[test]
+fn another_election_timeout_differs_at_the_first_election_that_it_starts() {
+    let lines = "at 1ms timeout S1; at 300ms isolate S2; end 2s";
+    let (at, [short, long]) = sentences(lines, "election timeout 400ms..600ms").unwrap();
+    assert!(at < Time::ms(600), "{at}");
+    assert_eq!([short, long], ["S2 started an election for term 2.", "S2 made no such decision."]);
 }

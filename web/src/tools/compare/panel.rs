@@ -128,11 +128,12 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
             </tr>
         }
     };
+    let title = format!("{} {}", pair.names.whole(1), pair.since);
     let left_out = |says: &String| html! { <p key={says.clone()} class="hint">{ says }</p> };
     html! {
         <>
             <p class="two-runs">
-                <span key={pair.since.clone()}>{ pair.names.subject }{ " " }{ &pair.since }</span>
+                <span key={title.clone()}>{ title }</span>
                 <button
                     class="small"
                     title={say!(language, "compare-end")}

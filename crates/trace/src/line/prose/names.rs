@@ -5,7 +5,7 @@ use super::vocabulary::{
     BECOMES, CHANGES, FIELDS, LEVELS, NO_NAMES, OTHERS, REFUSES, SERVERS, is_in,
 };
 use crate::line::names::numbered;
-use crate::text::words::{has_digit, is_number};
+use crate::text::words::{has_digit, is_number, is_thread_id};
 
 impl Sentence<'_> {
     /// True if the word at this index names a server: `node 3`, `S3`, `10.0.0.1:8300`.
@@ -55,12 +55,15 @@ impl Sentence<'_> {
     }
 
     /// True if the word stands where Java's loggers print the thread, and does not mention a server:
-    /// `[main-2] INFO Logger - `, `INFO [main-2] Logger - ` or `--- [main-2]`.
+    /// `[main-2] INFO Logger - `, `INFO [main-2] Logger - ` or `--- [main-2]`. `[7-21]` is one anywhere.
     fn is_thread(&self, index: usize) -> bool {
         let before = self.gap(index);
         let after = self.gap(index + 1);
         if !before.trim_end().ends_with('[') || !after.starts_with(']') {
             return false;
+        }
+        if is_thread_id(self.text(index)) {
+            return true;
         }
 
         let precedes_level = self.word_is(index + 1, LEVELS)

@@ -31,7 +31,7 @@ impl Handler for Compare {
             _ => return None,
         };
 
-        let comparison = store.compare.update(msg, store.play.now())?;
+        let comparison = store.compare.update(msg, store.play.timeline())?;
         if store.compare.trials.study().is_some() {
             trials::update::add_difference(store, comparison.change);
             return Some(Request::Follow);

@@ -4,11 +4,11 @@ use super::state::{Choosing, CompareState};
 use crate::state::msg::DrawerMsg;
 use crate::tools::settings::typed::read_amount;
 use scenario::{Change, Comparison};
-use sim::{Bounds, Time};
+use sim::{Amount, Bounds, Timeline};
 
 impl CompareState {
-    /// Handles a message at the moment `now`. Returns the comparison to start, once the user has confirmed one.
-    pub(super) fn update(&mut self, msg: DrawerMsg, now: Time) -> Option<Comparison> {
+    /// Handles a message. Returns the comparison to start, once the user has confirmed one.
+    pub(super) fn update(&mut self, msg: DrawerMsg, timeline: &Timeline) -> Option<Comparison> {
         match msg {
             DrawerMsg::Differ(change) => self.toggle(change),
             DrawerMsg::DifferBy(typed) => self.choosing.as_mut()?.type_value(typed),
@@ -19,7 +19,7 @@ impl CompareState {
             DrawerMsg::Compare => {
                 let choosing = self.choosing.take()?;
                 if choosing.invalid.is_none() {
-                    return Some(choosing.comparison(now));
+                    return Some(choosing.comparison(timeline));
                 }
             }
             _ => {}
@@ -60,9 +60,18 @@ impl Choosing {
         }
     }
 
-    /// The comparison that the form describes at the moment `now`.
-    pub(super) fn comparison(&self, now: Time) -> Comparison {
-        let from = if self.is_from_start { None } else { Some(now) };
-        Comparison { from, change: self.change }
+    /// The comparison that the form describes at the timeline's moment.
+    pub(super) fn comparison(&self, timeline: &Timeline) -> Comparison {
+        let from = if self.is_from_start { None } else { Some(timeline.now()) };
+        let Change::Setting(setting, Amount::Rules(rules)) = self.change else {
+            return Comparison { from, change: self.change };
+        };
+
+        // A rule's button names the other disabled rules too. Those that are on again by now stay on.
+        let script = timeline.branch().script();
+        let ever_off = script.disabled_rules(None);
+        let still_off = script.disabled_rules(from);
+        let rules = rules.iter().filter(|it| still_off.contains(*it) || !ever_off.contains(*it));
+        Comparison { from, change: Change::Setting(setting, Amount::Rules(rules.collect())) }
     }
 }

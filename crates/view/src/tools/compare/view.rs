@@ -105,7 +105,7 @@ impl ChoosingView {
         let settings = &compared_settings(state, play);
         let is_study = state.trials.study().is_some();
         let script = play.timeline().branch().script();
-        let comparison = open.comparison(play.now());
+        let comparison = open.comparison(play.timeline());
         let changed = comparison.changed(script);
         let (subject, [_, other]) = if is_study {
             change_names(open.change, settings, language)

@@ -229,7 +229,7 @@ fn row(store: &Store, rule: Rule, off: RuleSet) -> RuleRow {
         if rule.can_be_off() { Some((Setting::rules(), Amount::Rules(switched))) } else { None };
 
     // The other rules stay as they are, even if the run switches them.
-    let disabled = store.timeline().branch().script().disabled_rules();
+    let disabled = store.timeline().branch().script().disabled_rules(None);
     let compared =
         if disabled.contains(rule) { disabled.without(rule) } else { disabled.with(rule) };
     let change = switch.map(|(setting, _)| Change::Setting(setting, Amount::Rules(compared)));
