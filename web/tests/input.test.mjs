@@ -37,7 +37,7 @@ test('an action is painted before its forecast, which then completes the sentenc
   assert.deepEqual(first, { text: 'No quorum: 2 of 5 servers are up, and 3 are needed.', isBusy: true });
 
   // On a busy machine, Yew can draw the sentence one frame after its section.
-  await page.locator('.health:not([aria-busy]) .health-main', { hasText: /o write commits/ }).waitFor();
+  await page.locator('.health:not([aria-busy]) .health-other:visible', { hasText: /o write commits/ }).waitFor();
 });
 
 test('repeated steps draw the first and the last position, and lose none', async (t) => {
@@ -108,7 +108,7 @@ test('an embed paints an action before its forecast too', async (t) => {
   const watched = await openPage(here.browser, `${here.dist.url}?embed#${RUN}`, { ready: '.embed .server' });
   t.after(() => watched.close());
   const { page } = watched;
-  await page.getByText('writes can commit').waitFor();
+  await page.locator('.headline', { hasText: /leads term/ }).waitFor();
 
   await page.locator('.embed').evaluate((embed) => {
     window.sentences = new Set();

@@ -203,7 +203,7 @@ test('files that another process is writing are opened and followed, also after 
   writer.kill();
   renameSync(a, `${a}.1`);
   writeFileSync(a, line(900_000, 1, 'leader', 2));
-  await page.locator('.diagnosis').getByText('in term 2').waitFor();
+  await page.locator('.diagnosis').getByText('last known leader, in term 2').waitFor();
   assert.ok(20_001 < await lines(), 'the history is kept');
   await watched.assertClean();
 });

@@ -6,7 +6,7 @@
 //!
 //! # Layout
 //!
-//! From the top layer down: `compat`, `page`, `run`, `host`, `update`, `drawing`, `panel`, `frame`,
+//! From the top layer down: `page`, `run`, `host`, `update`, `drawing`, `panel`, `frame`,
 //! `state`, `geometry`, `text`. Each of them may use the types in `tools`. `stage` is the simplified
 //! view of a lesson; `start` and `puzzle` are screens with their own state and messages.
 //!
@@ -19,14 +19,10 @@
 //! its `RunView`. Most are in `panel`, such as `LogsPanel`, and `Chrome` for the header and an
 //! embed's frame. A value of a drawer's tool goes in that tool's field of `DrawerPanel`.
 //!
-//! Every struct that `frame` exports is released and cannot grow, such as `Cluster` or `FindView`.
-//! A panel's type holds it as its `view`, with the new values beside it. `compat` assembles
-//! [`frame::Frame`] and [`frame::Annex`] for earlier programs; our own code reads neither.
+//! A panel's type holds a struct of `frame`, such as `Cluster`, as its `view`.
 //!
 //! # Invariants
 //!
-//! - Released exhaustive types cannot grow, so new messages go in `Intent`, and new requests in
-//!   `Effect` (`cargo xtask test released`).
 //! - Undo reverses the last change, Back closes the last view, and a reload keeps the run and its
 //!   `SavedView`. All three restore a `Visit`;
 //!   `update/history.rs` compares the state before and after each message,
@@ -47,7 +43,6 @@
     reason = "places on the page are floats; nothing of a run depends on them"
 )]
 
-mod compat;
 mod drawing;
 pub mod frame;
 pub mod geometry;
@@ -80,14 +75,8 @@ pub use tools::find::{finder, found};
 pub use tools::share::animation;
 /// Languages, and helpers for their texts.
 pub mod words {
-    pub use crate::compat::Sheets;
     pub use crate::text::words::{Language, of_codes, parts, refusal};
 }
-
-pub use compat::{film, foreign};
-
-#[doc(hidden)]
-pub use compat::{asked, told};
 
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
@@ -112,6 +101,7 @@ pub mod internal {
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
     pub use crate::frame::sites::SiteDetails;
     pub use crate::frame::table::Table;
+    pub use crate::geometry::folds::LogColumn;
     pub use crate::geometry::sites::SiteBox;
     pub use crate::host::task::{ButtonView, TaskRequest, TaskView};
     pub use crate::page::Page;

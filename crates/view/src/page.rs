@@ -58,7 +58,7 @@ impl Page {
             return Self::with_viewers(walkthrough, viewers, false);
         }
 
-        let mut page = Self::of_one_run(store, viewers);
+        let mut page = Self::of_store(store, viewers);
 
         // The drawer and a lesson share the place of the second run.
         if is_wide && (page.lesson.is_none() || page.drawer.is_none()) {
@@ -68,7 +68,12 @@ impl Page {
     }
 
     /// Computes the page of this store itself, without a second run or a walkthrough.
-    pub(crate) fn of_one_run(store: &Store, viewers: &Viewers) -> Self {
+    #[must_use]
+    pub fn of_one_run(store: &Store) -> Self {
+        Self::of_store(store, &ToolSet::all().viewers)
+    }
+
+    fn of_store(store: &Store, viewers: &Viewers) -> Self {
         let mut tools = viewers.views(store);
         let chrome = Chrome::of(store);
         let lesson = LessonPanel::of(store).map(Rc::new);

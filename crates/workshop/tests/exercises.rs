@@ -4,7 +4,7 @@
 use scenario::Language;
 use std::collections::BTreeSet;
 use view::choice::{MenuOf, Theme};
-use view::frame::Frame;
+
 use view::store::Store;
 use workshop::internal::EXERCISES;
 use workshop::{Kept, Msg, News, Request, Tone, ViewModel, Workshop};
@@ -243,11 +243,11 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_act_that_the_code_lacks(
     let kept = again.playback().with_branches_of(&lab.visit()).unwrap();
     assert_eq!(kept.timeline().world().digest(), lab.timeline().world().digest());
     assert!(playback::Playback::returned(&lab.visit()).is_none(), "never with our algorithm");
-    // The quote marks a sentence that is shown: the frame also holds the language with all its texts.
-    assert!(!format!("{:?}", Frame::of(&lab)).contains("\"Nothing changed"));
+    // The quote marks a sentence that is shown: the page also holds the language with all its texts.
+    assert!(!format!("{:?}", view::internal::Page::of_one_run(&lab)).contains("\"Nothing changed"));
     assert_eq!(lab.scenario().program, EXERCISES[1].template);
-    lab.update(view::msg::Msg::Menu(MenuOf::Server(raft::NodeId::new(1).unwrap())));
-    let menu = format!("{:?}", Frame::of(&lab).menu);
+    lab.dispatch(view::msg::Msg::Menu(MenuOf::Server(raft::NodeId::new(1).unwrap())));
+    let menu = format!("{:?}", view::internal::Page::of_one_run(&lab).run.card.menu);
     assert!(
         menu.contains("Crash") && !menu.contains("Remove") && !menu.contains("Compact"),
         "{menu}"

@@ -79,7 +79,7 @@ impl Drawing for Logs {
                     }
                     <span class="spring" />
                     if table.is_opened {
-                        { button("newest", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) }
+                        { button("newest", say!(language, "newest"), Msg::CloseStack, dispatch) }
                     }
                     if let (Some(next), true) = (&controls.next_write, self.has_write) {
                         { write::stale_leader(next, *language, dispatch) }

@@ -71,7 +71,7 @@ fn log_table(view: &PuzzleView, dispatch: &Dispatch) -> Html {
             <div data-name={logs::TABLE} class="log-scroll">
                 { logs::table::draw(&drawing, drawing.natural_size(), Selection::default(), logs::on_table_click(table, false, dispatch), dispatch) }
             </div>
-            if table.is_opened { { button("small", say!(language, "newest"), Msg::ScrollLogs(None), dispatch) } }
+            if table.is_opened { { button("small", say!(language, "newest"), Msg::CloseStack, dispatch) } }
         </section>
     }
 }

@@ -3,7 +3,7 @@
 use crate::verdicts::on;
 use raft::NodeId;
 use view::choice::{Theme, Tool};
-use view::frame::{Content, Frame};
+use view::frame::Content;
 use view::internal::{Headline, Page, StageDetails, captioned};
 use view::msg::{DrawerMsg, Msg};
 use view::stage::Plan;
@@ -55,8 +55,9 @@ pub(crate) fn at_end(lines: &str) -> Store {
     store
 }
 
-fn status(frame: &Frame, name: &str) -> String {
-    let Some(Content::Status(Some(status))) = frame.drawer.as_ref().map(|it| &it.content) else {
+fn status(frame: &Page, name: &str) -> String {
+    let Some(Content::Status(Some(status))) = frame.drawer.as_ref().map(|it| &it.view.content)
+    else {
         panic!("no status")
     };
     status.facts.iter().find(|(it, _)| *it == name).expect(name).1.clone()
@@ -72,9 +73,9 @@ pub(crate) fn rows(lines: &str, name: &str) -> Vec<String> {
 /// The text about S2 in each view.
 fn server_views(actions: &str) -> [(&'static str, String); 5] {
     let store = at_end(&lines(actions));
-    let frame = Frame::of(&store);
+    let frame = Page::of_one_run(&store);
     let (scene, _) = captioned(&store, Plan::small(5));
-    let server = &frame.cluster.servers[1];
+    let server = &frame.run.cluster.view.servers[1];
     let ring = format!("{} {}", server.role(Language::ENGLISH), server.troubles.join(", "));
     [
         ("ring", ring.to_lowercase()),
@@ -88,11 +89,11 @@ fn server_views(actions: &str) -> [(&'static str, String); 5] {
 /// The text about the network in each view but the sentence. A line that marks a fault counts as its name.
 fn network_views(actions: &str) -> [(&'static str, String); 4] {
     let store = at_end(&lines(actions));
-    let frame = Frame::of(&store);
+    let frame = Page::of_one_run(&store);
     let network = Page::of(&mut store.clone(), false).run.cluster.network.clone();
     let mut ring = network.map(|(_, labels)| labels).unwrap_or_default();
-    ring.extend(frame.cluster.groups.iter().map(|_| "partition".to_owned()));
-    for link in &frame.cluster.links {
+    ring.extend(frame.run.cluster.view.groups.iter().map(|_| "partition".to_owned()));
+    for link in &frame.run.cluster.view.links {
         ring.push(if link.cut == (false, false) { link.label.clone() } else { "cut".to_owned() });
     }
 
@@ -179,7 +180,7 @@ fn status_counts_an_election_that_follows_a_pre_vote() {
     let mut store = Store::open("", text, Language::ENGLISH, Theme::Light);
     store.dispatch(Msg::Seek(sim::Time::ms(140)));
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
-    let frame = Frame::of(&store);
+    let frame = Page::of_one_run(&store);
     assert_eq!(["elections started", "elections won"].map(|row| status(&frame, row)), ["1", "1"]);
 }
 

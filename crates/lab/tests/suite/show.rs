@@ -9,7 +9,8 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use view::choice::Theme;
-use view::frame::{Frame, Motion};
+use view::frame::Motion;
+use view::internal::Page;
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 use view::words::Language;
@@ -110,7 +111,7 @@ fn a_log_is_explained_with_its_lines() {
 }
 
 /// The cluster as the panels show it: roles and terms, votes, logs and indexes.
-fn shown(frame: &Frame) -> Vec<String> {
+fn shown(page: &Page) -> Vec<String> {
     let server = |(server, row): (&view::frame::ServerView, &view::frame::LogRow)| {
         let entry = |cell: &view::frame::Cell| {
             format!("{}@{}{}", cell.label, cell.term, if cell.is_committed { "!" } else { "" })
@@ -122,7 +123,7 @@ fn shown(frame: &Frame) -> Vec<String> {
             server.id, server.standing, server.term, server.voted_for
         )
     };
-    frame.cluster.servers.iter().zip(&frame.logs.rows).map(server).collect()
+    page.run.cluster.view.servers.iter().zip(&page.run.logs.table.logs.rows).map(server).collect()
 }
 
 /// Our own runs are exported, and opened again as the log of any cluster.
@@ -140,12 +141,12 @@ fn a_run_looks_the_same_when_its_log_is_opened() {
         let (_, trace, _) = lab(&["trace", "--json", &format!("lesson/{lesson}")], "");
         let open = |run: &str| Store::open("", run, Language::ENGLISH, Theme::System);
         let (mut run, mut log) = (open(&format!("lesson/{lesson}")), open(""));
-        log.update(Msg::Drawer(DrawerMsg::OpenLog("run.jsonl".to_owned(), trace.into_bytes())));
+        log.dispatch(Msg::Drawer(DrawerMsg::OpenLog("run.jsonl".to_owned(), trace.into_bytes())));
         for ms in (100..=1_000).step_by(100) {
             for store in [&mut run, &mut log] {
-                store.update(Msg::Seek(Time::ms(ms)));
+                store.dispatch(Msg::Seek(Time::ms(ms)));
             }
-            let (ours, theirs) = (shown(&Frame::of(&run)), shown(&Frame::of(&log)));
+            let (ours, theirs) = (shown(&Page::of_one_run(&run)), shown(&Page::of_one_run(&log)));
             assert_eq!(theirs, ours, "{lesson} at {ms} ms");
             if !has_same_messages {
                 continue;

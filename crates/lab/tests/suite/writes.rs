@@ -2,7 +2,7 @@
 
 use crate::faults::{at_end, rows};
 use crate::verdicts::on;
-use view::frame::Frame;
+use view::internal::Page;
 
 /// A run in which only S1 and S2 get x = 1, which is acknowledged.
 const START: &str = "servers 3; at 0ms timeout S1; at 200ms cut S1<->S3; at 210ms put x 1";
@@ -40,7 +40,7 @@ fn every_view_says_when_a_write_was_acknowledged_and_why_it_was_lost() {
             rows(&lines, "write")
         );
 
-        let request = Frame::of(&at_end(&lines)).client.requests.remove(0);
+        let request = Page::of_one_run(&at_end(&lines)).run.client.view.requests[0].clone();
         assert_eq!(request.outcome, "acknowledged, then lost");
         assert!(request.hint.iter().any(tells_it), "{cause}: {request:?}");
 
@@ -68,7 +68,7 @@ fn a_write_returns_with_the_servers_that_a_recovery_left_behind() {
     assert!(story(&lines).contains(&"S1 brought x = 1 back.".to_owned()), "{:#?}", story(&lines));
     assert!(!rows(&lines, "write").concat().contains("lost"));
     assert_eq!(
-        Frame::of(&at_end(&lines)).client.requests[0].outcome,
+        Page::of_one_run(&at_end(&lines)).run.client.view.requests[0].outcome,
         "acknowledged in one history"
     );
 }

@@ -3,7 +3,7 @@
 use picture::{NoPicture, Picture, open};
 use sim::Time;
 use view::choice::{Panel, Tab, Theme, Tool};
-use view::frame::Frame;
+use view::internal::Page;
 use view::words::Language;
 
 const ALL: [Panel; 5] = [
@@ -88,9 +88,9 @@ fn what_is_wrong_with_servers_links_and_disks_is_in_it() {
     let store = open(text, Some(Time::ms(700)), Language::ENGLISH);
     let store = store.unwrap_or_else(|why| panic!("{why}"));
     let svg = Picture { panels: vec![Panel::Cluster], ..Picture::default() }.draw(&store).unwrap();
-    let frame = Frame::of(&store);
+    let frame = Page::of_one_run(&store);
     let said = texts(&svg);
-    for server in &frame.cluster.servers {
+    for server in &frame.run.cluster.view.servers {
         for trouble in &server.troubles {
             assert!(said.iter().any(|it| it.contains(trouble.as_str())), "{trouble}: {said:?}");
         }

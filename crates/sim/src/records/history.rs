@@ -357,13 +357,6 @@ impl History {
         (count, last)
     }
 
-    /// The last edge that was taken by this record.
-    #[must_use]
-    pub fn last_taken_by(&self, record: u64) -> Option<&RoleChange> {
-        let before = self.changes.partition_point(|change| change.record <= record);
-        self.changes[..before].iter().rev().find(|change| change.edge.is_some())
-    }
-
     /// The changes of leadership, in order.
     #[must_use]
     pub fn leads(&self) -> &[Lead] {

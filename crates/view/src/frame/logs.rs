@@ -87,9 +87,9 @@ const MAX_LINES: u64 = 5;
 const MAX_STORED: usize = 6;
 
 impl Logs {
-    /// The consecutive indexes that `Msg::Columns` and `Msg::ScrollLogs` ask for. The page draws a `Table` instead.
-    pub(crate) fn window(store: &Store, shown: &Observed<'_>) -> Self {
-        let count = store.layout.columns.max(2);
+    /// A few consecutive indexes, from which a `Table` takes its widths before it has columns.
+    pub(super) fn sample(store: &Store, shown: &Observed<'_>) -> Self {
+        let count = 7;
         let last = shown.servers.iter().map(|server| server.last.0).max().unwrap_or_default();
         let newest = last.saturating_sub(count as u64 - 2).max(1);
 

@@ -1,5 +1,4 @@
-//! The released view models, as plain values. [`Frame`] and [`Annex`] hold them for one moment, and [`Motion`] is the
-//! part that moves between two records.
+//! The values that the panels show. [`Motion`] is the part that moves between two records.
 
 mod badges;
 mod branches;
@@ -36,11 +35,7 @@ pub(crate) mod table;
 mod timeline;
 pub(crate) mod why;
 
-pub use crate::compat::Lamps;
-pub use crate::compat::annex::Annex;
-pub use crate::compat::frame::Frame;
-pub use crate::compat::roles::{EdgeView, Roles};
-pub use crate::tools::card::inspector::{Doing, Inspector, PeerView};
+pub use crate::tools::card::inspector::{Inspector, PeerView};
 pub use crate::tools::compare::view::{ChoosingView, CompareView, FirstView, PairView};
 pub use crate::tools::course::view::{ChapterRows, Course, LessonRow, NextLesson};
 pub use crate::tools::find::view::{FindView, FoundView, StepsView};

@@ -109,7 +109,7 @@ impl Table {
     pub(crate) fn of(store: &Store) -> Self {
         let width = f64::from(store.layout.log_width.unwrap_or(DEFAULT_WIDTH));
         let shown = store.play.shown();
-        let widths = TableWidths::new(store, &shown, &Logs::window(store, &shown), width);
+        let widths = TableWidths::new(store, &shown, &Logs::sample(store, &shown), width);
 
         // Each run of a comparison has columns of its own.
         let branch = store.timeline().current();
@@ -127,7 +127,7 @@ impl Table {
     #[must_use]
     pub fn of_picture(store: &Store, width: f64) -> Self {
         let shown = store.play.shown();
-        let widths = TableWidths::new(store, &shown, &Logs::window(store, &shown), width);
+        let widths = TableWidths::new(store, &shown, &Logs::sample(store, &shown), width);
         Self::new(store, &shown, widths, &[])
     }
 

@@ -16,7 +16,6 @@ pub mod shapes;
 pub(crate) mod sites;
 pub(crate) mod strip;
 
-pub use crate::compat::{Diagram, EdgeLine};
 pub use axis::{Scale, Tracks, place_labels, ticks};
 pub use diagram::{LINE, Occurs, Stand};
 pub use lanes::Lanes;

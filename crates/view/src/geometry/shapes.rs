@@ -1,7 +1,5 @@
 //! The outlines and names that the lab and the stage share.
 
-pub use crate::compat::shapes::{ARROW, MARKS, SHAPES, inside};
-
 use sim::MessageKind;
 
 /// The number of colours for terms. Term `n` and term `n + TERM_COLOURS` share one.

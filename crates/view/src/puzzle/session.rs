@@ -155,7 +155,7 @@ impl Session {
     pub fn adjust_table(&mut self, intent: Intent) {
         if matches!(
             intent,
-            Intent::SetLogWidth(_) | Intent::OpenStack(_) | Intent::Msg(Msg::ScrollLogs(_))
+            Intent::SetLogWidth(_) | Intent::OpenStack(_) | Intent::Msg(Msg::CloseStack)
         ) {
             self.store.dispatch(intent);
         }

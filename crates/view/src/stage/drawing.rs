@@ -151,7 +151,7 @@ pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'
     }
     if !details.hides_candidate_lane {
         for (arrow, line) in [
-            (Arrow::Wins, wins(scene).0),
+            (Arrow::Wins, wins(scene)),
             (Arrow::Campaigns, key!("scene.edge-stands")),
             (Arrow::StepsDown, key!("scene.edge-falls")),
         ] {
@@ -227,12 +227,12 @@ impl Arrow {
     }
 }
 
-/// The condition for winning an election, and its released key.
-pub(crate) const fn wins(scene: &Scene) -> (Line, &'static str) {
+/// The condition for winning an election.
+const fn wins(scene: &Scene) -> Line {
     match (scene.hides_majority, scene.members.is_empty()) {
-        (true, _) => (key!("scene.edge-wins-enough"), "edge-wins-enough"),
-        (false, true) => (key!("scene.edge-wins"), "edge-wins"),
-        (false, false) => (key!("scene.edge-wins-both"), "edge-wins-both"),
+        (true, _) => key!("scene.edge-wins-enough"),
+        (false, true) => key!("scene.edge-wins"),
+        (false, false) => key!("scene.edge-wins-both"),
     }
 }
 

@@ -41,5 +41,3 @@ pub(crate) use narration::wanted_write;
 pub use narration::{Narration, caption};
 pub use scene::{Button, Kind, Place, Scene};
 pub use texts::unbroken;
-
-pub use crate::compat::{Saved, Telling};

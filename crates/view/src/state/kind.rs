@@ -174,13 +174,13 @@ impl Msg {
             | Self::Fit
             | Self::Select(_)
             | Self::Deselect
-            | Self::ScrollLogs(_)
+            | Self::CloseStack
             | Self::Close
             | Self::Dismiss
             | Self::Speak(_)
             | Self::Paint(_)
             | Self::CloseAccount => VIEW,
-            Self::Tick(_) | Self::Columns(_) => VIEW.background(),
+            Self::Tick(_) => VIEW.background(),
             Self::Menu(_) => VIEW.prepares(),
             Self::Show(Tab::Why | Tab::Logs | Tab::Roles)
             | Self::Look

@@ -5,14 +5,12 @@ use crate::state::choice::Tab;
 use raft::NodeId;
 
 /// The part of the page that is shown where there is no room for all of it.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Layout {
     /// The panel that is shown where there is room for one; none until one is chosen.
     pub(crate) tab: Option<Tab>,
     /// The range of the logs that the user has opened.
     pub(crate) opened_stack: Option<LogColumn>,
-    /// The number of indexes in the logs of a `Frame`.
-    pub(crate) columns: usize,
     /// The width of the log table in pixels, if the page has measured it.
     pub(crate) log_width: Option<u32>,
     /// The server whose pending messages are listed; none for all.
@@ -25,22 +23,6 @@ pub(crate) struct Layout {
     pub(crate) shows_values: bool,
     /// True if the whole timeline is open over the panels.
     pub(crate) is_stretched: bool,
-}
-
-impl Default for Layout {
-    fn default() -> Self {
-        Self {
-            tab: None,
-            opened_stack: None,
-            columns: 7,
-            log_width: None,
-            pending_filter: None,
-            shows_losses: false,
-            shows_steps: false,
-            shows_values: false,
-            is_stretched: false,
-        }
-    }
 }
 
 impl Layout {

@@ -7,7 +7,7 @@ use crate::text::words::Language;
 use crate::tools::find::finder::{News, SearchOptions};
 use crate::tools::share::animation::AnimationOptions;
 use playback::Visit;
-use raft::{Index, NodeId, RequestId, Rule};
+use raft::{NodeId, RequestId, Rule};
 use scenario::{Change, Profile};
 use sim::{
     Act, Amount, BranchId, Edge, LinkSelector, MessageId, RandomFaults, ReadBy, Setting, Time,
@@ -91,8 +91,8 @@ pub enum Msg {
     Film(AnimationOptions),
     /// Look at this request, or no more.
     OpenRequest(RequestId),
-    /// Scroll the logs so that this index is the first column; none follows the end.
-    ScrollLogs(Option<Index>),
+    /// Shows the newest entries again, after a stack of older ones was opened.
+    CloseStack,
     /// Open this lesson.
     OpenLesson(&'static str),
     /// The next note.
@@ -115,8 +115,6 @@ pub enum Msg {
     Look,
     /// On a phone: shows the whole timeline, or a strip of it.
     Stretch(bool),
-    /// The number of indexes for which the logs have room.
-    Columns(usize),
     /// Open a dialog.
     Open(Opening),
     /// Close it.
@@ -248,8 +246,8 @@ pub enum DrawerMsg {
     Discard,
     /// The next run starts now.
     Start,
-    /// The scenario is written like this, and this is its line up to where one writes.
-    Write(String, String),
+    /// The scenario is written like this.
+    Write(String),
     /// Puts a file's contents into the editor.
     File(Vec<u8>),
     /// Opens the edited scenario.
@@ -310,5 +308,3 @@ pub enum Copied {
     /// A server's status.
     Status,
 }
-
-pub use crate::compat::Ask;

@@ -47,7 +47,6 @@ use sim::{Act, MessageId, Script, Settings, Sites, Span, Time, Timeline};
 use std::cell::RefCell;
 use std::fmt::Debug;
 
-pub use crate::compat::{PAINTED, PAINTED_MS};
 pub use crate::state::effect::{Effect, Request};
 
 /// The page's state.

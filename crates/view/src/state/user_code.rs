@@ -78,5 +78,3 @@ pub(crate) fn lacks(act: &Act) -> bool {
         Act::Link(_) | Act::Message(_) | Act::Disk(_) | Act::Clock(_) | Act::Trouble(_) => false,
     }
 }
-
-pub use crate::compat::Foreign;

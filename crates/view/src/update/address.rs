@@ -303,7 +303,7 @@ impl Store {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::frame::Frame;
+    use crate::page::Page;
     use crate::state::choice::{MenuOf, Theme};
     use crate::state::msg::{DrawerMsg, Msg};
     use crate::text::words::Language;
@@ -326,8 +326,8 @@ mod tests {
         assert_eq!(other.timeline().world().digest(), store.timeline().world().digest());
         assert_eq!(other.shared_link().unwrap(), link);
         assert!(other.notices.shown.is_none());
-        let frame = Frame::of(&other);
-        assert_eq!(frame.inspector.unwrap().title, "S2");
+        let page = Page::of_one_run(&other);
+        assert_eq!(page.run.card.inspector.unwrap().title, "S2");
     }
 
     #[test]
@@ -357,7 +357,7 @@ mod tests {
     fn a_word_that_names_nothing_is_said_and_the_others_hold() {
         for word in ["S9", "S1-S1", "S0", "Snow", "clutser", "S1-"] {
             let store = open(&format!("servers=3;{word};S2"));
-            let notice = Frame::of(&store).notice.unwrap();
+            let notice = Page::of_one_run(&store).chrome.notice.unwrap();
             assert!(notice.text.contains(&format!("“{word}”")), "{}", notice.text);
             assert_eq!(store.shown(), ["S2"]);
             assert_eq!(store.timeline().world().servers().len(), 3);
@@ -371,7 +371,10 @@ mod tests {
         assert!(store.play.is_at_note() && store.play.pair().unwrap().is_changed);
         assert_eq!(open("lesson/lossy-link;step.2;lab").screen(), Screen::Lab);
         for run in ["lesson/lossy-link;step.7", "lesson/lossy-link;step.0", "servers=3;step.1"] {
-            assert!(Frame::of(&open(run)).notice.unwrap().text.contains("“step."), "{run}");
+            assert!(
+                Page::of_one_run(&open(run)).chrome.notice.unwrap().text.contains("“step."),
+                "{run}"
+            );
         }
     }
 

@@ -1,6 +1,5 @@
 //! The one path by which the page's state changes: guard, handler, follow-up.
 
-use crate::geometry::folds::LogColumn;
 use crate::state::choice::Place;
 use crate::state::choice::{Opening, Tab, Tool};
 use crate::state::intent::Intent;
@@ -318,7 +317,6 @@ impl Store {
     pub(crate) fn handle_msg(&mut self, msg: Msg, requests: &mut Vec<Request>) {
         match msg {
             Msg::Tick(ms) => self.tick(ms),
-            Msg::Columns(columns) => self.layout.columns = columns,
             Msg::PlayOrPause => self.play_or_pause(),
             Msg::StepForward => self.go(Destination::Next),
             Msg::StepBack => self.go(Destination::Previous),
@@ -351,9 +349,7 @@ impl Store {
             Msg::ReadBy(by) => self.console.reads = by,
             Msg::Send => self.send_console_command(),
             Msg::OpenRequest(id) => Opened::toggle(&mut self.opened, id),
-            Msg::ScrollLogs(from) => {
-                self.layout.opened_stack = from.map(|index| LogColumn::single(index.0))
-            }
+            Msg::CloseStack => self.layout.opened_stack = None,
             Msg::OpenLesson(name) => self.open_lesson(name),
             Msg::NextNote => self.next_note(),
             Msg::PreviousNote => self.previous_note(),

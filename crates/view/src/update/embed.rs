@@ -321,8 +321,8 @@ impl Store {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::frame::Frame;
     use crate::host::queries::{Asked, Question};
+    use crate::page::Page;
     use crate::state::choice::Theme;
     use crate::state::msg::Msg;
     use sim::ServerAct;
@@ -435,7 +435,7 @@ mod tests {
         assert!(store.timeline().branch().script().acts.is_empty());
         // One may look.
         store.dispatch(Msg::Select(id));
-        assert!(Frame::of(&store).inspector.is_some());
+        assert!(Page::of_one_run(&store).run.card.inspector.is_some());
         let mut open = embedded("?embed&start=1s", "");
         open.dispatch(Msg::Act(ServerAct::Crash(id).into()));
         assert_eq!(open.timeline().branch().script().acts.len(), 1);
@@ -457,7 +457,7 @@ mod tests {
     fn a_wrong_option_is_said_beside_what_could_be_shown() {
         let store = embedded("?embed&panels=clutser&start=1s", "");
         assert_eq!(store.timeline().now(), Time::ms(1_000));
-        let notice = Frame::of(&store).notice.unwrap();
+        let notice = Page::of_one_run(&store).chrome.notice.unwrap();
         assert!(
             notice.text.starts_with("panels=\"clutser\": expected cluster,"),
             "{}",
@@ -497,7 +497,7 @@ mod tests {
         let mut store = embedded("?embed&start=1s&end=2s&autoplay", "");
         store.dispatch(Msg::Fragment("lesson/cut-off-leader".to_owned()));
         assert!(!store.is_moving());
-        assert_eq!(Frame::of(&store).header.title, "A cut-off leader");
+        assert_eq!(Page::of_one_run(&store).chrome.header.title, "A cut-off leader");
         assert!(store.embedded.is_some());
     }
 
@@ -513,7 +513,7 @@ mod tests {
     #[test]
     fn the_note_is_that_of_the_moment_at_the_start_and_while_playing() {
         let run = "raft-scenario 1\nat 400ms\nnote First.\nat 1.5s\nnote Second.\nend 3s";
-        let note = |store: &Store| Frame::of(store).lesson.unwrap().note;
+        let note = |store: &Store| Page::of_one_run(store).lesson.unwrap().view.note.clone();
         assert_eq!(note(&embedded("?embed&panels=lesson&start=1s", run)), "First.");
         assert_eq!(note(&embedded("?embed&panels=lesson&start=1.5s", run)), "Second.");
         let mut playing = embedded("?embed&panels=lesson&autoplay&speed=1", run);
@@ -534,9 +534,9 @@ mod tests {
         let end = store.scenario().end;
         assert_eq!(store.reach().map(Window::to), Some(end));
         store.dispatch(option("panels", "cluster,rules"));
-        assert!(Frame::of(&store).drawer.is_some());
+        assert!(Page::of_one_run(&store).drawer.is_some());
         store.dispatch(option("panels", "cluster"));
-        assert!(Frame::of(&store).drawer.is_none());
+        assert!(Page::of_one_run(&store).drawer.is_none());
     }
 
     #[test]

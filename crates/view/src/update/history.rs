@@ -369,7 +369,7 @@ impl Store {
             // A valid text would have been followed. An invalid one may lack any of the actions.
             let is_outdated = !is_applied && (parsed.is_ok() || !script.acts.is_empty());
             self.scenario.draft =
-                Some(Draft { is_applied, is_outdated, ..Draft::new(text.clone(), String::new()) });
+                Some(Draft { is_applied, is_outdated, ..Draft::new(text.clone()) });
             self.drawer.tool = Some(Tool::Text);
         }
         self.selected.what = visit.selected.and_then(NodeId::new).map(Selection::Server);

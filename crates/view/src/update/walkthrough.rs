@@ -96,7 +96,7 @@ impl Store {
                 | Msg::Dismiss
                 | Msg::Speak(_),
             ) => intent,
-            Intent::SetLogWidth(_) | Intent::Msg(Msg::Paint(_) | Msg::Columns(_)) => {
+            Intent::SetLogWidth(_) | Intent::Msg(Msg::Paint(_)) => {
                 inner.dispatch(intent.clone());
                 return Some(intent);
             }

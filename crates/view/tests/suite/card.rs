@@ -6,7 +6,7 @@ use crate::support::seek;
 use raft::NodeId;
 use scenario::Language;
 use view::choice::{MenuOf, Theme};
-use view::frame::Frame;
+
 use view::intent::Intent;
 use view::internal::Page;
 use view::msg::Msg;
@@ -63,7 +63,7 @@ fn each_action_of_a_menu_is_in_the_card() {
             store.dispatch(selection);
             let offered = offered(&mut store);
 
-            let menu = Frame::of(&store).menu.unwrap();
+            let menu = Page::of_one_run(&store).run.card.menu.unwrap();
             let rows = menu.sections.iter().flat_map(|section| &section.rows);
             for item in
                 rows.flat_map(|row| &row.items).filter(|item| item.refusal.is_none() && !item.is_on)

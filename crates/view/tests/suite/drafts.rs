@@ -8,7 +8,7 @@ use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 
 fn write(store: &mut Store, text: &str) {
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into())));
 }
 
 fn has_old_draft(store: &mut Store) -> bool {

@@ -8,7 +8,7 @@ use scenario::Language;
 use sim::internal::{Field, edits};
 use sim::{MessageAct, MessageKind, Time};
 use view::events::Teller;
-use view::frame::Frame;
+
 use view::intent::Intent;
 use view::internal::{CardEdit, Editing, Page, StoryView};
 use view::msg::Msg;
@@ -67,7 +67,7 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     assert_eq!((edits(store.timeline().world()).len(), denials_on_timeline(&store)), (0, 1));
     store.dispatch(Intent::Redo);
     store.dispatch(Msg::Act(MessageAct::Deliver(denial).into()));
-    let broken = Frame::of(&store).broken.unwrap();
+    let broken = Page::of_one_run(&store).run.why.violation.unwrap();
     assert!(
         broken.can_play_again && broken.steps.iter().any(|it| it.headline.contains("false → true"))
     );
@@ -75,8 +75,11 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     store.dispatch(Msg::PlayAgain);
     let world = store.timeline().world();
     assert_eq!((world.now(), world.broken().len(), edits(world).len()), (Time::ms(7), 0, 0));
-    assert!(Frame::of(&store).timeline.to < Time::ms(100), "the steps fill the timeline");
-    let notice = Frame::of(&store).notice.unwrap().text;
+    assert!(
+        Page::of_one_run(&store).run.timeline.view.to < Time::ms(100),
+        "the steps fill the timeline"
+    );
+    let notice = Page::of_one_run(&store).chrome.notice.unwrap().text;
     assert!(notice.contains("Now: S3 did not get S2's vote."), "{notice}");
 }
 
@@ -174,7 +177,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
 #[test]
 fn the_record_of_an_edit_has_its_old_value() {
     let store = at("at 400ms edit S2 currentTerm 9", 400);
-    let frame = format!("{:?}", Frame::of(&store));
+    let frame = format!("{:?}", Page::of_one_run(&store));
     assert!(frame.contains("currentTerm: 1 → 9"), "{frame}");
 }
 

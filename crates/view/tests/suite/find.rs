@@ -6,8 +6,9 @@ use raft::Rule;
 use sim::{Property, Time};
 use view::choice::Tool;
 use view::finder::{Fault, Finder, Mix, News, SearchOptions, Share, Task};
-use view::frame::{Content, FindView, FoundView, Frame};
+use view::frame::{Content, FindView, FoundView};
 use view::internal::Effect;
+use view::internal::Page;
 use view::msg::{Copied, DrawerMsg, Msg};
 use view::store::{Request, Store};
 use view::words::Language;
@@ -17,7 +18,7 @@ fn open_greeting() -> Store {
 }
 
 fn view(store: &Store) -> FindView {
-    match Frame::of(store).drawer.expect("a drawer").content {
+    match Page::of_one_run(store).drawer.expect("a drawer").view.content.clone() {
         Content::Find(view) => view,
         Content::Settings(_)
         | Content::Network(_)
@@ -62,9 +63,9 @@ fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
     assert!(rules.is_some_and(|rules| 20 < rules), "{reached}");
     let stops = asked(store.dispatch(Msg::Drawer(DrawerMsg::OpenFound)));
     assert_eq!(stops, Some(None), "the threads end");
-    let frame = Frame::of(&store);
-    assert!(frame.broken.is_some() && !store.is_moving(), "it stands where it breaks");
-    assert!(frame.header.raft.contains("commits"), "{}", frame.header.raft);
+    let frame = Page::of_one_run(&store);
+    assert!(frame.run.why.violation.is_some() && !store.is_moving(), "it stands where it breaks");
+    assert!(frame.chrome.header.raft.contains("commits"), "{}", frame.chrome.header.raft);
     // The search is still there, with its run.
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
     assert_eq!(view(&store).found, Some(found));
@@ -139,5 +140,5 @@ fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment()
     let (_, fragment) = link.split_once('#').expect("a fragment");
     let mut shared = open_any(fragment);
     shared.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
-    assert!(Frame::of(&shared).broken.is_some(), "it opens where it breaks");
+    assert!(Page::of_one_run(&shared).run.why.violation.is_some(), "it opens where it breaks");
 }

@@ -1,9 +1,8 @@
 //! Long logs fold, and keep their commands where they differ.
 
 use crate::support::{at_end, seek};
-use raft::Index;
 use view::intent::Intent;
-use view::internal::{Page, Table};
+use view::internal::{LogColumn, Page, Table};
 use view::msg::Msg;
 use view::store::Store;
 
@@ -55,14 +54,13 @@ fn stepping_through_a_repair_moves_no_column_and_a_seek_folds_again() {
 }
 
 #[test]
-fn the_released_message_for_scrolling_opens_its_index() {
+fn an_opened_index_has_a_column_until_it_is_closed() {
     let mut store = diverged(0, 0);
     let folded = table(&mut store);
-    store.dispatch(Msg::ScrollLogs(Some(Index(17))));
-    assert_eq!(view::frame::Frame::of(&store).logs.first, Index(17));
+    store.dispatch(Intent::OpenStack(LogColumn { first: 17, last: 17 }));
     let ends: Vec<u64> = table(&mut store).columns.iter().map(|column| column.last).collect();
     assert_eq!(ends, [16, 17, 18, 19, 20, 21, 42]);
 
-    store.dispatch(Msg::ScrollLogs(None));
+    store.dispatch(Msg::CloseStack);
     assert_eq!(table(&mut store), folded);
 }

@@ -390,15 +390,18 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
     }
 }
 
+/// The recent records, which Why lists where it has no algorithm to show.
+fn records(store: &mut Store) -> Vec<view::frame::Why> {
+    store.dispatch(view::intent::Intent::Story(view::internal::StoryMsg::ShowRecords(true)));
+    Page::with_viewers(store, &view::internal::Viewers::default(), false).run.why.records.to_vec()
+}
+
 #[test]
 fn a_timer_that_changed_nothing_is_no_event() {
     let mut store = open_at(&format!("{FIVE}at 400ms crash S2\nat 500ms pause S3\nend 2s"), 0);
     for record in 1..300 {
         store.dispatch(Msg::SeekRecord(record));
-        assert!(
-            view::frame::Frame::of(&store).why.iter().all(|it| it.headline != "Nothing changed."),
-            "{record}"
-        );
+        assert!(records(&mut store).iter().all(|it| it.headline != "Nothing changed."), "{record}");
     }
 }
 
@@ -525,7 +528,7 @@ fn lost_messages_do_not_push_decisions_out_of_why() {
         700,
     );
     let lost = |store: &mut Store| {
-        let whys = view::frame::Frame::of(store).why;
+        let whys = records(store);
         (whys.iter().filter(|it| it.headline.contains("lost")).count(), whys.len())
     };
     assert_eq!(lost(&mut store), (0, 12));

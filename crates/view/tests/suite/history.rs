@@ -65,7 +65,7 @@ impl Tab {
 /// Everything that a user can do in one go. Only the last intent of each changes the run or opens a view.
 fn gestures() -> Vec<Vec<Intent>> {
     let drawer = |msg| Intent::from(Msg::Drawer(msg));
-    let write = |text: &str| drawer(DrawerMsg::Write(text.into(), String::new()));
+    let write = |text: &str| drawer(DrawerMsg::Write(text.into()));
     let single = [
         Msg::Act(ServerAct::Crash(server(1)).into()).into(),
         Msg::Act(ServerAct::Crash(server(2)).into()).into(),
@@ -164,7 +164,7 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
         "raft-scenario 1\nservers 3\nat 500ms crash S2\n",
         "raft-scenario 1\nservers 3\nat 500ms crash S2\nat 2s restart S2\n",
     ] {
-        tab.send(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())).into());
+        tab.send(Msg::Drawer(DrawerMsg::Write(text.into())).into());
         tab.send(Intent::SeekToLine(4));
     }
     assert_eq!((tab.page().chrome.header.servers, tab.moment().1), (3, Time(2_000_000)));
@@ -178,7 +178,7 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
 fn the_text_does_not_drop_an_action_that_came_after_it() {
     let mut tab = Tab { store: open("servers=5&at=1s"), earlier: Vec::new() };
     let text = "raft-scenario 1\nservers 5\nat 2s crsh S2\n";
-    tab.send(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())).into());
+    tab.send(Msg::Drawer(DrawerMsg::Write(text.into())).into());
     tab.send(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(1).unwrap()).into()).into());
     let crashed = tab.run();
     let mut reloaded = Tab { store: open("lab"), earlier: Vec::new() };

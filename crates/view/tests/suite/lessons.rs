@@ -5,19 +5,23 @@ use crate::support::open_any;
 use raft::NodeId;
 use sim::ServerAct;
 use view::choice::Opening;
-use view::frame::{Course, Dialog, Frame, LessonView};
+use view::frame::{Course, Dialog, LessonView};
 use view::internal::Effect;
+use view::internal::Page;
 use view::keys::{self, Situation};
 use view::msg::{DrawerMsg, LessonAsk, Msg};
 use view::store::{Request, Store};
 
 fn lesson(store: &Store) -> LessonView {
-    Frame::of(store).lesson.expect("a lesson is open")
+    Page::of_one_run(store).lesson.expect("a lesson is open").view.clone()
 }
 
 fn course(store: &mut Store) -> Course {
     store.dispatch(Msg::Open(Opening::Lessons));
-    let Some(Dialog::Lessons(course)) = Frame::of(store).dialog else { panic!("no dialog") };
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(store).dialog.map(|it| it.view.clone())
+    else {
+        panic!("no dialog")
+    };
     store.dispatch(Msg::Close);
     course
 }
@@ -51,12 +55,16 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
                 continue;
             };
             assert!(question.answers.iter().all(|answer| !answer.is_right), "{name}: no hint");
-            let frame = Frame::of(&store);
-            let now = frame.timeline.end;
-            assert!(frame.timeline.markers.iter().all(|marker| marker.time <= now), "{name}");
+            let page = Page::of_one_run(&store);
+            let now = page.run.timeline.view.end;
             assert!(
-                frame
+                page.run.timeline.view.markers.iter().all(|marker| marker.time <= now),
+                "{name}"
+            );
+            assert!(
+                page.run
                     .timeline
+                    .view
                     .bands
                     .iter()
                     .all(|band| { band.pieces.iter().all(|piece| piece.to <= now) })
@@ -89,9 +97,9 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
         store
     };
     let store = at_question();
-    let cluster = Frame::of(&store).cluster;
-    assert!(cluster.asks);
-    let places: Vec<_> = cluster.servers.iter().map(|server| server.answers).collect();
+    let cluster = Page::of_one_run(&store).run.cluster;
+    assert!(cluster.view.asks);
+    let places: Vec<_> = cluster.view.servers.iter().map(|server| server.answers).collect();
     assert_eq!(places, [None, Some(0), Some(1), Some(2), Some(3)]);
     let key = |key: &str| keys::message(key, &Situation::of(&store));
     assert_eq!(key("5"), Some(Msg::Lesson(LessonAsk::Answer(3))));
@@ -134,7 +142,7 @@ fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
     store.dispatch(Msg::Lesson(LessonAsk::StartAgain));
     let again = lesson(&store);
     assert_eq!((again.place, again.goal.unwrap().faults), (last, 0));
-    assert_eq!(Frame::of(&store).timeline.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
     store.dispatch(Msg::PlayOrPause);
     (0..60).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
     assert!(lesson(&store).goal.unwrap().reached.is_none(), "no act of the first attempt is left");
@@ -171,8 +179,8 @@ const OWN: &str = "raft-scenario 1\ntitle Mine\nat 1s\nnote A.\nat 2s\nnote B.\n
 fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     let mut store = open_any("");
     store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
-    assert!(Frame::of(&store).drawer.is_some(), "the editor opens");
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(OWN.to_owned(), String::new())));
+    assert!(Page::of_one_run(&store).drawer.is_some(), "the editor opens");
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(OWN.to_owned())));
     let requests = store.dispatch(Msg::Drawer(DrawerMsg::Run));
     let kept = requests.into_iter().find_map(|effect| {
         let Effect::Request(Request::Keep(learned)) = effect else { return None };
@@ -185,10 +193,16 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     assert_eq!(lesson(&later).note, "A.");
     later.dispatch(Msg::Open(Opening::Lessons));
     later.dispatch(Msg::Lesson(LessonAsk::DropOwn(0)));
-    let Some(Dialog::Lessons(course)) = Frame::of(&later).dialog else { panic!("no dialog") };
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(|it| it.view.clone())
+    else {
+        panic!("no dialog")
+    };
     assert_eq!((course.own.len(), course.dropped.as_deref()), (0, Some("Mine")));
     later.dispatch(Msg::Lesson(LessonAsk::PutBackOwn));
-    let Some(Dialog::Lessons(course)) = Frame::of(&later).dialog else { panic!("no dialog") };
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(|it| it.view.clone())
+    else {
+        panic!("no dialog")
+    };
     assert_eq!((course.own.len(), course.dropped), (1, None));
 }
 
@@ -217,7 +231,7 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
     let typed = format!("{OWN}# To do: a question.\n");
     let mut store = open_any("");
     for draft in [format!("{typed}at noon"), typed.clone()] {
-        store.dispatch(Msg::Drawer(DrawerMsg::Write(draft.clone(), String::new())));
+        store.dispatch(Msg::Drawer(DrawerMsg::Write(draft.clone())));
         assert_eq!(copied_text(&mut store), draft);
     }
     let requests = store.dispatch(Msg::Drawer(DrawerMsg::Run));
@@ -232,12 +246,16 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
 fn a_scenario_with_its_own_server_is_refused_and_its_text_stays() {
     let text = format!("{OWN}program\nserver({{}})\n");
     let mut store = open_any("");
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.clone(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.clone())));
     store.dispatch(Msg::Drawer(DrawerMsg::Run));
     assert_eq!(copied_text(&mut store), text);
     for store in [store, open_any(&text)] {
-        let frame = Frame::of(&store);
-        assert!(frame.lesson.is_none(), "its notes would describe another run");
-        assert!(format!("{:?}", frame.notice).contains("raft-lab run"), "{:?}", frame.notice);
+        let page = Page::of_one_run(&store);
+        assert!(page.lesson.is_none(), "its notes would describe another run");
+        assert!(
+            format!("{:?}", page.chrome.notice).contains("raft-lab run"),
+            "{:?}",
+            page.chrome.notice
+        );
     }
 }

@@ -7,7 +7,7 @@ use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use raft::{NodeSet, Payload};
 use sim::World;
-use view::frame::Frame;
+use view::internal::Page;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -56,10 +56,11 @@ fn removed_by_logs(world: &World) -> NodeSet {
 /// The name of a server in the ring and in its card.
 fn names(store: &mut Store, number: u8) -> [String; 2] {
     store.dispatch(Msg::Select(server(number)));
-    let frame = Frame::of(store);
-    let shown = frame.cluster.servers.iter().find(|it| it.id == server(number)).expect("a server");
+    let page = Page::of_one_run(store);
+    let shown =
+        page.run.cluster.view.servers.iter().find(|it| it.id == server(number)).expect("a server");
     let in_ring = run_view(store).cluster.state_name(shown, Language::ENGLISH);
-    [in_ring.to_owned(), frame.inspector.expect("a card").state]
+    [in_ring.to_owned(), page.run.card.inspector.expect("a card").state]
 }
 
 #[test]

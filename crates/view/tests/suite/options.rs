@@ -3,7 +3,7 @@
 use crate::support::open_any;
 use scenario::internal::ViewOption;
 use view::choice::{Tab, Tool};
-use view::frame::Frame;
+use view::internal::Page;
 
 /// The examples in the manual's table of options.
 fn documented() -> Vec<&'static str> {
@@ -64,7 +64,11 @@ fn an_option_does_the_same_after_a_scenario_as_after_its_link() {
         let inline = open_any(&format!("{scenario};{option}"));
         let linked = open_any(&format!("{link};{option}"));
         let options = |link: String| link.split_once(';').map(|(_, options)| options.to_owned());
-        assert_eq!(Frame::of(&inline).notice, Frame::of(&linked).notice, "{option}");
+        assert_eq!(
+            Page::of_one_run(&inline).chrome.notice,
+            Page::of_one_run(&linked).chrome.notice,
+            "{option}"
+        );
         assert_eq!(
             inline.shared_link().map(options),
             linked.shared_link().map(options),

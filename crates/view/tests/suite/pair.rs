@@ -6,7 +6,8 @@ use raft::{NodeId, Rule};
 use scenario::Change;
 use sim::{Amount, ServerAct, Setting, Time};
 use view::choice::Tool;
-use view::frame::{CompareView, Content, Frame, PairView, RuleRow};
+use view::frame::{CompareView, Content, PairView, RuleRow};
+use view::internal::Page;
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 
@@ -39,7 +40,7 @@ fn tell(store: &mut Store, msgs: impl IntoIterator<Item = Msg>) {
 }
 
 fn view(store: &Store) -> CompareView {
-    match Frame::of(store).drawer.expect("a drawer").content {
+    match Page::of_one_run(store).drawer.expect("a drawer").view.content.clone() {
         Content::Compare(view) => view,
         Content::Settings(_)
         | Content::Network(_)
@@ -102,7 +103,7 @@ fn either_run_is_shown_and_what_is_done_happens_in_both() {
     let crash = ServerAct::Crash(NodeId::new(2).unwrap());
     tell(&mut store, [Msg::Act(crash.into()), Msg::Seek(Time::ms(1_200))]);
     let down = |store: &Store| {
-        let servers = Frame::of(store).cluster.servers;
+        let servers = Page::of_one_run(store).run.cluster.view.servers.clone();
         servers.iter().filter(|server| server.standing == sim::RoleKind::Down).count()
     };
     let digest = |store: &Store| store.timeline().world().digest();
@@ -110,7 +111,7 @@ fn either_run_is_shown_and_what_is_done_happens_in_both() {
     tell(&mut store, [TURN]);
     assert_eq!((here, down(&store)), (1, 1));
     assert_ne!(own, digest(&store));
-    assert!(Frame::of(&store).pair.unwrap().is_changed);
+    assert!(Page::of_one_run(&store).run.pair.unwrap().is_changed);
     // Undo works in both runs, too.
     tell(&mut store, [Msg::Undo, Msg::Seek(Time::ms(1_200))]);
     assert_eq!(down(&store), 0);
@@ -142,7 +143,7 @@ fn a_link_and_a_reload_bring_both_runs_back_to_the_digest() {
         assert!(again.return_to(&store.visit()));
         tell(&mut again, [Msg::Tick(0.0)]);
         assert_eq!(again.timeline().world().digest(), both[usize::from(from_other)]);
-        assert_eq!(Frame::of(&again).pair, Frame::of(&store).pair);
+        assert_eq!(Page::of_one_run(&again).run.pair, Page::of_one_run(&store).run.pair);
     }
     // A text, too.
     let text = scenario::print(&store.scenario());
@@ -167,7 +168,10 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log").unwrap();
     tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Drawer(DrawerMsg::ShowRule(rule))]);
     let row = |store: &Store| -> RuleRow {
-        let Content::Rules(rules) = Frame::of(store).drawer.unwrap().content else { panic!() };
+        let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().view.content.clone()
+        else {
+            panic!()
+        };
         rules
             .chapters
             .into_iter()
@@ -199,7 +203,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
         ("Compare with Servers 3", None, true)
     );
     tell(&mut store, [Msg::Drawer(DrawerMsg::Compare), Msg::Seek(Time::ms(1_500)), TURN]);
-    assert_eq!(Frame::of(&store).cluster.servers.len(), 3);
+    assert_eq!(Page::of_one_run(&store).run.cluster.view.servers.len(), 3);
     // Nobody can be cut off who is not there.
     let left_out = pair(&store).left_out;
     assert!(left_out[0].starts_with("Servers 3 skipped partition"), "{left_out:?}");
@@ -237,15 +241,15 @@ fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
 #[test]
 fn a_run_that_another_one_replaced_comes_back_with_the_one_beside_it() {
     let mut store = compared(700);
-    let before = Frame::of(&store).pair;
+    let before = Page::of_one_run(&store).run.pair;
     tell(&mut store, [Msg::OpenLesson("clean-election")]);
-    assert!(Frame::of(&store).pair.is_none());
+    assert!(Page::of_one_run(&store).run.pair.is_none());
     tell(&mut store, [Msg::Undo]);
-    assert_eq!(Frame::of(&store).pair, before);
+    assert_eq!(Page::of_one_run(&store).run.pair, before);
     let (beside, _) = store.timeline().beside().unwrap();
     tell(&mut store, [Msg::Branch(beside)]);
     assert_eq!(store.timeline().current(), beside);
-    assert!(Frame::of(&store).pair.unwrap().is_changed);
+    assert!(Page::of_one_run(&store).run.pair.unwrap().is_changed);
 }
 
 #[test]
@@ -255,12 +259,12 @@ fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
          at 100ms put x foo\nat 300ms append x bar\nat 315ms crash S1\nat 900ms retry 2\n",
     );
     tell(&mut store, [Msg::Seek(Time::ms(800))]);
-    assert_eq!(Frame::of(&store).notice, None);
+    assert_eq!(Page::of_one_run(&store).chrome.notice, None);
     tell(&mut store, [Msg::Seek(Time::ms(1_100))]);
     let mut reader = open_paused(&store.shared_link().unwrap());
     tell(&mut reader, [Msg::Seek(Time::ms(1_100))]);
     for store in [&store, &reader] {
-        let notice = Frame::of(store).notice.unwrap();
+        let notice = Page::of_one_run(store).chrome.notice.unwrap();
         assert!(
             notice.text.contains("skipped retry 2") && notice.text.contains("a different request"),
             "{notice:?}"
@@ -268,7 +272,7 @@ fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
         assert!(!notice.is_error, "a picture and an embed still show the run");
     }
     tell(&mut store, [Msg::Dismiss]);
-    assert_eq!(Frame::of(&store).notice, None);
+    assert_eq!(Page::of_one_run(&store).chrome.notice, None);
 }
 
 #[test]
@@ -344,7 +348,10 @@ fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
     let lines = "seed 7; at 300ms set rules off keeps-vote; at 500ms set rules off keeps-vote commits; end 1s";
     let store = compared_from_start(lines, |store| {
         store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
-        let Content::Rules(rules) = Frame::of(store).drawer.unwrap().content else { panic!() };
+        let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().view.content.clone()
+        else {
+            panic!()
+        };
         let mut rows = rules.chapters.iter().flat_map(|chapter| &chapter.rules);
         rows.find(|row| row.rule == Rule::Commits).unwrap().change.unwrap()
     });
@@ -366,7 +373,7 @@ fn changing_the_compared_setting_ends_the_comparison_in_the_shown_run() {
         &mut store,
         [Msg::Drawer(DrawerMsg::Set(setting("raft pre-vote"), Amount::Switch(false)))],
     );
-    assert!(Frame::of(&store).pair.is_none());
+    assert!(Page::of_one_run(&store).run.pair.is_none());
     assert!(store.timeline().current() >= shown);
     assert!(store.timeline().branch().script().settings_at(Time::ms(699)).raft.pre_vote);
     assert!(!store.timeline().world().settings().raft.pre_vote);

@@ -5,7 +5,7 @@ use crate::support::{act, open, server};
 use scenario::{Pin, Variable};
 use sim::{ServerAct, Time};
 use view::choice::{Opening, Tool};
-use view::frame::{Dialog, Frame};
+use view::frame::Dialog;
 use view::intent::Intent;
 use view::internal::Page;
 use view::msg::{DrawerMsg, Msg};
@@ -15,7 +15,10 @@ use view::store::Store;
 fn shared(store: &mut Store, choices: &[Intent]) -> Store {
     store.dispatch(Msg::Open(Opening::Share));
     choices.iter().for_each(|it| drop(store.dispatch(it.clone())));
-    let Some(Dialog::Share { said, .. }) = Frame::of(store).dialog else { panic!("no dialog") };
+    let Some(Dialog::Share { said, .. }) = Page::of_one_run(store).dialog.map(|it| it.view.clone())
+    else {
+        panic!("no dialog")
+    };
     store.dispatch(Msg::Close);
     open(&said)
 }
@@ -74,7 +77,8 @@ fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
     assert_eq!(Page::of(&mut store, false).chrome.note.unwrap().0, "Later.");
     note(&mut store, &"x".repeat(2_001));
     assert!(
-        Frame::of(&store).notice.is_some() && Page::of(&mut store, false).chrome.note.is_some()
+        Page::of_one_run(&store).chrome.notice.is_some()
+            && Page::of(&mut store, false).chrome.note.is_some()
     );
     note(&mut store, " ");
     assert_eq!(store.scenario().notes.len(), 1);
@@ -122,7 +126,7 @@ fn a_pinned_message_keeps_its_fields_after_delivery() {
 fn share_warns_only_about_text_that_the_run_lacks() {
     let mut store = open("servers=3");
     let text = "raft-scenario 1\nat 1s crash S1";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into())));
     assert!(sharing(&store).has_draft);
 
     store.dispatch(Intent::SeekToLine(2));
@@ -132,10 +136,7 @@ fn share_warns_only_about_text_that_the_run_lacks() {
 #[test]
 fn drafts_survive_a_reload() {
     let mut store = open("servers=3");
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(
-        "raft-scenario 1\nat 1s cra".into(),
-        String::new(),
-    )));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write("raft-scenario 1\nat 1s cra".into())));
     store.dispatch(Intent::TypeNote(Some("Half a".into())));
     let mut other = reloaded(&store);
     let page = Page::of(&mut other, false);

@@ -6,7 +6,7 @@ use proptest::test_runner::{RngAlgorithm, TestRng};
 use scenario::Language;
 use scenario::internal::{MAX_MOVES, Proof};
 use view::choice::Theme;
-use view::frame::Frame;
+use view::internal::Page;
 use view::internal::puzzle::{
     Address, Advice, LEVELS, Phase, PuzzleMsg, PuzzleView, Rescue, Session,
 };
@@ -275,7 +275,7 @@ fn the_share_link_of_a_level_opens_as_a_puzzle_and_that_of_its_run_in_the_lab() 
 
         let lab_link = rest(&mut session).lab_link;
         assert_eq!(puzzle_fragment(&lab_link), None);
-        assert!(Frame::of(&open(&lab_link)).timeline.to < sim::Time::ms(5_000));
+        assert!(Page::of_one_run(&open(&lab_link)).run.timeline.view.to < sim::Time::ms(5_000));
     }
 }
 

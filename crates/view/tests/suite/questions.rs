@@ -255,7 +255,7 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let link = store.shared_link().expect("a link");
     let mut reloaded = lesson();
     for effects in [
-        open(&link).dispatch(Msg::Columns(9)),
+        open(&link).dispatch(view::intent::Intent::SetLogWidth(600)),
         reloaded.dispatch(Msg::Reload(Box::new(store.visit()))),
     ] {
         assert!(task(effects).flatten().is_some() && link.ends_with(";search.loss"), "{link}");
@@ -400,7 +400,7 @@ fn undo_returns_from_a_counterexample_to_its_question() {
         assert!(effects.iter().any(|it| matches!(it, Effect::Search(Some(_)))));
         store.dispatch(Msg::Undo);
         assert!(store.timeline().branch().script().acts.is_empty());
-        let branches = view::frame::Frame::of(&store).timeline.branches;
+        let branches = Page::of_one_run(&store).run.timeline.view.branches.clone();
         assert_eq!(branches.iter().filter(|it| it.label == "Original run").count(), 1);
     }
 }

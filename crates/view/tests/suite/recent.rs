@@ -30,7 +30,7 @@ impl Tab {
 
     fn write(&mut self, lines: &str) {
         let text = format!("raft-scenario 1\n{lines}\n");
-        self.send(Msg::Drawer(DrawerMsg::Write(text, String::new())));
+        self.send(Msg::Drawer(DrawerMsg::Write(text)));
         self.send(Intent::SeekToLine(2));
     }
 

@@ -2,7 +2,8 @@
 
 use raft::NodeId;
 use view::choice::{MenuOf, Theme};
-use view::frame::{Frame, MenuRow, MenuView};
+use view::frame::{MenuRow, MenuView};
+use view::internal::Page;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -11,7 +12,7 @@ const LAGGING: &str = "raft-scenario 1\nservers 3\nseed 1\nat 0us timeout S1\nat
     at 500ms cut S3<->all\nat 510ms put y 2\nat 600ms crash S1\nat 600ms crash S2\nend 3s\n";
 
 fn menu(store: &Store) -> MenuView {
-    Frame::of(store).menu.expect("an open menu")
+    Page::of_one_run(store).run.card.menu.expect("an open menu")
 }
 
 fn row(menu: &MenuView, label: &str) -> MenuRow {
@@ -34,14 +35,14 @@ fn the_cost_comes_before_the_recovery_and_undo_takes_it_back() {
     assert_eq!(costs.sections[1].rows[0].hint, "Loses no acknowledged write.");
 
     store.dispatch(row(&costs, "etcd").items[0].message.clone());
-    assert!(Frame::of(&store).menu.is_none());
+    assert!(Page::of_one_run(&store).run.card.menu.is_none());
     assert_eq!(sim::internal::recoveries(store.timeline().world()).len(), 1);
     let mut undone = store.clone();
     undone.dispatch(Msg::Undo);
     assert_eq!(undone.timeline().world().digest(), digest);
 
     store.dispatch(Msg::Seek(sim::Time::ms(1_500)));
-    let lamps = Frame::of(&store).lamps.named;
+    let lamps = Page::of_one_run(&store).run.logs.badges.named.clone();
     let sentences: Vec<_> = lamps.iter().filter_map(|it| it.broken.as_ref()).collect();
     assert!(!sentences.is_empty());
     assert!(
@@ -58,7 +59,7 @@ fn a_write_is_lost_only_if_no_running_server_has_committed_it() {
     let mut store = Store::open("https://a.example/", &text, Language::ENGLISH, Theme::System);
     let mut outcome = |ms| {
         store.dispatch(Msg::Seek(sim::Time::ms(ms)));
-        let requests = Frame::of(&store).client.requests;
+        let requests = Page::of_one_run(&store).run.client.view.requests.clone();
         requests.into_iter().find(|it| it.text == "put y 2").expect("the write").outcome
     };
     assert_eq!(outcome(1_400), "acknowledged, then lost");
@@ -72,7 +73,7 @@ fn two_writes_at_one_index_and_term_are_each_in_one_history() {
         at 1.1s restart S2\nat 1.5s crash S3\nat 1.6s put y 3\nat 1.7s restart S3\nend 2.2s";
     let mut store = Store::open("https://a.example/", text, Language::ENGLISH, Theme::System);
     store.dispatch(Msg::Seek(sim::Time::ms(2_100)));
-    let requests = Frame::of(&store).client.requests;
+    let requests = Page::of_one_run(&store).run.client.view.requests.clone();
     let outcome = |text| &requests.iter().find(|it| it.text == text).expect("the write").outcome;
     assert_eq!(outcome("put x 1"), "acknowledged");
     assert_eq!([outcome("put y 2"), outcome("put y 3")], ["acknowledged in one history"; 2]);

@@ -193,7 +193,7 @@ fn share_includes_a_note_that_is_typed_but_not_saved() {
 fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
     let mut store = open("");
     let text = "raft-scenario 1\n# Mine\nservers 3\nat 600ms crash S3\n";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.to_owned(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.to_owned())));
     store.dispatch(Intent::SeekToLine(4));
     seek(&mut store, 700);
     act(&mut store, ServerAct::Crash(server(2)));

@@ -4,6 +4,7 @@ use crate::support::{open, server};
 use sim::Time;
 use view::choice::{Composed, MenuOf};
 use view::frame::Item;
+use view::internal::Page;
 use view::keys::{Situation, TABLE};
 use view::msg::Msg;
 
@@ -51,19 +52,20 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
 
 #[test]
 fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
-    use view::frame::Frame;
+    use view::internal::Page;
+
     let mut store = crate::support::open("servers=3&seed=7&at=1s");
     store.dispatch(view::intent::Intent::ToggleClusterMenu);
-    let menu = Frame::of(&store).menu.expect("the menu");
+    let menu = Page::of_one_run(&store).run.card.menu.expect("the menu");
     let mut items = menu.sections.iter().flat_map(|it| &it.rows).flat_map(|it| &it.items);
     store.dispatch(
         items.find(|it| it.label.starts_with("Add S4")).expect("a new server").message.clone(),
     );
-    assert_eq!(Frame::of(&store).header.servers, 4);
+    assert_eq!(Page::of_one_run(&store).chrome.header.servers, 4);
     store.dispatch(
         view::keys::message("Escape", &view::keys::Situation::of(&store)).expect("a key"),
     );
-    assert_eq!(Frame::of(&store).menu, None);
+    assert_eq!(Page::of_one_run(&store).run.card.menu, None);
 }
 
 #[test]
@@ -74,7 +76,7 @@ fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
     let mut store = open("lesson/cut-off-leader");
     store.dispatch(Intent::Screen(Screen::Stage));
     let intent = |store: &view::store::Store, key, is_embedded| {
-        Keystroke { key, store, is_embedded }.intent(view::frame::Frame::of(store).menu.as_ref())
+        Keystroke { key, store, is_embedded }.intent(Page::of_one_run(store).run.card.menu.as_ref())
     };
     assert_eq!(intent(&store, "PageDown", false), Some(Intent::Advance));
     assert_eq!(intent(&store, "w", false), Some(Intent::Screen(Screen::Present)));

@@ -2,7 +2,7 @@
 
 use crate::support::{at_end, headline};
 use view::choice::Tool;
-use view::frame::Frame;
+
 use view::intent::Intent;
 use view::internal::{Page, SiteField, SitesMsg};
 use view::msg::{DrawerMsg, Msg};
@@ -48,7 +48,11 @@ fn a_site_fails_with_one_click_one_row_one_marker_and_one_undo() {
         );
 
         store.dispatch(Msg::Undo);
-        assert_eq!(Frame::of(&store).header.engine, before.chrome.header.engine, "{label}");
+        assert_eq!(
+            Page::of_one_run(&store).chrome.header.engine,
+            before.chrome.header.engine,
+            "{label}"
+        );
     }
 }
 
@@ -130,6 +134,6 @@ fn real_timeouts_show_a_failover_within_ten_seconds() {
             store.dispatch(Msg::Tick(100.0));
         }
         assert!(store.timeline().world().leader().is_some(), "{profile}");
-        assert!(Frame::of(&store).header.raft.ends_with(name), "{profile}");
+        assert!(Page::of_one_run(&store).chrome.header.raft.ends_with(name), "{profile}");
     }
 }

@@ -7,14 +7,14 @@ use scenario::{Language, Marked, lessons};
 use sim::Time;
 use view::choice::Tool;
 use view::embed::Embed;
-use view::frame::Frame;
 use view::intent::Intent;
+use view::internal::{Arrow, Page, StageMark, marks};
 use view::msg::{DrawerMsg, Msg};
 use view::stage::{Lane, Narration, Press, Ring, Screen};
 use view::store::Store;
 
 fn told(store: &Store) -> Narration {
-    Narration::of(store, &Frame::of(store)).unwrap()
+    Page::of_one_run(store).stage.unwrap().narration
 }
 
 fn play(store: &mut Store) {
@@ -143,7 +143,7 @@ fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() 
     assert_eq!(told(&store).large, "S4 leads term 2, and 4 of 5 servers are up.");
     assert_eq!(told(&store).scene.stage.servers[3].lane, Lane::Leader);
     let crowd = embed("servers=12");
-    assert!(Narration::of(&crowd, &Frame::of(&crowd)).is_none(), "it falls back to the cluster");
+    assert!(Page::of_one_run(&crowd).stage.is_none(), "it falls back to the cluster");
 }
 
 #[test]
@@ -211,8 +211,13 @@ fn joint_consensus_has_its_room_from_the_first_step_and_counts_both_lists() {
 #[test]
 fn the_picture_does_not_tell_the_majority_while_a_question_asks_for_a_number() {
     let wins = |steps| {
-        let scene = told(&after("clean-election", steps)).scene;
-        scene.say(scene.wins())
+        let stage = Page::of_one_run(&after("clean-election", steps)).stage.unwrap();
+        let condition =
+            marks(&stage.narration.scene, &stage.details).into_iter().find_map(|mark| {
+                let StageMark::Arrow(Arrow::Wins, condition, _) = mark else { return None };
+                Some(condition)
+            });
+        condition.unwrap()
     };
     assert_eq!([wins(3), wins(4)], ["gets enough votes", "gets 3 of 5 votes"]);
 }

@@ -45,7 +45,7 @@ fn cards(name: &str, step: usize) -> Vec<String> {
 
 fn press(store: &mut Store, key: &str) {
     let intent = Keystroke { key, store, is_embedded: false }
-        .intent(view::frame::Frame::of(store).menu.as_ref())
+        .intent(Page::of_one_run(store).run.card.menu.as_ref())
         .unwrap();
     store.dispatch(intent);
 }
@@ -468,7 +468,7 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
 #[test]
 fn undo_in_an_embed_keeps_the_automatic_speed() {
     let mut store = embedded("?embed&speed=auto&start=1s", "servers=3");
-    let is_auto = |store: &Store| format!("{:?}", view::frame::Frame::of(store)).contains('≥');
+    let is_auto = |store: &Store| format!("{:?}", Page::of_one_run(store)).contains('≥');
     store.dispatch(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(1).unwrap()).into()));
     assert!(is_auto(&store));
 

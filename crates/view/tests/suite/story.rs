@@ -3,7 +3,7 @@
 use crate::support::{act, open, server};
 use playback::internal::Narrator;
 use sim::{Act, ServerAct, Time, Timeline};
-use view::frame::Frame;
+
 use view::intent::Intent;
 use view::internal::{Page, StoryMsg, StoryView};
 use view::msg::{DrawerMsg, Msg};
@@ -182,18 +182,27 @@ const STALE_READ: &str = "servers 3\nat 0us timeout S1\nat 100ms put x 1\nat 200
 
 #[test]
 fn a_run_is_modified_from_the_moment_at_which_a_rule_is_disabled() {
-    let badge = |ms| Frame::of(&played(STALE_READ, ms)).header.raft;
+    let badge = |ms| Page::of_one_run(&played(STALE_READ, ms)).chrome.header.raft.clone();
     assert_eq!(badge(398), "standard Raft");
     assert_eq!(badge(400), "modified Raft: confirms-leadership off");
     assert_eq!(badge(500), "modified Raft: confirms-leadership off (earlier)");
 
     let recovered = played("at 400ms crash S2\nat 500ms force-recovery S2 etcd\n", 600);
-    assert_eq!(Frame::of(&recovered).header.raft, "modified Raft: forced recovery of S2");
+    assert_eq!(
+        Page::of_one_run(&recovered).chrome.header.raft,
+        "modified Raft: forced recovery of S2"
+    );
 }
 
 #[test]
 fn a_stale_read_names_the_write_that_it_missed() {
-    let says = Frame::of(&played(STALE_READ, 400)).broken.expect("a violation").says;
+    let says = Page::of_one_run(&played(STALE_READ, 400))
+        .run
+        .why
+        .violation
+        .expect("a violation")
+        .says
+        .clone();
     assert!(says.ends_with("x = 2 was acknowledged at 0.325."), "{says}");
 }
 

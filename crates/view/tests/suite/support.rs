@@ -6,7 +6,6 @@ use raft::NodeId;
 use sim::internal::wait_until;
 use sim::{Act, ClientAct, Command, Span, Target, Time, World};
 use view::choice::{Opening, Theme};
-use view::frame::Frame;
 use view::internal::{Effect, Headline, Keystroke, Page, RunView, Sharing};
 use view::msg::Msg;
 use view::store::Store;
@@ -20,7 +19,7 @@ pub(crate) fn open_any(run: &str) -> Store {
 /// Opens a run that must have no notice.
 pub(crate) fn open(run: &str) -> Store {
     let store = open_any(run);
-    assert_eq!(Frame::of(&store).notice, None, "{run}");
+    assert_eq!(Page::of_one_run(&store).chrome.notice, None, "{run}");
     store
 }
 
@@ -41,8 +40,8 @@ pub(crate) fn server(number: u8) -> NodeId {
 }
 
 pub(crate) fn press(store: &mut Store, key: &str) -> Vec<Effect> {
-    let intent =
-        Keystroke { key, store, is_embedded: false }.intent(Frame::of(store).menu.as_ref());
+    let intent = Keystroke { key, store, is_embedded: false }
+        .intent(Page::of_one_run(store).run.card.menu.as_ref());
     store.dispatch(intent.expect("a key with a meaning"))
 }
 

@@ -2,7 +2,7 @@
 
 use crate::support::{open, server};
 use sim::Time;
-use view::frame::Frame;
+
 use view::intent::Intent;
 use view::internal::{Claim, Edit, EditorView, PRESETS, Page, RowEdit};
 use view::msg::Msg;
@@ -240,7 +240,9 @@ fn a_link_and_a_reload_keep_the_fields_and_the_note_of_a_table() {
         (view.rows.clone(), view.note)
     );
     edit(&mut store, Edit::Row(RowEdit::Label("a label that is too long".into())));
-    assert!(editor(&mut store).rows == view.rows && Frame::of(&store).notice.is_some());
+    assert!(
+        editor(&mut store).rows == view.rows && Page::of_one_run(&store).chrome.notice.is_some()
+    );
 }
 
 /// Question 3 of the Raft user study's quiz.
@@ -278,5 +280,7 @@ fn an_unknown_log_makes_no_entry_safe_and_its_run_says_that_it_is_empty() {
     assert_eq!(electable(&mut store), [Some(true), Some(true), None]);
     assert_eq!(electable(&mut pasted("S1: 1 1\nS2: 1\nS3: ?")), [Some(true), None, None]);
     edit(&mut store, Edit::Run);
-    assert!(Frame::of(&store).header.raft.starts_with("unknown logs start empty: S3"));
+    assert!(
+        Page::of_one_run(&store).chrome.header.raft.starts_with("unknown logs start empty: S3")
+    );
 }

@@ -70,7 +70,7 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
 
 #[test]
 fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
-    let draft = Msg::Drawer(DrawerMsg::Write("half a".into(), String::new()));
+    let draft = Msg::Drawer(DrawerMsg::Write("half a".into()));
     for (words, intent) in [
         ("", draft.into()),
         (";edit", Intent::EditTable(Edit::Key("1".into()))),

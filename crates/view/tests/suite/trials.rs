@@ -107,8 +107,8 @@ fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
 fn both_links_reproduce_the_plot_although_the_run_has_played_on() {
     let mut store = open_and_tick(&RUN.replace("seeds.8", "seeds.130"));
     assert_eq!(send(&mut store, Msg::Seek(sim::Time::ms(3_000))), 0);
-    let copied = store.intend(TrialsMsg::CopyLink.into());
-    let [Request::Copy(copied)] = &copied[..] else { panic!("{copied:?}") };
+    let copied = store.dispatch(TrialsMsg::CopyLink);
+    let [Effect::Request(Request::Copy(copied))] = &copied[..] else { panic!("{copied:?}") };
 
     assert_eq!(study(&mut store).progress, None);
     for link in [copied, &store.shared_link().unwrap()] {
@@ -173,7 +173,7 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
         at 0us timeout S1\nat 5s crash S1\n";
     for has_click in [false, true] {
         let mut store = open_and_tick("");
-        send(&mut store, Msg::Drawer(DrawerMsg::Write(text.to_owned(), String::new())));
+        send(&mut store, Msg::Drawer(DrawerMsg::Write(text.to_owned())));
         send(&mut store, Intent::SeekToLine(6));
         if has_click {
             crate::support::seek(&mut store, 6_000);

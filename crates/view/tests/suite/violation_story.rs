@@ -5,7 +5,7 @@ use crate::support::{at_end, open_any};
 use raft::Rule;
 use scenario::corpus;
 use sim::{Property, Time};
-use view::frame::{Frame, StepKind};
+use view::frame::StepKind;
 use view::intent::Intent;
 use view::internal::{AlgorithmMsg, Page, Purpose, StoryMsg, ViolationMsg, ViolationView};
 use view::msg::Msg;
@@ -81,7 +81,7 @@ fn only_the_selected_row_is_marked() {
         let selected: Vec<_> = rows.iter().filter(|it| it.is_here).map(|it| it.record).collect();
         assert_eq!(selected, [row.record]);
 
-        let servers = Frame::of(&store).cluster.servers;
+        let servers = Page::of_one_run(&store).run.cluster.view.servers.clone();
         let marked = servers.iter().filter(|it| it.concern.is_some()).map(|it| it.id);
         assert_eq!(marked.collect::<Vec<_>>(), Vec::from_iter(row.server), "{}", row.headline);
     }
@@ -114,7 +114,7 @@ fn a_replay_is_a_branch_that_stops_at_the_first_difference() {
     let branches = store.timeline().branches();
     assert_eq!((branches.len(), branches[0].script()), (2, &original));
     assert_eq!(
-        Frame::of(&store).notice.unwrap().text,
+        Page::of_one_run(&store).chrome.notice.unwrap().text,
         "The replay first differs here. Now: S2 denied its vote: the candidate's log is not up to date. \
          Before: S2 voted for S4 in term 4."
     );
@@ -129,7 +129,7 @@ fn the_replay_of_every_example_names_a_difference_before_the_violation() {
     for (rule, _, mut store) in examples() {
         let violated_at = store.timeline().now();
         store.dispatch(Msg::PlayAgain);
-        let text = Frame::of(&store).notice.unwrap().text;
+        let text = Page::of_one_run(&store).chrome.notice.unwrap().text;
         let halves = text.split_once("Now: ").and_then(|it| it.1.split_once(" Before: "));
         let (now, before) = halves.unwrap_or_else(|| panic!("{}: {text}", rule.id()));
         assert_ne!(now, before);
@@ -178,7 +178,7 @@ fn a_line_leads_back_to_the_last_time_that_it_ran() {
         }
         let record = store.timeline().world().record();
         let deletes = record.followed.rules.iter().any(|it| it.rule() == Rule::DeletesConflict);
-        (record.number, deletes, Frame::of(&store).notice.map(|it| it.text))
+        (record.number, deletes, Page::of_one_run(&store).chrome.notice.map(|it| it.text))
     };
 
     let (last, earlier, none) = (go_back(), go_back(), go_back());
@@ -252,7 +252,7 @@ fn a_manual_run_from_initial_logs_has_a_story_and_a_replay() {
     assert_eq!(story, ["S1 became leader in term 3.", "S2 voted for S1 in term 3."]);
 
     store.dispatch(Msg::PlayAgain);
-    let text = Frame::of(&store).notice.unwrap().text;
+    let text = Page::of_one_run(&store).chrome.notice.unwrap().text;
     assert!(text.contains("Now: S2 denied its vote"), "{text}");
     assert!(store.timeline().world().broken().is_empty());
 }

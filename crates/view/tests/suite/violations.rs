@@ -327,8 +327,15 @@ fn a_snapshot_is_drawn_with_its_own_term_even_if_the_log_has_another() {
          at 110ms put x 1 to S1\nat 120ms put x 2 to S1\nat 150ms timeout S2\nat 400ms snapshot S2\nat 450ms heal\n",
     );
     store.dispatch(view::msg::Msg::Seek(Time::ms(600)));
-    let snapshots =
-        view::frame::Frame::of(&store).logs.rows.iter().map(|it| it.snapshot).collect::<Vec<_>>();
+    let snapshots = view::internal::Page::of_one_run(&store)
+        .run
+        .logs
+        .table
+        .logs
+        .rows
+        .iter()
+        .map(|it| it.snapshot)
+        .collect::<Vec<_>>();
     assert_eq!(snapshots[0], Some(LogPosition { index: Index(2), term: Term(2) }));
     assert_eq!(check(store.timeline().branch().script(), Time::ms(600)), [1, 0]);
 }

@@ -3,16 +3,17 @@
 use crate::support::{act, open_any, seek, server};
 use sim::{ServerAct, Time};
 use view::choice::{Opening, Tool};
-use view::frame::{Content, Dialog, Frame};
+use view::frame::{Content, Dialog};
 use view::intent::Intent;
 use view::internal::Edit;
+use view::internal::Page;
 use view::msg::{DrawerMsg, Msg};
 use view::store::Store;
 
 /// The text in the editor.
 fn text(store: &Store) -> String {
-    let drawer = Frame::of(store).drawer.expect("a drawer");
-    let Content::Text(view) = drawer.content else { panic!("another tool") };
+    let drawer = Page::of_one_run(store).drawer.expect("a drawer");
+    let Content::Text(view) = drawer.view.content.clone() else { panic!("another tool") };
     view.text
 }
 
@@ -21,7 +22,7 @@ fn comments_survive_an_action_undo_a_reload_and_share() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
     let mut store = open_any("");
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(own.to_owned(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(own.to_owned())));
     store.dispatch(Msg::Drawer(DrawerMsg::Run));
     assert_eq!(text(&store), own);
     store.dispatch(Msg::Seek(Time::ms(3_000)));
@@ -38,7 +39,9 @@ fn comments_survive_an_action_undo_a_reload_and_share() {
     assert_eq!(text(&reloaded), own);
 
     reloaded.dispatch(Msg::Open(Opening::Share));
-    assert!(matches!(Frame::of(&reloaded).dialog, Some(Dialog::Share { text, .. }) if text == own));
+    assert!(
+        matches!(Page::of_one_run(&reloaded).dialog.map(|it| it.view.clone()), Some(Dialog::Share { text, .. }) if text == own)
+    );
 }
 
 #[test]
@@ -49,15 +52,17 @@ fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
     act(&mut store, ServerAct::Crash(server(2)));
 
     let commented = text(&store) + "# mine\n";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented.clone(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented.clone())));
     for follow in [Intent::SeekToLine(6), Msg::Drawer(DrawerMsg::Run).into()] {
         store.dispatch(follow);
         assert_eq!((store.timeline().branches().len(), text(&store)), (2, commented.clone()));
     }
 
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented + "at 2s crash S3\n", String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented + "at 2s crash S3\n")));
     store.dispatch(Intent::SeekToLine(7));
-    assert!(Frame::of(&store).notice.is_some_and(|notice| notice.text.contains("Undo")));
+    assert!(
+        Page::of_one_run(&store).chrome.notice.is_some_and(|notice| notice.text.contains("Undo"))
+    );
     store.dispatch(Msg::Undo);
     assert_eq!(store.timeline().branches().len(), 2);
 }
@@ -72,7 +77,12 @@ fn a_value_that_cannot_be_used_gets_a_message() {
         for msg in messages {
             store.dispatch(Msg::Drawer(msg));
         }
-        assert!(Frame::of(&store).notice.is_some_and(|notice| notice.text.contains("“abc”")));
+        assert!(
+            Page::of_one_run(&store)
+                .chrome
+                .notice
+                .is_some_and(|notice| notice.text.contains("“abc”"))
+        );
         assert_eq!(store.timeline().now(), Time::ms(1_000));
     }
 }
@@ -85,7 +95,7 @@ fn digits_in_the_log_editor_are_a_term_or_a_log_or_get_a_message() {
             store.dispatch(Intent::EditTable(Edit::Key(key.to_string())));
         }
         let log = store.scenario().script.settings.start.log(server(1)).to_vec();
-        (log, Frame::of(&store).notice.map(|notice| notice.text))
+        (log, Page::of_one_run(&store).chrome.notice.map(|notice| notice.text))
     };
     assert_eq!(typed("1114455666 7"), (vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7], None));
     assert_eq!(typed("12 255"), (vec![12, 255], None));

@@ -1,8 +1,7 @@
 //! Checks that imports form no cycle, neither between files nor between the folders of a crate, and
 //! prints the longest chain of folders. ARCHITECTURE.md must show the crates as they import each other.
-//! No code may use the released view models in `view/src/compat`. Re-exports are followed to the file that defines the name.
+//! Re-exports are followed to the file that defines the name.
 
-mod compat;
 mod layers;
 mod modules;
 mod source;
@@ -41,8 +40,7 @@ pub(crate) fn check() -> Outcome {
         return Err("expected no cycle of imports".into());
     }
 
-    layers::check()?;
-    compat::check()
+    layers::check()
 }
 
 fn print(source: &Path, cycle: &BTreeSet<Module>, edges: &Edges) {

@@ -120,7 +120,7 @@ pub(super) fn Editor(props: &Props) -> Html {
 fn input(dispatch: &Dispatch) -> Callback<Input> {
     let send = dispatch.clone();
     Callback::from(move |input| match input {
-        Input::Write(text) => send.emit(Msg::Drawer(DrawerMsg::Write(text, String::new()))),
+        Input::Write(text) => send.emit(Msg::Drawer(DrawerMsg::Write(text))),
         Input::Follow(line) => send.emit(Intent::SeekToLine(line)),
         Input::Fix(index, line) => {
             send.emit(Msg::Drawer(DrawerMsg::Correct(index)));

@@ -29,8 +29,6 @@ pub struct Inspector {
     pub fields: Vec<(&'static str, String)>,
     /// A leader's knowledge of each other server.
     pub peers: Vec<PeerView>,
-    /// The main actions that are possible on the selection. Only [`Frame::of`](crate::frame::Frame::of) lists them.
-    pub doings: Vec<Doing>,
 }
 
 /// A leader's knowledge of one other server.
@@ -42,17 +40,6 @@ pub struct PeerView {
     pub next_index: Index,
     /// `matchIndex`.
     pub match_index: Index,
-}
-
-/// An action on the selection.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Doing {
-    /// `Crash`, `Restart`, `Time out now`, `Drop`.
-    pub label: String,
-    /// The message to send.
-    pub message: crate::state::msg::Msg,
-    /// True if it does harm.
-    pub is_harm: bool,
 }
 
 impl Inspector {
@@ -103,7 +90,6 @@ fn of_log(log: &OpenLog, seen: &Seen, language: Language) -> Inspector {
             .to_owned(),
         fields,
         peers: Vec::new(),
-        doings: Vec::new(),
     }
 }
 
@@ -151,7 +137,6 @@ pub(super) fn server(store: &Store, server: &Server) -> Inspector {
         state: ServerState::of(store.timeline().world(), server).name(language).to_owned(),
         fields,
         peers,
-        doings: Vec::new(),
     }
 }
 
@@ -170,7 +155,6 @@ fn message(store: &Store, flight: &InFlight) -> Inspector {
         state: String::new(),
         fields,
         peers: Vec::new(),
-        doings: Vec::new(),
     }
 }
 
@@ -183,7 +167,6 @@ fn site(site: &Site, language: Language) -> Inspector {
         state: say!(language, "site-with", servers = with_and(names, language)),
         fields: Vec::new(),
         peers: Vec::new(),
-        doings: Vec::new(),
     }
 }
 
@@ -212,7 +195,6 @@ fn link(store: &Store, one: NodeId, other: NodeId) -> Inspector {
         state: String::new(),
         fields,
         peers: Vec::new(),
-        doings: Vec::new(),
     }
 }
 

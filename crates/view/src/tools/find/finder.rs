@@ -124,5 +124,3 @@ pub fn as_scenario(found: &Found) -> Scenario {
     scenario.end = scenario.last_named().max(found.at);
     scenario
 }
-
-pub use crate::compat::Quest;

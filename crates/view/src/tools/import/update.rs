@@ -140,8 +140,9 @@ const MAX_INITIAL_WINDOW: Span = Span::ms(6_000);
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::frame::Annex;
-    use crate::frame::Frame;
+    use crate::page::Page;
+    use crate::tools::import::view::ImportView;
+
     use crate::state::choice::{Jump, Theme};
     use crate::state::intent::Intent;
     use crate::state::msg::{DrawerMsg, Msg};
@@ -169,10 +170,10 @@ mod tests {
     fn a_log_opens_at_the_first_broken_property_and_is_travelled_like_a_run() {
         let mut store = open();
         assert_eq!(now(&store), (3, Time::ms(700)));
-        assert!(Frame::of(&store).broken.is_some());
+        assert!(Page::of_one_run(&store).run.why.violation.is_some());
         store.dispatch(Msg::StepBack);
         assert_eq!(now(&store), (2, Time::ms(300)));
-        assert!(Frame::of(&store).broken.is_none());
+        assert!(Page::of_one_run(&store).run.why.violation.is_none());
         store.dispatch(Msg::Jump(Jump::Election, false));
         assert_eq!(now(&store), (1, Time::ms(100)));
         store.dispatch(Msg::Seek(Time::ms(400)));
@@ -195,7 +196,7 @@ mod tests {
         assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);
         store.dispatch(Msg::Drawer(DrawerMsg::CloseLog));
         assert!(store.play.log().is_none());
-        assert_eq!(Frame::of(&store).header.servers, 5);
+        assert_eq!(Page::of_one_run(&store).chrome.header.servers, 5);
     }
 
     #[test]
@@ -210,14 +211,14 @@ mod tests {
         let other = [line("a", 2, 1), line("b", 2, 2)].concat();
         let files = vec![("s1.log".to_owned(), one.into()), ("s2.log".to_owned(), other.into())];
         store.dispatch(Intent::OpenLogs(files));
-        let view = Annex::of(&store);
+        let view = ImportView::of(&store);
         let of = |row: &crate::frame::ClusterRow| (row.is_shown, row.broken.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
         );
         store.dispatch(Intent::ShowCluster(1));
-        assert!(Annex::of(&store).clusters[1].is_shown);
+        assert!(ImportView::of(&store).clusters[1].is_shown);
     }
 
     #[test]
@@ -229,7 +230,7 @@ mod tests {
         let files = |lines: &[String]| vec![("a.log".to_owned(), lines.concat().into_bytes())];
         let mut lines = vec![line(100, 1, 1), line(200, 2, 2)];
         store.dispatch(Intent::OpenLogs(files(&lines)));
-        assert_eq!(Annex::of(&store).follows, None);
+        assert_eq!(ImportView::of(&store).follows, None);
         store.dispatch(Intent::CanFollow(true));
         store.dispatch(Intent::Follow(true));
         assert!(store.follows_log());
@@ -273,7 +274,10 @@ mod tests {
                 (2, 0)
             );
             store.dispatch(Msg::SeekRecord(2));
-            assert_eq!(Frame::of(&store).cluster.servers[0].standing, sim::RoleKind::Leader);
+            assert_eq!(
+                Page::of_one_run(&store).run.cluster.view.servers[0].standing,
+                sim::RoleKind::Leader
+            );
         }
     }
 
@@ -282,12 +286,12 @@ mod tests {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "alice became leader in term 4\nbob became leader in term 4\n";
         store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
-        let frame = Frame::of(&store);
+        let frame = Page::of_one_run(&store);
         assert_eq!(
-            (frame.header.raft.as_str(), frame.header.is_standard),
+            (frame.chrome.header.raft.as_str(), frame.chrome.header.is_standard),
             ("1 warning · guessed", false)
         );
-        let lamps = &frame.lamps.named;
+        let lamps = &frame.run.logs.badges.named;
         assert!(lamps.iter().all(|it| it.property != sim::Property::ElectionSafety), "{lamps:?}");
     }
 
@@ -317,7 +321,7 @@ mod tests {
         let log = "{'t':1,'node':1,'role':'leader','term':1}\n{'t':9,'node':1,'role':'candidate','term':2}\n";
         store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
         assert_eq!(now(&store).0, 2);
-        assert_eq!(Frame::of(&store).roles.majority, (0, 0));
+        assert_eq!(Page::of_one_run(&store).run.roles.majority, "");
     }
 
     #[test]

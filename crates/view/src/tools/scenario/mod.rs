@@ -32,13 +32,13 @@ impl Handler for Scenario {
         }
         let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
         match msg {
-            DrawerMsg::Write(text, line) => update::edit_text(store, text, line),
+            DrawerMsg::Write(text) => update::edit_text(store, text),
             DrawerMsg::File(bytes) => update::read_file(store, &bytes),
             DrawerMsg::Run => update::run(store),
             DrawerMsg::Correct(place) => update::correct(store, place),
             DrawerMsg::NewLesson => {
                 store.learned.edited = None;
-                update::write(store, scenario::template(store.language), String::new());
+                update::write(store, scenario::template(store.language));
             }
             DrawerMsg::Reread => store.scenario.draft = None,
             DrawerMsg::Save => return Some(update::saved(store)),

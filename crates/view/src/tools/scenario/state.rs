@@ -19,8 +19,6 @@ pub(crate) struct Draft {
     pub(crate) text: String,
     /// The mistakes, in the order of their lines.
     pub(crate) mistakes: Vec<ParseError>,
-    /// The line up to where one writes.
-    pub(crate) line: String,
     /// True if the current run is the one that it describes.
     pub(crate) is_applied: bool,
     /// True if the run has changed in another way since, so that following the text would drop that change.
@@ -28,12 +26,11 @@ pub(crate) struct Draft {
 }
 
 impl Draft {
-    pub(crate) fn new(text: String, line: String) -> Self {
+    pub(crate) fn new(text: String) -> Self {
         let errors = scenario::parse_all(&text).err();
         Self {
             mistakes: errors.iter().flat_map(|it| it.iter()).cloned().collect(),
             text,
-            line,
             is_applied: false,
             is_outdated: false,
         }

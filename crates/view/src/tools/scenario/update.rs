@@ -11,15 +11,15 @@ use scenario::internal::{all_warnings, outline};
 use scenario::{Scenario, Verdict, say};
 use sim::Time;
 
-pub(super) fn write(store: &mut Store, text: String, line: String) {
-    store.scenario.draft = Some(Draft::new(text, line));
+pub(super) fn write(store: &mut Store, text: String) {
+    store.scenario.draft = Some(Draft::new(text));
     // A file and a new lesson may come from the list of lessons.
     store.drawer.tool = Some(Tool::Text);
     store.dialogs.close();
 }
 
 /// Changes the text, which stays outdated if it was.
-pub(super) fn edit_text(store: &mut Store, text: String, line: String) {
+pub(super) fn edit_text(store: &mut Store, text: String) {
     // After a reload, only its content tells which own lesson is shown.
     if store.scenario.draft.is_none()
         && store.learned.edited.is_none()
@@ -29,7 +29,7 @@ pub(super) fn edit_text(store: &mut Store, text: String, line: String) {
     }
 
     let is_outdated = store.scenario.draft.as_ref().is_some_and(|it| it.is_outdated);
-    write(store, text, line);
+    write(store, text);
     if let Some(it) = &mut store.scenario.draft {
         it.is_outdated = is_outdated;
     }
@@ -40,14 +40,14 @@ pub(super) fn read_file(store: &mut Store, bytes: &[u8]) {
     match scenario::decode(bytes) {
         Ok(text) => {
             let is_lesson = store.dialogs.open == Some(crate::state::choice::Opening::Lessons);
-            write(store, text.into_owned(), String::new());
+            write(store, text.into_owned());
             if is_lesson {
                 open_as_lesson(store);
             }
         }
         Err(error) => {
             let text = String::from_utf8_lossy(bytes).into_owned();
-            write(store, text, String::new());
+            write(store, text);
             if let Some(it) = &mut store.scenario.draft {
                 it.mistakes = vec![error.clone()];
             }
@@ -69,7 +69,7 @@ pub(super) fn correct(store: &mut Store, place: usize) {
     let Some(draft) = &store.scenario.draft else { return };
     let corrected = draft.mistakes.get(place).and_then(|mistake| mistake.correct(&draft.text));
     if let Some(text) = corrected {
-        edit_text(store, text, String::new());
+        edit_text(store, text);
     }
 }
 
@@ -243,7 +243,7 @@ fn warnings(store: &Store, text: &str, verdicts: &[Verdict]) -> Vec<(u32, String
 pub(super) fn restore_draft(store: &mut Store) {
     let Some(text) = store.past.drafts.pop() else { return };
     let replaced = store.scenario.draft.take();
-    write(store, text, String::new());
+    write(store, text);
     let count = store.past.drafts.len();
     if let Some(it) = replaced {
         store.keep_draft(it.text);

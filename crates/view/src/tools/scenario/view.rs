@@ -3,7 +3,7 @@
 use crate::state::store::Store;
 use crate::text::words::Language;
 use scenario::internal::typography::join;
-use scenario::{Completion, ParseError, Verdict, say};
+use scenario::{ParseError, Verdict, say};
 use sim::Time;
 
 /// The scenario as text.
@@ -15,8 +15,6 @@ pub struct TextView {
     pub is_draft: bool,
     /// The mistakes, in the order of their lines.
     pub mistakes: Vec<Mistake>,
-    /// Words that could end the one that is being written. Only [`Frame::of`](crate::frame::Frame::of) lists them.
-    pub completions: Vec<Completion>,
     /// The number of expectations that hold, failed and wait, and their total.
     pub tally: String,
     /// The state of each expectation, failed ones first.
@@ -118,7 +116,6 @@ impl TextView {
             text: draft.map_or_else(run, |draft| draft.text.clone()),
             is_draft: draft.is_some(),
             mistakes,
-            completions: Vec::new(),
             tally,
             verdicts,
         }

@@ -80,8 +80,6 @@ impl AnimationOptions {
     }
 }
 
-pub use crate::compat::Film;
-
 #[cfg(test)]
 mod tests {
     use super::*;

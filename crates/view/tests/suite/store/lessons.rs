@@ -7,24 +7,30 @@ use super::*;
 fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
     for lesson in scenario::lessons::ALL {
         let mut store = open(&format!("#lesson/{}", lesson.name));
-        let first = Frame::of(&store).lesson.expect("a lesson");
-        assert_eq!(first.place, 1);
+        let first = Page::of_one_run(&store).lesson.expect("a lesson");
+        assert_eq!(first.view.place, 1);
         assert!(!store.is_moving());
-        for place in 2..=first.of {
+        for place in 2..=first.view.of {
             store.dispatch(Msg::NextNote);
             play(&mut store, 8_000);
             assert!(!store.is_moving(), "{}: arrived at note {place}", lesson.name);
-            assert_eq!(Frame::of(&store).lesson.map(|lesson| lesson.place), Some(place));
+            assert_eq!(
+                Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place),
+                Some(place)
+            );
         }
         store.dispatch(Msg::PreviousNote);
-        assert_eq!(Frame::of(&store).lesson.map(|lesson| lesson.place), Some(first.of - 1));
-        let up = Frame::of(&store).cluster.servers.into_iter();
+        assert_eq!(
+            Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place),
+            Some(first.view.of - 1)
+        );
+        let up = Page::of_one_run(&store).run.cluster.view.servers.clone().into_iter();
         let up = up.rev().find(|server| server.standing != RoleKind::Down).expect("a server is up");
         store.dispatch(Msg::Act(ServerAct::Crash(up.id).into()));
-        assert!(Frame::of(&store).lesson.is_some_and(|lesson| lesson.is_left));
+        assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.view.is_left));
         store.dispatch(Msg::NextNote);
-        let back = Frame::of(&store).lesson.expect("the lesson");
-        assert!(!back.is_left && back.place == first.of);
+        let back = Page::of_one_run(&store).lesson.expect("the lesson");
+        assert!(!back.view.is_left && back.view.place == first.view.of);
     }
 }
 
@@ -33,16 +39,17 @@ fn another_branch_ends_the_passage_of_a_lesson() {
     let mut store = open("#lesson/cut-off-leader");
     store.dispatch(Msg::Seek(Time::ms(300)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
-    let branches: Vec<_> = Frame::of(&store).timeline.branches.iter().map(|one| one.id).collect();
+    let branches: Vec<_> =
+        Page::of_one_run(&store).run.timeline.view.branches.iter().map(|one| one.id).collect();
     store.dispatch(Msg::PreviousNote);
     store.dispatch(Msg::NextNote);
     play(&mut store, 320);
     store.dispatch(Msg::Branch(branches[1]));
     assert!(!store.is_moving());
-    let place = Frame::of(&store).lesson.map(|lesson| lesson.place);
+    let place = Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place);
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 30_000);
-    assert_eq!(Frame::of(&store).lesson.map(|lesson| lesson.place), place);
+    assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place), place);
 }
 
 #[test]
@@ -53,7 +60,7 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
         store.dispatch(Msg::Tick(16.0));
     }
     store.dispatch(Msg::Open(Opening::Share));
-    let link = |store: &Store| match Frame::of(store).dialog {
+    let link = |store: &Store| match Page::of_one_run(store).dialog.map(|it| it.view.clone()) {
         Some(Dialog::Share { said, .. }) => said,
         other => panic!("{other:?}"),
     };
@@ -63,7 +70,7 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
     // One's own lesson begins at its first note, too.
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nat 500ms\nnote One.\nat 900ms\nnote Two.\n";
     store.dispatch(Msg::Close);
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into(), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into())));
     store.dispatch(Msg::Drawer(DrawerMsg::Run));
     store.dispatch(Msg::NextNote);
     while store.is_moving() {
@@ -72,7 +79,7 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
     store.dispatch(Msg::Open(Opening::Share));
     store.dispatch(view::intent::Intent::ShareFromStart(true));
     let begins = open(link(&store).split('#').next_back().expect("a link"));
-    assert_eq!(Frame::of(&begins).lesson.map(|it| it.place), Some(1));
+    assert_eq!(Page::of_one_run(&begins).lesson.map(|it| it.view.place), Some(1));
 }
 
 #[test]
@@ -82,7 +89,8 @@ fn nothing_behind_a_question_is_seen_before_it_is_answered() {
         let lesson = store.playback().lesson().expect("a lesson").scenario.clone();
         lesson.teaching.questions[0].moment.at
     };
-    let last = |store: &Store| Frame::of(store).timeline.markers.last().map(|it| it.time);
+    let last =
+        |store: &Store| Page::of_one_run(store).run.timeline.view.markers.last().map(|it| it.time);
     assert!(last(&store).is_none_or(|time| time <= asks), "{:?}", last(&store));
     store.dispatch(Msg::Fit);
     assert!(last(&store).is_none_or(|time| time <= asks), "{:?}", last(&store));
@@ -92,12 +100,13 @@ fn nothing_behind_a_question_is_seen_before_it_is_answered() {
 #[test]
 fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     let keeps = |store: &Store, after: &str| {
-        let text = match Frame::of(&{
+        let text = match Page::of_one_run(&{
             let mut store = store.clone();
             store.dispatch(Msg::Open(Opening::Share));
             store
         })
         .dialog
+        .map(|it| it.view.clone())
         {
             Some(Dialog::Share { text, .. }) => text,
             _ => panic!("{after}: no dialog"),
@@ -112,30 +121,33 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
             "{after}: {text}"
         );
         let link = store.link().expect("a link");
-        assert!(Frame::of(&open(&link)).lesson.is_some(), "{after}: the link has no notes");
+        assert!(Page::of_one_run(&open(&link)).lesson.is_some(), "{after}: the link has no notes");
         let mut again = open("");
         assert!(again.return_to(&store.visit()), "{after}");
-        assert_eq!(Frame::of(&again).header.title, "Mine", "{after}");
+        assert_eq!(Page::of_one_run(&again).chrome.header.title, "Mine", "{after}");
     };
     let written = || {
         let mut store = open(WRITTEN);
         store.dispatch(Msg::NextNote);
         store.dispatch(Msg::NextNote);
-        assert!(Frame::of(&store).lesson.expect("a lesson").is_last);
+        assert!(Page::of_one_run(&store).lesson.expect("a lesson").view.is_last);
         store
     };
     let mut closed = written();
     closed.dispatch(Msg::CloseLesson);
-    assert!(Frame::of(&closed).lesson.is_none());
+    assert!(Page::of_one_run(&closed).lesson.is_none());
     keeps(&closed, "play on");
     closed.dispatch(Msg::PlayOrPause);
     closed.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
     keeps(&closed, "an act");
     closed.dispatch(Msg::Open(Opening::Lessons));
-    let Some(Dialog::Lessons(course)) = Frame::of(&closed).dialog else { panic!("no dialog") };
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(&closed).dialog.map(|it| it.view.clone())
+    else {
+        panic!("no dialog")
+    };
     assert_eq!(course.closed.as_deref(), Some("Your scenario: Mine"));
     closed.dispatch(Msg::ReopenLesson);
-    assert_eq!(Frame::of(&closed).lesson.expect("it is back").note, "Last.");
+    assert_eq!(Page::of_one_run(&closed).lesson.expect("it is back").view.note, "Last.");
     let mut acted = written();
     acted.dispatch(Msg::Seek(Time::ms(450)));
     acted.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
@@ -143,7 +155,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     // A built-in lesson can be opened by its name, and leaves.
     let mut lesson = open("lesson/clean-election");
     lesson.dispatch(Msg::CloseLesson);
-    assert_eq!(Frame::of(&lesson).header.title, "");
+    assert_eq!(Page::of_one_run(&lesson).chrome.header.title, "");
 }
 
 #[test]
@@ -151,8 +163,14 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
     let mut store = open("");
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
     let text = "raft-scenario 1\nservers 3\nat 1,5s kill S1\nat 2 heal\nat 2100 heal\n";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.to_owned(), String::new())));
-    let view = |store: &Store| match Frame::of(store).drawer.expect("a drawer").content {
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.to_owned())));
+    let view = |store: &Store| match Page::of_one_run(store)
+        .drawer
+        .expect("a drawer")
+        .view
+        .content
+        .clone()
+    {
         Content::Text(text) => text,
         Content::Settings(_)
         | Content::Network(_)

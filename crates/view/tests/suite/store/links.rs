@@ -14,18 +14,20 @@ fn a_link_opens_at_the_same_moment_of_the_same_run() {
     store.dispatch(Msg::Seek(Time(1_500_001)));
     store.dispatch(Msg::Open(Opening::Share));
     let link = store.visit().fragment;
-    let Some(Dialog::Share { said: url, text, .. }) = Frame::of(&store).dialog else {
+    let Some(Dialog::Share { said: url, text, .. }) =
+        Page::of_one_run(&store).dialog.map(|it| it.view.clone())
+    else {
         panic!("no dialog");
     };
     assert_eq!(url, format!("{ADDRESS}#{link}"));
     assert!(text.contains(&format!("crash {leader}")), "{text}");
 
     let opened = open(&format!("#{link}"));
-    let (ours, theirs) = (Frame::of(&store), Frame::of(&opened));
-    assert_eq!(theirs.header.engine, ours.header.engine);
-    assert_eq!(theirs.logs, ours.logs);
+    let (ours, theirs) = (Page::of_one_run(&store), Page::of_one_run(&opened));
+    assert_eq!(theirs.chrome.header.engine, ours.chrome.header.engine);
+    assert_eq!(theirs.run.logs.table.logs, ours.run.logs.table.logs);
     assert_eq!(Motion::of(&opened), Motion::of(&store));
-    assert!(theirs.notice.is_none());
+    assert!(theirs.chrome.notice.is_none());
     assert!(!opened.is_moving());
 }
 
@@ -38,17 +40,17 @@ fn a_reload_finds_every_branch_with_its_name_and_the_moment() {
     store.dispatch(Msg::Seek(Time::ms(500)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
     store.dispatch(Msg::Seek(Time(1_234_567)));
-    let first = Frame::of(&store).timeline.branches[0].id;
+    let first = Page::of_one_run(&store).run.timeline.view.branches[0].id;
     store.dispatch(Msg::Rename(first, " what if S5 stays up ".into()));
     store.dispatch(Msg::Select(server(3)));
     let again = visited_again(&store);
-    let (ours, theirs) = (Frame::of(&store), Frame::of(&again));
-    assert_eq!(theirs.header.engine, ours.header.engine);
-    assert_eq!(theirs.timeline.branches, ours.timeline.branches);
-    assert!(theirs.timeline.branches[0].label.contains("what if S5 stays up"));
-    assert_eq!(theirs.timeline.markers, ours.timeline.markers);
-    assert_eq!(theirs.inspector, ours.inspector);
-    assert_eq!(theirs.header.undo, ours.header.undo);
+    let (ours, theirs) = (Page::of_one_run(&store), Page::of_one_run(&again));
+    assert_eq!(theirs.chrome.header.engine, ours.chrome.header.engine);
+    assert_eq!(theirs.run.timeline.view.branches, ours.run.timeline.view.branches);
+    assert!(theirs.run.timeline.view.branches[0].label.contains("what if S5 stays up"));
+    assert_eq!(theirs.run.timeline.view.markers, ours.run.timeline.view.markers);
+    assert_eq!(theirs.run.card.inspector, ours.run.card.inspector);
+    assert_eq!(theirs.chrome.header.undo, ours.chrome.header.undo);
     assert_eq!(Motion::of(&again), Motion::of(&store));
     assert!(!again.is_moving());
 }
@@ -60,8 +62,8 @@ fn a_reload_finds_the_lesson_at_its_note() {
     store.dispatch(Msg::NextNote);
     play(&mut store, 8_000);
     let again = visited_again(&store);
-    assert_eq!(Frame::of(&again).lesson, Frame::of(&store).lesson);
-    assert_eq!(Frame::of(&again).lesson.map(|lesson| lesson.place), Some(2));
+    assert_eq!(Page::of_one_run(&again).lesson, Page::of_one_run(&store).lesson);
+    assert_eq!(Page::of_one_run(&again).lesson.map(|lesson| lesson.view.place), Some(2));
 }
 
 #[test]
@@ -70,19 +72,29 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
     store.dispatch(Msg::NextNote);
     play(&mut store, 8_000);
     let shared = open(&store.visit().fragment);
-    assert_eq!(Frame::of(&shared).lesson, Frame::of(&store).lesson);
-    assert_eq!(Frame::of(&shared).header.engine, Frame::of(&store).header.engine);
+    assert_eq!(Page::of_one_run(&shared).lesson, Page::of_one_run(&store).lesson);
+    assert_eq!(
+        Page::of_one_run(&shared).chrome.header.engine,
+        Page::of_one_run(&store).chrome.header.engine
+    );
 
     store.dispatch(Msg::Act(ServerAct::Crash(server(4)).into()));
     store.dispatch(Msg::Seek(Time::ms(1_500)));
     let mut shared = open(&store.visit().fragment);
-    assert!(Frame::of(&shared).notice.is_none());
-    assert_eq!(Frame::of(&shared).header.engine, Frame::of(&store).header.engine);
-    assert!(Frame::of(&shared).lesson.is_some_and(|lesson| lesson.is_left && lesson.place == 2));
+    assert!(Page::of_one_run(&shared).chrome.notice.is_none());
+    assert_eq!(
+        Page::of_one_run(&shared).chrome.header.engine,
+        Page::of_one_run(&store).chrome.header.engine
+    );
+    assert!(
+        Page::of_one_run(&shared)
+            .lesson
+            .is_some_and(|lesson| lesson.view.is_left && lesson.view.place == 2)
+    );
     shared.dispatch(Msg::NextNote);
-    let back = Frame::of(&shared);
-    assert!(back.lesson.is_some_and(|lesson| !lesson.is_left && lesson.place == 3));
-    assert_ne!(back.cluster.servers[3].standing, RoleKind::Down);
+    let back = Page::of_one_run(&shared);
+    assert!(back.lesson.is_some_and(|lesson| !lesson.view.is_left && lesson.view.place == 3));
+    assert_ne!(back.run.cluster.view.servers[3].standing, RoleKind::Down);
 }
 
 #[test]
@@ -117,20 +129,20 @@ fn the_address_follows_what_is_done_and_where_the_run_stands() {
 fn a_link_opens_with_its_moment_on_the_timeline() {
     let mut store = led();
     store.dispatch(Msg::Seek(Time::ms(12_345)));
-    let timeline = Frame::of(&open(&store.visit().fragment)).timeline;
-    assert!(timeline.from <= Time::ms(12_345) && Time::ms(12_345) < timeline.to);
+    let timeline = Page::of_one_run(&open(&store.visit().fragment)).run.timeline;
+    assert!(timeline.view.from <= Time::ms(12_345) && Time::ms(12_345) < timeline.view.to);
 }
 
 #[test]
 fn a_broken_link_is_said_beside_a_working_cluster() {
     for fragment in ["#AAAA", "#not a link", "#lesson/of-no-name", "#ZZZZZZZZZZZZZZZZZZZZZZ"] {
         let mut store = open(fragment);
-        let notice = Frame::of(&store).notice.expect("a notice");
+        let notice = Page::of_one_run(&store).chrome.notice.expect("a notice");
         assert!(notice.is_error && !notice.text.is_empty(), "{fragment}");
         play(&mut store, 2_000);
         assert_eq!(leaders(&store).len(), 1, "{fragment}");
         store.dispatch(Msg::Dismiss);
-        assert!(Frame::of(&store).notice.is_none());
+        assert!(Page::of_one_run(&store).chrome.notice.is_none());
     }
 }
 
@@ -142,8 +154,12 @@ fn what_a_sentence_puts_behind_a_link_does_not_break_it() {
     let link = store.link().expect("a short run has a link");
     for around in [".", "%20", "%20).", ",", " "] {
         let opened = open(&format!("#{link}{around}"));
-        assert_eq!(Frame::of(&opened).header.engine, Frame::of(&store).header.engine, "{around:?}");
-        assert!(Frame::of(&opened).notice.is_none(), "{around:?}");
+        assert_eq!(
+            Page::of_one_run(&opened).chrome.header.engine,
+            Page::of_one_run(&store).chrome.header.engine,
+            "{around:?}"
+        );
+        assert!(Page::of_one_run(&opened).chrome.notice.is_none(), "{around:?}");
     }
 }
 
@@ -151,9 +167,9 @@ fn what_a_sentence_puts_behind_a_link_does_not_break_it() {
 #[test]
 fn an_address_in_words_cannot_keep_the_page_from_being_there() {
     let mut store = open("servers=9&heartbeat=1ms&at=86400s");
-    let frame = Frame::of(&store);
-    assert_eq!(frame.cluster.servers.len(), 9);
-    assert!(frame.notice.is_none());
+    let frame = Page::of_one_run(&store);
+    assert_eq!(frame.run.cluster.view.servers.len(), 9);
+    assert!(frame.chrome.notice.is_none());
     // The run goes there frame by frame, until it is stopped.
     assert!(store.is_moving());
     store.dispatch(Msg::PlayOrPause);
@@ -204,7 +220,7 @@ fn no_address_and_no_query_breaks_the_page() {
             None => open(fragment),
         };
         store.dispatch(Msg::Tick(16.0));
-        assert!(!Frame::of(&store).cluster.servers.is_empty(), "{text}");
+        assert!(!Page::of_one_run(&store).run.cluster.view.servers.is_empty(), "{text}");
     }
 }
 
@@ -219,8 +235,8 @@ fn what_was_done_can_be_undone_after_a_reload() {
     let mut again = open("");
     again.dispatch(Msg::Reload(Box::new(store.visit())));
     let down = |store: &Store| {
-        let frame = Frame::of(store);
-        frame.cluster.servers.iter().filter(|it| it.standing == RoleKind::Down).count()
+        let frame = Page::of_one_run(store);
+        frame.run.cluster.view.servers.iter().filter(|it| it.standing == RoleKind::Down).count()
     };
     assert_eq!(down(&again), 3);
     again.dispatch(Msg::Undo);

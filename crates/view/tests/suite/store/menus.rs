@@ -7,21 +7,21 @@ fn a_command_that_cannot_be_read_is_said_and_not_sent() {
     let mut store = led();
     store.dispatch(Msg::Type("set x 7".into()));
     store.dispatch(Msg::Send);
-    let client = Frame::of(&store).client;
-    assert!(client.error.is_some_and(|error| error.contains("put")));
-    assert!(client.requests.is_empty());
+    let client = Page::of_one_run(&store).run.client;
+    assert!(client.view.error.clone().is_some_and(|error| error.contains("put")));
+    assert!(client.view.requests.is_empty());
     store.dispatch(Msg::Type("put x 7".into()));
-    assert!(Frame::of(&store).client.error.is_none());
+    assert!(Page::of_one_run(&store).run.client.view.error.is_none());
 }
 
 #[test]
 fn what_cannot_be_done_is_said_and_changes_nothing() {
     let mut store = led();
-    let before = Frame::of(&store).header;
+    let before = Page::of_one_run(&store).chrome.header;
     store.dispatch(Msg::Act(ServerAct::Restart(server(1)).into()));
-    let frame = Frame::of(&store);
-    assert!(frame.notice.is_some_and(|notice| notice.text.contains("S1")));
-    assert_eq!(frame.header, before);
+    let page = Page::of_one_run(&store);
+    assert!(page.chrome.notice.is_some_and(|notice| notice.text.contains("S1")));
+    assert_eq!(page.chrome.header, before);
 }
 
 #[test]
@@ -30,23 +30,23 @@ fn a_partition_needs_a_server_on_each_side() {
     store.dispatch(Msg::Compose(Composed::Partition));
     assert!(!can_make(&store));
     make(&mut store);
-    assert!(Frame::of(&store).cluster.groups.is_empty());
+    assert!(Page::of_one_run(&store).run.cluster.view.groups.is_empty());
     store.dispatch(Msg::SwitchSide(server(1)));
     (0..3).for_each(|_| drop(store.dispatch(Msg::SwitchSide(server(2)))));
     assert!(can_make(&store));
     make(&mut store);
-    let frame = Frame::of(&store);
-    assert_eq!(frame.cluster.groups.len(), 2);
-    assert_eq!(frame.cluster.composing, None);
+    let page = Page::of_one_run(&store);
+    assert_eq!(page.run.cluster.view.groups.len(), 2);
+    assert_eq!(page.run.cluster.view.composing, None);
     store.dispatch(Msg::Act(LinkAct::Heal().into()));
-    assert!(Frame::of(&store).cluster.groups.is_empty());
+    assert!(Page::of_one_run(&store).run.cluster.view.groups.is_empty());
 }
 
 #[test]
 fn every_act_has_its_place_in_a_menu() {
     let mut store = open("");
     store.dispatch(Msg::SelectMessage(Motion::of(&store).messages[0].id));
-    assert!(Frame::of(&store).menu.is_none(), "one press shows what it holds");
+    assert!(Page::of_one_run(&store).run.card.menu.is_none(), "one press shows what it holds");
     store.dispatch(Msg::SelectMessage(Motion::of(&store).messages[0].id));
     let (mut all, _) = offered(&store);
     store.dispatch(Msg::Menu(MenuOf::Link(server(3), server(1))));
@@ -91,7 +91,10 @@ fn what_cannot_be_done_stays_in_its_menu_with_the_reason_and_a_key_says_it_again
     let shut = keys::message("Escape", &Situation::of(&store)).expect("Escape closes it");
     assert_eq!(shut, Msg::Menu(MenuOf::Nothing));
     store.dispatch(shut);
-    assert!(Frame::of(&store).menu.is_none() && Frame::of(&store).inspector.is_some());
+    assert!(
+        Page::of_one_run(&store).run.card.menu.is_none()
+            && Page::of_one_run(&store).run.card.inspector.is_some()
+    );
 }
 
 /// A notice about an impossible action disappears after a while.
@@ -99,12 +102,12 @@ fn what_cannot_be_done_stays_in_its_menu_with_the_reason_and_a_key_says_it_again
 fn a_word_about_what_could_not_be_done_goes_after_a_while() {
     let mut store = led();
     store.dispatch(Msg::Act(ServerAct::Restart(server(5)).into()));
-    assert!(Frame::of(&store).notice.is_some());
+    assert!(Page::of_one_run(&store).chrome.notice.is_some());
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 4_000);
-    assert!(Frame::of(&store).notice.is_some(), "there is time to read it");
+    assert!(Page::of_one_run(&store).chrome.notice.is_some(), "there is time to read it");
     play(&mut store, 2_000);
-    assert!(Frame::of(&store).notice.is_none());
+    assert!(Page::of_one_run(&store).chrome.notice.is_none());
 }
 
 /// A number alone is meant in the unit of its control, and ranges are written in many ways.
@@ -124,7 +127,8 @@ fn a_setting_is_typed_in_the_unit_that_it_has() {
         let setting = Setting::ALL.iter().find(|row| row.name == name).expect("a row");
         store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Settings)));
         store.dispatch(Msg::Drawer(DrawerMsg::Type(setting, typed.into())));
-        let Some(Content::Settings(view)) = Frame::of(&store).drawer.map(|drawer| drawer.content)
+        let Some(Content::Settings(view)) =
+            Page::of_one_run(&store).drawer.map(|drawer| drawer.view.content.clone())
         else {
             panic!("they are open")
         };
@@ -139,7 +143,13 @@ fn servers_are_put_into_any_number_of_groups() {
     let mut store = led();
     store.dispatch(Msg::Compose(Composed::Partition));
     let groups = |store: &Store| -> Vec<String> {
-        let composing = Frame::of(store).cluster.composing.map_or(vec![], |it| it.parts);
+        let composing = Page::of_one_run(store)
+            .run
+            .cluster
+            .view
+            .composing
+            .clone()
+            .map_or(vec![], |it| it.parts);
         composing.iter().map(ToString::to_string).collect()
     };
     let press = |store: &mut Store, number| store.dispatch(Msg::SwitchSide(server(number)));
@@ -155,8 +165,11 @@ fn servers_are_put_into_any_number_of_groups() {
     store.dispatch(Msg::Drag(server(3), None));
     assert_eq!(groups(&store), ["S1 S2", "S4 S5", "S3"]);
     make(&mut store);
-    let frame = Frame::of(&store);
-    assert_eq!((frame.cluster.groups.len(), frame.cluster.composing), (3, None));
+    let page = Page::of_one_run(&store);
+    assert_eq!(
+        (page.run.cluster.view.groups.len(), page.run.cluster.view.composing.clone()),
+        (3, None)
+    );
     // Without a partition, what is dragged begins one.
     store.dispatch(Msg::Act(LinkAct::Heal().into()));
     store.dispatch(Msg::Drag(server(2), Some(server(1))));
@@ -175,7 +188,7 @@ fn the_second_digit_of_two_takes_back_what_the_first_did() {
     store.dispatch(Msg::SwitchSide(server(2)));
     store.dispatch(Msg::SwitchSide(server(1)));
     store.dispatch(Msg::SwitchInstead(server(12)));
-    let composing = Frame::of(&store).cluster.composing.unwrap();
+    let composing = Page::of_one_run(&store).run.cluster.view.composing.clone().unwrap();
     assert_eq!(composing.parts[1].to_string(), "S2 S12");
 }
 
@@ -183,20 +196,22 @@ fn the_second_digit_of_two_takes_back_what_the_first_did() {
 fn who_is_isolated_can_rejoin_from_where_it_was_isolated() {
     let mut store = led();
     store.dispatch(Msg::Select(server(2)));
-    let doings = |store: &Store| -> Vec<String> {
-        let inspector = Frame::of(store).inspector.expect("a server is shown");
-        inspector.doings.into_iter().map(|doing| doing.label).collect()
+    let isolation = |store: &Store| {
+        let card = Page::of_one_run(store).run.card.view.expect("a server is shown");
+        card.actions.iter().find(|action| action.key == "I").expect("an action").label.clone()
     };
-    assert_eq!(doings(&store), ["Crash", "Freeze", "Isolate"]);
+    assert_eq!(isolation(&store), "Isolate");
     store.dispatch(Msg::Act(LinkAct::Cut(sim::LinkSelector::around(server(2))).into()));
-    assert_eq!(doings(&store), ["Crash", "Freeze", "Reconnect"]);
+    assert_eq!(isolation(&store), "Reconnect");
 }
 
 #[test]
 fn a_server_goes_from_voting_to_listening_to_no_member_and_back_while_members_are_composed() {
     let mut store = led();
     store.dispatch(Msg::Compose(Composed::Members));
-    let parts = |store: &Store| Frame::of(store).cluster.composing.map(|it| it.parts);
+    let parts = |store: &Store| {
+        Page::of_one_run(store).run.cluster.view.composing.clone().map(|it| it.parts)
+    };
     let told = |store: &Store| {
         parts(store).unwrap().iter().map(ToString::to_string).collect::<Vec<_>>().join(" | ")
     };
@@ -222,6 +237,6 @@ fn a_wiped_server_is_not_added_again_and_the_page_says_what_helps() {
     );
     store.dispatch(Msg::Seek(Time::ms(1_500)));
     store.dispatch(Msg::Act(MemberAct::Add(server(3)).into()));
-    assert!(Frame::of(&store).notice.is_some_and(|it| it.text.contains("add S4")));
+    assert!(Page::of_one_run(&store).chrome.notice.is_some_and(|it| it.text.contains("add S4")));
     assert!(!store.timeline().world().members().contains(server(3)));
 }

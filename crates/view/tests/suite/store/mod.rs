@@ -14,8 +14,9 @@ use sim::{
 };
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
 use view::embed::Embed;
-use view::frame::{Content, Dialog, Frame, Item, MenuView, Motion, RequestState, StepKind};
+use view::frame::{Content, Dialog, Item, MenuView, Motion, RequestState, StepKind};
 use view::internal::Effect;
+use view::internal::Page;
 use view::keys::{self, Situation};
 use view::msg::{DrawerMsg, Msg};
 use view::store::{Request, Store};
@@ -39,9 +40,9 @@ fn led() -> Store {
 }
 
 fn leaders(store: &Store) -> Vec<NodeId> {
-    let frame = Frame::of(store);
+    let frame = Page::of_one_run(store);
     let leads = |server: &&view::frame::ServerView| server.standing == RoleKind::Leader;
-    frame.cluster.servers.iter().filter(leads).map(|server| server.id).collect()
+    frame.run.cluster.view.servers.iter().filter(leads).map(|server| server.id).collect()
 }
 
 fn play(store: &mut Store, ms: u64) {
@@ -59,7 +60,15 @@ fn visited_again(store: &Store) -> Store {
 
 /// The only action that the selection allows.
 fn made(store: &Store) -> view::frame::Item {
-    Frame::of(store).cluster.composing.expect("it is composed").makes.remove(0)
+    Page::of_one_run(store)
+        .run
+        .cluster
+        .view
+        .composing
+        .clone()
+        .expect("it is composed")
+        .makes
+        .remove(0)
 }
 
 fn can_make(store: &Store) -> bool {
@@ -72,7 +81,7 @@ fn make(store: &mut Store) {
 
 /// The verbs that the menu which is open offers, and what it says of itself.
 fn offered(store: &Store) -> (Vec<String>, MenuView) {
-    let menu = Frame::of(store).menu.expect("a menu is open");
+    let menu = Page::of_one_run(store).run.card.menu.expect("a menu is open");
     let rows = menu.sections.iter().flat_map(|section| &section.rows);
     let verb = |item: &Item| {
         let Msg::Act(act) = &item.message else { return None };
@@ -99,8 +108,7 @@ fn broken_with(settings: &str) -> Store {
     let text = "raft-scenario 1\ntitle Lost\nservers 3\nseed 7\ndisk sync 60ms..90ms\nSETTINGS\
                 rules off entries-on-disk\nat 1500ms cut S1<->S3\nat 1500ms put x 7\n\
                 at 1540ms crash S2\nat 1600ms cut S1<->S2\nat 1600ms restart S2\n";
-    store
-        .dispatch(Msg::Drawer(DrawerMsg::Write(text.replace("SETTINGS", settings), String::new())));
+    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.replace("SETTINGS", settings))));
     store.dispatch(Msg::Drawer(DrawerMsg::Run));
     play_on(&mut store);
     store

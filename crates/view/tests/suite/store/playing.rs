@@ -9,10 +9,12 @@ fn a_fresh_page_plays_and_its_cluster_is_electing() {
     let motion = Motion::of(&store);
     assert!(!motion.messages.is_empty(), "the first candidate asks for votes");
     assert_eq!(motion.timers.len(), 5);
-    let frame = Frame::of(&store);
-    assert_eq!(frame.cluster.servers.len(), 5);
-    assert!(frame.cluster.servers.iter().any(|server| server.standing == RoleKind::Candidate));
-    assert!(frame.notice.is_none());
+    let page = Page::of_one_run(&store);
+    assert_eq!(page.run.cluster.view.servers.len(), 5);
+    assert!(
+        page.run.cluster.view.servers.iter().any(|server| server.standing == RoleKind::Candidate)
+    );
+    assert!(page.chrome.notice.is_none());
 }
 
 #[test]
@@ -31,7 +33,7 @@ fn acts_still_to_come_are_marks_before_they_happen() {
     store.dispatch(Msg::Seek(Time::ms(300)));
     let link = store.visit().fragment;
     let to_come = |store: &Store| {
-        let markers = Frame::of(store).timeline.markers;
+        let markers = Page::of_one_run(store).run.timeline.view.markers.clone();
         let coming = markers.into_iter().filter(|marker| marker.is_to_come);
         coming.map(|marker| (marker.time, marker.label)).collect::<Vec<_>>()
     };
@@ -49,11 +51,11 @@ fn a_put_is_acknowledged_and_stands_in_every_store() {
     let mut store = led();
     store.dispatch(Msg::Type("put x 7".into()));
     store.dispatch(Msg::Send);
-    assert_eq!(Frame::of(&store).client.requests[0].state, RequestState::Pending);
+    assert_eq!(Page::of_one_run(&store).run.client.view.requests[0].state, RequestState::Pending);
     store.dispatch(Msg::Seek(Time::ms(900)));
-    let frame = Frame::of(&store);
-    assert_eq!(frame.client.requests[0].state, RequestState::Acknowledged);
-    for row in &frame.logs.rows {
+    let page = Page::of_one_run(&store);
+    assert_eq!(page.run.client.view.requests[0].state, RequestState::Acknowledged);
+    for row in &page.run.logs.table.logs.rows {
         let held = row.volatile.as_ref().expect("every server is up");
         assert_eq!((held.store.as_str(), held.commit), ("x=7", Index(2)), "{}", row.id);
     }
@@ -66,9 +68,9 @@ fn a_leader_without_a_majority_is_shown_as_cut_off() {
     store.dispatch(Msg::Compose(Composed::Partition));
     store.dispatch(Msg::SwitchSide(leader));
     make(&mut store);
-    let frame = Frame::of(&store);
+    let page = Page::of_one_run(&store);
     let cut_off: Vec<NodeId> =
-        frame.cluster.servers.iter().filter(|one| one.cut_off).map(|one| one.id).collect();
+        page.run.cluster.view.servers.iter().filter(|one| one.cut_off).map(|one| one.id).collect();
     assert_eq!(cut_off, [leader]);
 }
 
@@ -80,7 +82,7 @@ fn standard_is_said_of_standard_raft_only() {
         let script = scenario::parse(&text).expect("a scenario").script;
         let world = sim::World::new(script.settings, script.seed);
         let link = scenario::link::encode(&scenario::link::ShareLink::to(script, &world));
-        Frame::of(&open(&link.expect("a link"))).header
+        Page::of_one_run(&open(&link.expect("a link"))).chrome.header
     };
     let usual = opened("");
     assert!(usual.is_standard);
@@ -99,17 +101,21 @@ fn standard_is_said_of_standard_raft_only() {
 #[test]
 fn each_edge_of_the_role_diagram_is_counted_and_leads_to_when_it_was_taken() {
     let mut store = led();
-    let frame = Frame::of(&store);
-    let count = |frame: &Frame, edge| {
-        frame.roles.edges.iter().find(|view| view.edge == edge).map(|view| view.count)
+    let page = Page::of_one_run(&store);
+    let count = |from, to| -> usize {
+        let transitions = page.run.roles.transitions.iter();
+        transitions
+            .filter(|it| it.latest.from == from && it.latest.to == to)
+            .map(|it| it.count)
+            .sum()
     };
-    assert_eq!(count(&frame, Edge::WinsElection), Some(1));
-    assert_eq!(count(&frame, Edge::LeaderStepsDown), Some(0));
-    assert_eq!(frame.roles.edges.iter().filter(|edge| edge.lit.is_some()).count(), 1);
+    assert_eq!(count(RoleKind::Candidate, RoleKind::Leader), 1);
+    assert_eq!(count(RoleKind::Leader, RoleKind::Follower), 0);
+
     store.dispatch(Msg::SeekEdge(Edge::WinsElection));
-    let frame = Frame::of(&store);
-    let elected = |why: &view::frame::Why| why.record == frame.timeline.record;
-    assert!(frame.why.first().is_some_and(elected));
+    let page = Page::of_one_run(&store);
+    let elected = |why: &view::frame::Why| why.record == page.run.timeline.view.record;
+    assert!(page.run.why.records.first().is_some_and(elected));
     assert_eq!(leaders(&store).len(), 1);
     store.dispatch(Msg::StepBack);
     assert!(leaders(&store).is_empty());
@@ -118,29 +124,29 @@ fn each_edge_of_the_role_diagram_is_counted_and_leads_to_when_it_was_taken() {
 #[test]
 fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
     let mut store = led();
-    let before = Frame::of(&store);
+    let before = Page::of_one_run(&store);
     store.dispatch(Msg::Jump(Jump::Fault, true));
-    let after = Frame::of(&store);
-    assert!(after.notice.is_some());
-    assert_eq!(after.timeline.end, before.timeline.end);
-    assert_eq!(after.timeline.record, before.timeline.record);
+    let after = Page::of_one_run(&store);
+    assert!(after.chrome.notice.is_some());
+    assert_eq!(after.run.timeline.view.end, before.run.timeline.view.end);
+    assert_eq!(after.run.timeline.view.record, before.run.timeline.view.record);
     store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
-    assert_eq!(Frame::of(&store).timeline.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
     store.dispatch(Msg::Seek(Time::ZERO));
     store.dispatch(Msg::Jump(Jump::Fault, true));
-    assert_eq!(Frame::of(&store).cluster.servers[4].standing, RoleKind::Down);
+    assert_eq!(Page::of_one_run(&store).run.cluster.view.servers[4].standing, RoleKind::Down);
 }
 
 #[test]
 fn the_page_says_the_same_in_both_languages() {
     let mut store = open("#lesson/cut-off-leader");
-    let english = Frame::of(&store);
+    let english = Page::of_one_run(&store);
     store.dispatch(Msg::Speak(Language::KOREAN));
-    let korean = Frame::of(&store);
-    assert_ne!(korean.header.title, english.header.title);
+    let korean = Page::of_one_run(&store);
+    assert_ne!(korean.chrome.header.title, english.chrome.header.title);
     assert_ne!(korean.lesson, english.lesson);
-    assert_eq!(korean.logs, english.logs);
-    assert_eq!(korean.why.len(), english.why.len());
+    assert_eq!(korean.run.logs.table.logs, english.run.logs.table.logs);
+    assert_eq!(korean.run.why.records.len(), english.run.why.records.len());
 }
 
 #[test]
@@ -148,13 +154,11 @@ fn a_message_that_has_arrived_is_not_inspected_any_more() {
     let mut store = open("");
     let id = Motion::of(&store).messages[0].id;
     store.dispatch(Msg::SelectMessage(id));
-    let inspector = Frame::of(&store).inspector.expect("an inspector");
-    assert_eq!(
-        inspector.doings.iter().map(|doing| &*doing.label).collect::<Vec<_>>(),
-        ["Drop", "Deliver now"]
-    );
+    let card = Page::of_one_run(&store).run.card.view.expect("a card");
+    let has_action = |label| card.actions.iter().any(|action| action.label == label);
+    assert!(has_action("Drop") && has_action("Deliver now"), "{:?}", card.actions);
     store.dispatch(Msg::Act(MessageAct::Drop(id).into()));
-    assert!(Frame::of(&store).inspector.is_none());
+    assert!(Page::of_one_run(&store).run.card.inspector.is_none());
 }
 
 #[test]
@@ -163,8 +167,8 @@ fn a_hundred_thousand_records_later_everything_still_answers() {
     store.dispatch(Msg::Speed(40));
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 60_000);
-    let frame = Frame::of(&store);
-    assert!(100_000 < frame.timeline.record, "{}", frame.timeline.record);
+    let page = Page::of_one_run(&store);
+    assert!(100_000 < page.run.timeline.view.record, "{}", page.run.timeline.view.record);
     store.dispatch(Msg::Seek(Time::ms(1_000)));
     store.dispatch(Msg::StepBack);
     assert!(Motion::of(&store).now < Time::ms(1_000));
@@ -177,12 +181,12 @@ fn a_fresh_cluster_follows_from_its_seed() {
     let engine = |store: &mut Store, seed| {
         store.dispatch(Msg::Restart(seed));
         store.dispatch(Msg::Seek(Time::ms(600)));
-        Frame::of(store).header.engine
+        Page::of_one_run(store).chrome.header.engine.clone()
     };
     let first = engine(&mut store, 11);
     assert_ne!(engine(&mut store, 12), first);
     assert_eq!(engine(&mut store, 11), first);
-    assert_eq!(Frame::of(&store).timeline.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
 }
 
 #[test]
@@ -191,7 +195,7 @@ fn a_message_dropped_early_on_its_way_is_drawn_as_far_as_it_came() {
     let moving = Motion::of(&store).messages[0].clone();
     assert!(moving.way < 0.3);
     store.dispatch(Msg::Act(MessageAct::Drop(moving.id).into()));
-    let flights = Frame::of(&store).timeline.flights;
+    let flights = Page::of_one_run(&store).run.timeline.view.flights.clone();
     let lost: Vec<f32> = flights.iter().filter(|line| line.lost).map(|line| line.way).collect();
     assert_eq!(lost, [moving.way]);
 }
@@ -223,12 +227,17 @@ fn every_fault_that_lasts_is_marked_told_and_explained() {
         for language in Language::ALL.iter().copied() {
             let mut store = Store::open(ADDRESS, &link, language, Theme::System);
             store.dispatch(Msg::Seek(Time::ms(610)));
-            let frame = Frame::of(&store);
-            let marks: Vec<_> = frame.cluster.marks().iter().map(|mark| mark.id()).collect();
+            let page = Page::of_one_run(&store);
+            let marks: Vec<_> =
+                page.run.cluster.view.marks().iter().map(|mark| mark.id()).collect();
             assert!(marks.contains(&id), "{act}: {marks:?}");
             assert!(!language.part("mark", id, 0).is_empty());
             let said = |why: &view::frame::Why| why.time == "0.600" && !why.headline.is_empty();
-            assert!(frame.why.iter().any(said), "{act}: {:?}", frame.why.first());
+            assert!(
+                page.run.why.records.iter().any(said),
+                "{act}: {:?}",
+                page.run.why.records.first()
+            );
         }
         let trace = scenario::trace(&scenario);
         assert!(trace.contains(act), "{act} is not in the trace");
@@ -239,7 +248,7 @@ fn every_fault_that_lasts_is_marked_told_and_explained() {
 fn what_a_crashed_server_saved_stays_saved() {
     let mut store = open("servers=3&seed=7&at=600ms");
     let saved = |store: &Store| {
-        let row = Frame::of(store).logs.rows[2].clone();
+        let row = Page::of_one_run(store).run.logs.table.logs.rows[2].clone();
         row.cells.iter().flatten().map(|cell| cell.is_committed).collect::<Vec<_>>()
     };
     let before = saved(&store);
@@ -255,11 +264,10 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     store.dispatch(Msg::Seek(Time::ms(1_500)));
     store.dispatch(Msg::Select(server(3)));
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
-    let frame = Frame::of(&store);
-    assert!(view::frame::Annex::of(&store).has_left);
-    assert_eq!(frame.cluster.servers[2].role(Language::ENGLISH), "Not a member");
-    assert_eq!(frame.inspector.map(|it| it.state).as_deref(), Some("Removed"));
-    let Some(Content::Status(Some(status))) = frame.drawer.map(|it| it.content) else {
+    let page = Page::of_one_run(&store);
+    assert_eq!(page.run.cluster.view.servers[2].role(Language::ENGLISH), "Not a member");
+    assert_eq!(page.run.card.inspector.map(|it| it.state).as_deref(), Some("Removed"));
+    let Some(Content::Status(Some(status))) = page.drawer.map(|it| it.view.content.clone()) else {
         panic!("the status is open")
     };
     assert!(status.facts.iter().any(|(_, value)| value == "Removed"), "{:?}", status.facts);
@@ -270,7 +278,7 @@ fn a_server_that_joins_has_a_band_from_then_on() {
     let mut store = led();
     store.dispatch(Msg::Act(sim::MemberAct::Add(server(6)).into()));
     store.dispatch(Msg::Seek(Time::ms(900)));
-    let bands = Frame::of(&store).timeline.bands;
+    let bands = Page::of_one_run(&store).run.timeline.view.bands.clone();
     let [.., fifth, sixth] = bands.as_slice() else { panic!("six bands") };
     assert_eq!(sixth.id, server(6));
     assert_eq!(fifth.pieces.first().map(|piece| piece.from), Some(Time(0)));

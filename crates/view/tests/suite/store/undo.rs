@@ -5,18 +5,18 @@ use super::*;
 #[test]
 fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
     let mut store = led();
-    let before = Frame::of(&store).header.engine;
+    let before = Page::of_one_run(&store).chrome.header.engine.clone();
     store.dispatch(Msg::Seek(Time::ms(300)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
-    let frame = Frame::of(&store);
-    assert_eq!(frame.timeline.branches.len(), 2);
+    let frame = Page::of_one_run(&store);
+    assert_eq!(frame.run.timeline.view.branches.len(), 2);
     assert_eq!(Motion::of(&store).now, Time::ms(300));
-    assert_eq!(frame.cluster.servers[0].standing, RoleKind::Down);
-    let first = frame.timeline.branches[0].id;
+    assert_eq!(frame.run.cluster.view.servers[0].standing, RoleKind::Down);
+    let first = frame.run.timeline.view.branches[0].id;
     store.dispatch(Msg::Branch(first));
     store.dispatch(Msg::Seek(Time::ms(600)));
-    assert_eq!(Frame::of(&store).header.engine, before);
-    assert_ne!(Frame::of(&store).cluster.servers[0].standing, RoleKind::Down);
+    assert_eq!(Page::of_one_run(&store).chrome.header.engine, before);
+    assert_ne!(Page::of_one_run(&store).run.cluster.view.servers[0].standing, RoleKind::Down);
 }
 
 /// Another action of the first run may stand at the moment where the branch begins.
@@ -30,7 +30,8 @@ fn a_branch_has_the_name_of_its_own_act() {
     store.dispatch(Msg::Seek(Time::ms(600)));
     store.dispatch(Msg::Seek(Time::ms(300)));
     store.dispatch(Msg::Act(ServerAct::Pause(server(3)).into()));
-    let labels = Frame::of(&store).timeline.branches.into_iter().map(|it| it.label);
+    let labels =
+        Page::of_one_run(&store).run.timeline.view.branches.clone().into_iter().map(|it| it.label);
     let labels: Vec<String> = labels.collect();
     assert!(labels.last().is_some_and(|it| it.contains("S3")), "{labels:?}");
 }
@@ -41,24 +42,27 @@ fn acting_at_the_end_of_a_run_starts_no_branch() {
     let leader = leaders(&store)[0];
     store.dispatch(Msg::Act(ServerAct::Crash(leader).into()));
     store.dispatch(Msg::Act(ServerAct::Restart(leader).into()));
-    assert_eq!(Frame::of(&store).timeline.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
 }
 
 #[test]
 fn what_another_run_took_the_place_of_can_be_had_back() {
     let mut store = led();
     store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
-    let before = Frame::of(&store);
-    assert_eq!(before.header.undo.as_deref(), Some("Undo: S5 crashes"));
+    let before = Page::of_one_run(&store);
+    assert_eq!(before.chrome.header.undo.as_deref(), Some("Undo: S5 crashes"));
     store.dispatch(Msg::Restart(11));
     store.dispatch(Msg::OpenLesson("clean-election"));
-    assert!(Frame::of(&store).header.undo.is_some());
+    assert!(Page::of_one_run(&store).chrome.header.undo.is_some());
     store.dispatch(Msg::Undo);
     store.dispatch(Msg::Undo);
-    let back = Frame::of(&store);
-    assert_eq!(back.header.engine, before.header.engine);
-    assert_eq!(back.timeline.markers, before.timeline.markers);
-    assert_eq!(back.header.undo, before.header.undo, "then what was done there can be undone");
+    let back = Page::of_one_run(&store);
+    assert_eq!(back.chrome.header.engine, before.chrome.header.engine);
+    assert_eq!(back.run.timeline.view.markers, before.run.timeline.view.markers);
+    assert_eq!(
+        back.chrome.header.undo, before.chrome.header.undo,
+        "then what was done there can be undone"
+    );
     assert!(back.lesson.is_none());
 }
 
@@ -74,34 +78,34 @@ fn what_back_left_can_be_had_back_once_something_else_is_done() {
     }
     store.dispatch(Msg::Seek(Time::ms(650)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(3)).into()));
-    assert_eq!(Frame::of(&store).timeline.branches.len(), 2);
+    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 2);
     visits.push(store.visit());
     for visit in visits.iter().rev().chain(&visits) {
         store.dispatch(Msg::Return(Box::new(visit.clone())));
         assert!(store.visit().has_same_run(visit));
     }
     store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
-    let undo = Frame::of(&store).header.undo;
+    let undo = Page::of_one_run(&store).chrome.header.undo.clone();
     assert_eq!(undo.as_deref(), Some("Undo: S2 crashes"), "nothing else is lost");
     store.dispatch(Msg::Return(Box::new(visits[1].clone())));
     store.dispatch(Msg::Return(Box::new(visits[0].clone())));
     store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
     // The crash, and both steps back.
     (0..3).for_each(|_| _ = store.dispatch(Msg::Undo));
-    let back = Frame::of(&store);
-    assert_eq!(back.timeline.branches.len(), 2);
+    let back = Page::of_one_run(&store);
+    assert_eq!(back.run.timeline.view.branches.len(), 2);
 }
 
 #[test]
 fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     let mut store = led();
     let downs = |store: &Store| {
-        let servers = Frame::of(store).cluster.servers;
+        let servers = Page::of_one_run(store).run.cluster.view.servers.clone();
         let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
         down.map(|one| one.id.to_string()).collect::<Vec<_>>().join(" ")
     };
     let item = |store: &Store, key: &str| {
-        let composer = Frame::of(store).cluster.composing.unwrap();
+        let composer = Page::of_one_run(store).run.cluster.view.composing.clone().unwrap();
         composer.makes.into_iter().find(|item| item.key == key)
     };
     store.dispatch(Msg::Compose(Composed::Several));
@@ -114,10 +118,10 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     store.dispatch(Msg::SwitchSide(server(5)));
     store.dispatch(Msg::SwitchSide(server(5)));
     assert_eq!(item(&store, "r"), None, "they are up");
-    let before = Frame::of(&store).header.engine;
+    let before = Page::of_one_run(&store).chrome.header.engine.clone();
     store.dispatch(item(&store, "c").unwrap().message);
     assert_eq!(downs(&store), "S2 S4");
-    assert_eq!(Frame::of(&store).cluster.composing, None);
+    assert_eq!(Page::of_one_run(&store).run.cluster.view.composing, None);
 
     // An action that is impossible for some servers is done to the others.
     store.dispatch(Msg::Compose(Composed::Several));
@@ -127,14 +131,17 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     store.dispatch(Msg::Undo);
     assert_eq!(downs(&store), "S2 S4");
     store.dispatch(Msg::Undo);
-    assert_eq!((downs(&store), Frame::of(&store).header.engine), (String::new(), before));
+    assert_eq!(
+        (downs(&store), Page::of_one_run(&store).chrome.header.engine.clone()),
+        (String::new(), before)
+    );
 }
 
 /// Undo takes back the last action before the moment shown, and the actions done together with it.
 #[test]
 fn undo_reverses_the_last_change_whatever_moment_is_shown() {
     let downs = |store: &Store| {
-        let servers = Frame::of(store).cluster.servers;
+        let servers = Page::of_one_run(store).run.cluster.view.servers.clone();
         let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
         down.map(|one| one.id.number()).collect::<Vec<_>>()
     };
@@ -146,7 +153,14 @@ fn undo_reverses_the_last_change_whatever_moment_is_shown() {
     };
     let mut store = led();
     store.dispatch(Msg::ActAll(vec![crash(2), crash(4)]));
-    assert!(Frame::of(&store).header.undo.is_some_and(|it| it.contains("S2") && it.contains("S4")));
+    assert!(
+        Page::of_one_run(&store)
+            .chrome
+            .header
+            .undo
+            .clone()
+            .is_some_and(|it| it.contains("S2") && it.contains("S4"))
+    );
     store.dispatch(Msg::StepForward);
     store.dispatch(Msg::Act(crash(5)));
     back_to(&mut store, &[2, 4]);
@@ -171,36 +185,39 @@ fn undo_reverses_the_last_change_whatever_moment_is_shown() {
 fn stepping_back_undoes_stepping_forward() {
     let mut store = led();
     store.dispatch(Msg::StepForward);
-    let here = (Frame::of(&store), Motion::of(&store));
+    let here = (Page::of_one_run(&store), Motion::of(&store));
     store.dispatch(Msg::StepForward);
     store.dispatch(Msg::StepForward);
-    assert_ne!(Frame::of(&store).timeline.record, here.0.timeline.record);
+    assert_ne!(Page::of_one_run(&store).run.timeline.view.record, here.0.run.timeline.view.record);
     store.dispatch(Msg::StepBack);
     store.dispatch(Msg::StepBack);
-    let back = (Frame::of(&store), Motion::of(&store));
-    assert_eq!(back.0.timeline.record, here.0.timeline.record);
-    assert_eq!(back.0.cluster, here.0.cluster);
-    assert_eq!(back.0.why, here.0.why);
+    let back = (Page::of_one_run(&store), Motion::of(&store));
+    assert_eq!(back.0.run.timeline.view.record, here.0.run.timeline.view.record);
+    assert_eq!(back.0.run.cluster, here.0.run.cluster);
+    assert_eq!(back.0.run.why.records, here.0.run.why.records);
     assert_eq!(back.1, here.1);
 }
 
 #[test]
 fn undo_leaves_no_branch() {
     let mut store = led();
-    let before = Frame::of(&store);
-    assert_eq!(before.header.undo, None);
+    let before = Page::of_one_run(&store);
+    assert_eq!(before.chrome.header.undo, None);
     store.dispatch(Msg::Act(ServerAct::Pause(server(2)).into()));
     store.dispatch(Msg::Act(ServerAct::Crash(server(3)).into()));
     store.dispatch(Msg::Seek(Time::ms(900)));
     let undo = keys::message("u", &Situation::of(&store)).expect("u undoes");
     store.dispatch(undo.clone());
-    let after = Frame::of(&store);
-    assert_eq!(after.header.undo.as_deref(), Some("Undo: S2 freezes"));
-    assert_eq!(after.timeline.branches.len(), 1);
+    let after = Page::of_one_run(&store);
+    assert_eq!(after.chrome.header.undo.as_deref(), Some("Undo: S2 freezes"));
+    assert_eq!(after.run.timeline.view.branches.len(), 1);
     store.dispatch(undo);
-    let back = Frame::of(&store);
-    assert_eq!((back.header.undo, back.header.engine), (None, before.header.engine));
-    assert_eq!(back.cluster, before.cluster);
+    let back = Page::of_one_run(&store);
+    assert_eq!(
+        (back.chrome.header.undo.clone(), back.chrome.header.engine.clone()),
+        (None, before.chrome.header.engine.clone())
+    );
+    assert_eq!(back.run.cluster, before.run.cluster);
 }
 
 #[test]

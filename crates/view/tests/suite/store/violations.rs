@@ -5,10 +5,15 @@ use super::*;
 #[test]
 fn an_entry_that_a_snapshot_has_the_place_of_is_not_said_to_be_missing() {
     let mut store = broken_with("raft snapshot-every 2\n");
-    while !Frame::of(&store).broken.is_some_and(|it| it.title.ends_with("Leader Completeness")) {
+    while !Page::of_one_run(&store)
+        .run
+        .why
+        .violation
+        .is_some_and(|it| it.title.ends_with("Leader Completeness"))
+    {
         play_on(&mut store);
     }
-    let told = Frame::of(&store).broken.expect("it broke");
+    let told = Page::of_one_run(&store).run.why.violation.expect("it broke");
     let entries =
         ["S1 has index 2 in its snapshot.", "S3 has noop from term 4 at index 2, but not on disk."];
     assert_eq!(told.entries, entries);
@@ -18,15 +23,15 @@ fn an_entry_that_a_snapshot_has_the_place_of_is_not_said_to_be_missing() {
 fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
     let mut store = open("");
     store.dispatch(Msg::Tick(16.0));
-    assert!(Frame::of(&store).broken.is_none());
+    assert!(Page::of_one_run(&store).run.why.violation.is_none());
     store = broken();
-    let told = Frame::of(&store).broken.expect("it broke");
+    let told = Page::of_one_run(&store).run.why.violation.expect("it broke");
     assert!(told.title.ends_with(": Durable commits"), "{}", told.title);
     // Playing on leads to the next one, and to the one after.
     play_on(&mut store);
     play_on(&mut store);
-    let frame = Frame::of(&store);
-    let told = frame.broken.expect("it broke again");
+    let page = Page::of_one_run(&store);
+    let told = page.run.why.violation.expect("it broke again");
     assert_eq!(told.title, "Violated at 2.440 s: Leader Completeness");
     assert_eq!(
         told.says,
@@ -47,24 +52,31 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
     // The ring marks only the selected step, and Logs the conflicting entries.
     let of = |number: u8| {
         let is_it = |it: &&view::frame::ServerView| it.id == server(number);
-        frame.cluster.servers.iter().find(is_it).and_then(|it| it.concern).is_some()
+        page.run.cluster.view.servers.iter().find(is_it).and_then(|it| it.concern).is_some()
     };
     assert_eq!((of(1), of(2), of(3)), (false, false, true));
-    let concerns: Vec<Option<usize>> =
-        frame.logs.rows.iter().map(|row| row.concern.map(|(_, it)| it.number)).collect();
+    let concerns: Vec<Option<usize>> = page
+        .run
+        .logs
+        .table
+        .logs
+        .rows
+        .iter()
+        .map(|row| row.concern.map(|(_, it)| it.number))
+        .collect();
     assert_eq!(concerns, [Some(6), None, Some(told.steps.len())]);
 }
 
 #[test]
 fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
     let mut store = broken();
-    let told = |store: &Store| Frame::of(store).broken.map(|it| it.title);
+    let told = |store: &Store| Page::of_one_run(store).run.why.violation.map(|it| it.title.clone());
     let title = told(&store).expect("it broke");
-    let frame = Frame::of(&store);
-    let steps = frame.broken.expect("it broke").steps;
+    let page = Page::of_one_run(&store);
+    let steps = page.run.why.violation.expect("it broke").steps.clone();
     store.dispatch(Msg::SeekRecord(steps[0].record));
     assert_eq!(told(&store), Some(title.clone()));
-    assert!(Frame::of(&store).broken.is_some_and(|it| it.steps[0].is_here));
+    assert!(Page::of_one_run(&store).run.why.violation.is_some_and(|it| it.steps[0].is_here));
     // The explanation can be closed, and asked for again.
     let last = steps.last().expect("it has steps").record;
     store.dispatch(Msg::SeekRecord(last));
@@ -87,16 +99,19 @@ fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
 #[test]
 fn the_rule_is_put_back_and_the_same_actions_are_played_again() {
     let mut store = broken();
-    assert!(!Frame::of(&store).header.is_standard);
+    assert!(!Page::of_one_run(&store).chrome.header.is_standard);
     store.dispatch(Msg::PlayAgain);
-    assert!(Frame::of(&store).header.is_standard);
+    assert!(Page::of_one_run(&store).chrome.header.is_standard);
     store.dispatch(Msg::Seek(Time::ms(5_000)));
-    let frame = Frame::of(&store);
-    assert!(frame.broken.is_none() && frame.lamps.named.iter().all(|lamp| lamp.broken.is_none()));
-    let faults = frame.timeline.jumps[2];
+    let page = Page::of_one_run(&store);
+    assert!(
+        page.run.why.violation.is_none()
+            && page.run.logs.badges.named.iter().all(|lamp| lamp.broken.is_none())
+    );
+    let faults = page.run.timeline.view.jumps[2];
     assert_eq!(faults.1, 4, "what was done is done again");
     store.dispatch(Msg::Undo);
-    assert!(!Frame::of(&store).header.is_standard);
+    assert!(!Page::of_one_run(&store).chrome.header.is_standard);
 }
 
 #[test]
@@ -106,9 +121,11 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     store.dispatch(Msg::Drawer(DrawerMsg::RunWithout(raft::Rule::LogNotUpToDate)));
     store.dispatch(Msg::Speed(40));
     (0..600).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
-    assert!(Frame::of(&store).broken.is_some(), "it stopped where it broke");
+    assert!(Page::of_one_run(&store).run.why.violation.is_some(), "it stopped where it broke");
     store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
-    let Some(Content::Rules(rules)) = Frame::of(&store).drawer.map(|it| it.content) else {
+    let Some(Content::Rules(rules)) =
+        Page::of_one_run(&store).drawer.map(|it| it.view.content.clone())
+    else {
         panic!("the rules are open")
     };
     // The chapter is folded, and the rule is seen all the same.
@@ -119,11 +136,13 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     let (record, told, _) = row.last.clone().expect("it was passed over");
     assert!(told.starts_with("last 0.602 s, S"), "{told}");
     store.dispatch(Msg::SeekRecord(record));
-    assert_eq!(Frame::of(&store).timeline.record, record);
+    assert_eq!(Page::of_one_run(&store).run.timeline.view.record, record);
     assert!(rules.off.is_some());
     store.dispatch(Msg::Drawer(DrawerMsg::List(view::choice::Listed::CanBeOff)));
     store.dispatch(Msg::Drawer(DrawerMsg::Words("candidate".into())));
-    let Some(Content::Rules(rules)) = Frame::of(&store).drawer.map(|it| it.content) else {
+    let Some(Content::Rules(rules)) =
+        Page::of_one_run(&store).drawer.map(|it| it.view.content.clone())
+    else {
         panic!("the rules are open")
     };
     let listed: usize = rules.chapters.iter().map(|chapter| chapter.rules.len()).sum();
