@@ -92,7 +92,7 @@ pub(crate) fn with_server<T>(
     let Some(server) = server else { return Ok(play(scenario)) };
     let session = server.session()?;
 
-    // Released scenarios with only `log` and `term` lines must keep playing, although `examine` does not judge them.
+    // Stored scenarios with only `log` and `term` lines must keep playing, although `examine` does not judge them.
     if scenario.script.settings.start.has_details() {
         return Err(scenario::say!(scenario::Language::ENGLISH, "table-needs-core").to_owned());
     }

@@ -72,7 +72,7 @@ impl Names<'_> {
         let first = words.clone().item();
         let servers = self.list(&mut words)?;
 
-        // Released scenarios may have any list that starts with a site, or with a server and a comma.
+        // Stored scenarios may have any list that starts with a site, or with a server and a comma.
         let is_released =
             first.is_some_and(|word| self.site(word.text).is_some()) || words.text().contains(',');
         if !is_released && !servers.and(roles()).is_empty() {

@@ -56,7 +56,7 @@ fn range_ends(word: &str) -> Option<(&str, &str)> {
 }
 
 /// True if [`span_range`] may read a range otherwise than it is meant: `1..2s500ms` begins at 1.5 s, and `0.1...5s`
-/// ends at 0.5 s. Released scenarios must keep these readings.
+/// ends at 0.5 s. Stored scenarios must keep these readings.
 pub(crate) fn is_doubtful_range(word: &str) -> bool {
     let Some((least, max)) = range_ends(word) else { return false };
     let unit = max.trim_start_matches(is_of_number);

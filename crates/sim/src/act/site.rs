@@ -1,4 +1,4 @@
-//! Actions on a whole site. Each stands for several released actions at one moment, so no run holds one.
+//! Actions on a whole site. Each stands for several actions at one moment, so no run holds one.
 //!
 //! Invariant: folding the actions of a [`SiteAct`] gives one with the same actions.
 

@@ -3,7 +3,7 @@
 //! Each has a folder with its state, its update and its view model. The player may use a tool's `state.rs` and its
 //! types; it reaches the rest only through the tool's `Handler` and its function `add_view`.
 //!
-//! The released constructors of `Store` install all tools. The page starts with none: a message for an absent tool
+//! The constructors of `Store` install all tools. The page starts with none: a message for an absent tool
 //! waits, `Store::missing_tools` names the download, and `Store::install` returns the waiting messages.
 //!
 //! After `Store::defer_work`, a view model leaves out the forecast and the log editor's answers until
