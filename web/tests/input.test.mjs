@@ -105,7 +105,9 @@ test('new events keep the rows of the story', async (t) => {
 });
 
 test('an embed paints an action before its forecast too', async (t) => {
-  const watched = await openPage(here.browser, `${here.dist.url}?embed#${RUN}`, { ready: '.embed .server' });
+  // Two servers have no quorum without their leader.
+  const run = RUN.replace('servers=5', 'servers=2');
+  const watched = await openPage(here.browser, `${here.dist.url}?embed#${run}`, { ready: '.embed .server' });
   t.after(() => watched.close());
   const { page } = watched;
   await page.locator('.headline', { hasText: /leads term/ }).waitFor();
@@ -118,7 +120,7 @@ test('an embed paints an action before its forecast too', async (t) => {
   await click(page, 'Crash the leader');
   await page.getByText('no write commits').waitFor();
   const sentences = await page.evaluate(() => [...window.sentences]);
-  assert.match(sentences.at(-2), /^No server leads/);
+  assert.match(sentences.at(-2), /^No quorum[^.]*\.$/);
 });
 
 /** The elements in which a `:has()` may search all descendants. Each holds a few dozen elements at most. */
