@@ -40,10 +40,7 @@ fn no_odd_cluster_misleads_and_the_first_button_repairs_most() {
         assert_eq!(truth(store.timeline().world()) == Truth::Works, works, "the oracle on {name}");
         assert_eq!(is_called_healthy(&mut store), works, "{name}: {:?}", headline(&mut store));
         if expected == "stuck" {
-            // A violation takes the first line.
-            let shown = headline(&mut store);
-            let state = if shown.is_violation { shown.other } else { shown.sentence };
-            assert!(state.contains(" write commits"), "{name}");
+            assert!(headline(&mut store).other.contains(" write commits"), "{name}");
         }
         if !works && after_first_button(&mut store) != Some(Truth::Works) {
             unrepaired.push(name);

@@ -40,7 +40,7 @@ fn term_at(log: &Log, index: u64) -> Option<u64> {
 struct History {
     /// The elections, with their terms.
     wins: Vec<(u64, u64)>,
-    /// The votes that were sent, with their terms and candidates.
+    /// The votes that were cast or sent, with their terms and candidates.
     votes: BTreeSet<(u64, u64, u64)>,
     /// The entries that were applied from a log, with their indexes and terms.
     applied: Vec<(u64, u64, u64)>,
@@ -56,6 +56,10 @@ impl History {
         }
         for (old, new) in before.servers().iter().zip(after.servers()) {
             let (number, node) = (new.node().id().number().into(), new.node());
+            let vote =
+                node.voted_for().map(|it| (number, node.current_term().0, it.number().into()));
+            self.votes.extend(vote);
+
             let led = |it: &sim::Server| {
                 (it.standing() == RoleKind::Leader).then(|| it.node().current_term().0)
             };
