@@ -56,7 +56,7 @@ mod view_option;
 
 pub use explain::departure::{Departure, departures, setting};
 pub use explain::described;
-pub use explain::difference::told_apart;
+pub use explain::difference::explain_difference;
 pub use explain::rules::{Explained, did, explain, explain_in};
 pub use explain::sentences::{
     bounds, by_weight, explain_link_error, explain_violation, headline, headline_of_program, mark,

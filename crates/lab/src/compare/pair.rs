@@ -6,7 +6,7 @@ use crate::table::aligned;
 use crate::{Result, print};
 use scenario::internal::edit_label;
 use scenario::why_not;
-use scenario::{Change, Comparison, Language, Scenario, described, told_apart, written};
+use scenario::{Change, Comparison, Language, Scenario, described, explain_difference, written};
 use serde_json::{Value, json};
 use sim::internal::{Disruptions, edits};
 use sim::{
@@ -228,7 +228,7 @@ impl Pair {
 
         let Difference { at, server, .. } = first;
         let mut text = format!("\nfirst difference at {at}, {server}:\n");
-        for (name, decision) in self.names.iter().zip(told_apart(first, language)) {
+        for (name, decision) in self.names.iter().zip(explain_difference(first, language)) {
             text += &format!("  {name}: {decision}\n");
         }
         text

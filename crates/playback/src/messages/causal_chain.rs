@@ -7,7 +7,7 @@ use crate::clock;
 use crate::playback::Playback;
 use raft::{Fired, Index, NodeId, Term};
 use scenario::internal::did_in;
-use scenario::{Language, did, say, told_apart};
+use scenario::{Language, did, explain_difference, say};
 use sim::internal::table::{impossible_start, needs_unknown_logs};
 use sim::internal::{PastDeparture, past_departures};
 use sim::{Act, CausalChain, Difference, Flight, Mistake, Step};
@@ -122,7 +122,7 @@ fn mistake_view(step: &Step, language: Language) -> Option<MistakeView> {
     let server = step.server?;
     let records = [Some(step.record.clone()), Some(corrected.clone())];
     let difference = Difference { at: step.record.time, server, records };
-    let [actual, with_rule] = told_apart(&difference, language);
+    let [actual, with_rule] = explain_difference(&difference, language);
 
     // Some decisions have a sentence of their own for this disabled rule, which names what is wrong with them.
     let wording = |fired: &Fired| did_in(&step.record, server, fired, language);

@@ -9,8 +9,8 @@ use sim::{Act, Amount, Difference, DivergenceSearch, NotActed, Script, Setting, 
 pub enum Correction {
     /// All edits.
     Edits,
-    /// All disabled rules.
-    Rules,
+    /// The absence of these rules.
+    Rules(RuleSet),
 }
 
 impl Correction {
@@ -21,8 +21,9 @@ impl Correction {
                 script.acts.retain(|timed| !matches!(timed.act, Act::Edit(_)));
                 script
             }
-            Self::Rules => {
-                original.with_settings(&[(Setting::rules(), Amount::Rules(RuleSet::NONE))], None)
+            Self::Rules(enabled) => {
+                let off = original.disabled_rules(None).iter().filter(|it| !enabled.contains(*it));
+                original.with_settings(&[(Setting::rules(), Amount::Rules(off.collect()))], None)
             }
         }
     }

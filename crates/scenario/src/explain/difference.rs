@@ -11,7 +11,7 @@ use sim::Difference;
 
 /// The server's step in each run. Each sentence says what the other run lacks, if there is such a thing.
 #[must_use]
-pub fn told_apart(difference: &Difference, language: Language) -> [String; 2] {
+pub fn explain_difference(difference: &Difference, language: Language) -> [String; 2] {
     let mut sentences = [0, 1].map(|side| decision(difference, side, language));
 
     // A rule may change the state, and a setting the messages, without changing a decision.

@@ -76,7 +76,8 @@ impl ServerStep {
         } else {
             let skipped = skipped_among(&actual.rules).or(actual.passed_over);
             if !skipped.is_empty() {
-                consequences.cancelled = off.iter().filter(matters).collect();
+                consequences.cancelled =
+                    consequences.cancelled.or(off.iter().filter(matters).collect());
             }
         }
     }

@@ -16,7 +16,7 @@ use raft::{Rule, RuleSet};
 /// The most records that are replayed for one violation. Beyond that, no further step is blamed.
 const MAX_REPLAYED: u64 = 1_000_000;
 
-/// A step without which the violation does not occur.
+/// A step that caused the violation, alone or together with others that skip the same rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
     /// The disabled rule.
@@ -113,6 +113,9 @@ impl<'a> Blame<'a> {
 
         // If that step decides alone, another one is a mistake only if it does too. Otherwise they decide together.
         let decides_alone = self.avert(record, rules, record).is_some();
+        if self.budget == 0 {
+            return;
+        }
         for &(other, rule) in own_skips.iter().rev() {
             if other == record || !suspects.contains(&other) {
                 continue;

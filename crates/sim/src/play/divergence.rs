@@ -36,9 +36,9 @@ pub struct Difference {
 /// The relation between the events of two runs.
 #[derive(Clone, Debug)]
 enum Timing {
-    /// Both have had the same events at the same times.
+    /// The same events at the same times so far.
     Same,
-    /// They have not, from these records on. There are none if the clusters never were alike.
+    /// Different events from these records on; no records if the clusters never were alike.
     Different([Option<Box<Record>>; 2]),
 }
 
@@ -154,9 +154,13 @@ impl Difference {
     /// The disabled rule that changed the step in this run only.
     #[must_use]
     pub fn rule_skipped_in(&self, side: usize) -> Option<Rule> {
-        let [own, other] = [side, 1 - side].map(|side| self.records[side].as_ref());
-        let is_own = |rule: &Rule| other.is_none_or(|it| !it.followed.decisive.contains(*rule));
-        own?.followed.decisive.iter().find(is_own).filter(|_| self.has_same_input())
+        if !self.has_same_input() {
+            return None;
+        }
+
+        let own = self.records[side].as_ref()?.followed.decisive;
+        let other = self.records[1 - side].as_ref()?.followed.decisive;
+        own.iter().find(|rule| !other.contains(*rule))
     }
 }
 

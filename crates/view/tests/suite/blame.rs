@@ -171,3 +171,19 @@ fn every_vote_of_a_wrong_majority_is_blamed_if_no_single_one_decides() {
         assert!(rows.iter().any(|it| it.1.starts_with(&format!("{voter} voted"))), "{rows:?}");
     }
 }
+
+#[test]
+fn the_replay_enables_the_blamed_rule_and_leaves_the_others_off() {
+    let mut store = at_end(
+        "servers 3; seed 1; network in-order off; rules off reverts-to-follower counts-acknowledgement; \
+         at 0ms timeout S1; at 100ms put x 1; at 125ms delay-all acknowledgement 150ms; at 130ms put x 2; \
+         at 600ms timeout S2; end 700ms",
+    );
+    let rows = story(&mut store, None);
+    let mistake = rows.iter().find(|row| row.mistake.is_some()).expect("a mistake");
+
+    store.dispatch(Msg::PlayAgain);
+    let world = store.timeline().world();
+    assert_eq!(world.settings().raft.off, RuleSet::NONE.with(Rule::CountsAcknowledgement));
+    assert_eq!(world.record().number, mistake.record);
+}

@@ -4,7 +4,7 @@
 use crate::support::clusters::random_cluster;
 use crate::support::scenario_of;
 use raft::{Node, Rule, RuleSet};
-use scenario::{Comparison, Language, Scenario, corpus, told_apart};
+use scenario::{Comparison, Language, Scenario, corpus, explain_difference};
 use sim::{Act, Difference, DivergenceSearch, Run, Script, Server, Time, Timeline, World};
 
 /// The most records of a run that are compared. Some disabled rules cause a storm of messages.
@@ -94,7 +94,7 @@ fn check(scenario: &Scenario, rule: Rule) -> bool {
     let Some(difference) = difference else { return false };
     assert!(difference.has_same_input(), "{context}");
     for language in Language::ALL.iter().copied() {
-        let [modified, correct] = told_apart(&difference, language);
+        let [modified, correct] = explain_difference(&difference, language);
         assert_ne!(modified, correct, "{context}");
     }
     true
@@ -143,7 +143,7 @@ fn a_random_run_first_differs_where_the_states_or_messages_do() {
 fn sentences(lines: &str, comparison: &str) -> Option<(Time, [String; 2])> {
     let scenario = scenario_of(lines);
     let difference = search(&compared(&scenario, comparison), scenario.end)?;
-    Some((difference.at, told_apart(&difference, Language::ENGLISH)))
+    Some((difference.at, explain_difference(&difference, Language::ENGLISH)))
 }
 
 #[test]

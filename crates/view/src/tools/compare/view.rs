@@ -8,7 +8,7 @@ use crate::text::words::Language;
 use playback::internal::{change_names, run_names};
 use playback::{Pair, Playback};
 use raft::{Fired, Rule};
-use scenario::{Change, Profile, by_weight, say, say_amount, told_apart};
+use scenario::{Change, Profile, by_weight, explain_difference, say, say_amount};
 use sim::internal::Disruptions;
 use sim::{Amount, Bounds, Difference, Figures, Section, Setting, Settings, Span};
 
@@ -271,7 +271,7 @@ fn first(found: &Difference, language: Language) -> FirstView {
     let skipped = found.rule_skipped_in(0).or(found.rule_skipped_in(1));
     FirstView {
         at: clock::clock(found.at),
-        did: told_apart(found, language),
+        did: explain_difference(found, language),
         rule: skipped.or(decision.map(Fired::rule)),
     }
 }

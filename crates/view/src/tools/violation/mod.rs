@@ -12,7 +12,8 @@ use crate::state::store::{Handler, Request, Store};
 use crate::state::tool_id::ToolId;
 use playback::internal::Correction;
 use playback::{Destination, Remark};
-use scenario::{say, told_apart};
+use raft::{Rule, RuleSet};
+use scenario::{explain_difference, say};
 use state::ViolationMsg;
 use std::rc::Rc;
 use view::ViolationView;
@@ -59,9 +60,9 @@ fn replay(store: &mut Store) {
 
     let language = store.language;
     let (correction, name) = if store.play.edit_count() > 0 {
-        (Correction::Edits, say!(language, "replay-without-edits"))
+        (Correction::Edits, say!(language, "replay-without-edits").to_owned())
     } else {
-        (Correction::Rules, say!(language, "replay-with-rules"))
+        rules_to_enable(store)
     };
 
     store.player.pause();
@@ -69,12 +70,12 @@ fn replay(store: &mut Store) {
         Ok(difference) => {
             store.past.revision += 1;
             store.selected.clear();
-            store.play.rename(store.timeline().current(), name.to_owned());
+            store.play.rename(store.timeline().current(), name);
 
             let is_safe = store.timeline().world().broken().is_empty();
             store.notices.show(Notice::Replay(match difference {
                 Some(difference) => {
-                    let [before, now] = told_apart(&difference, language);
+                    let [before, now] = explain_difference(&difference, language);
                     say!(language, "replay-differs", now = now, before = before)
                 }
                 None if is_safe => say!(language, "replay-same-safe").to_owned(),
@@ -85,11 +86,25 @@ fn replay(store: &mut Store) {
     }
 }
 
+/// The correction that enables the blamed rules, or all if none is blamed, with the name of its branch.
+fn rules_to_enable(store: &Store) -> (Correction, String) {
+    let disabled = store.timeline().branch().script().disabled_rules(None);
+    let steps = store.play.account().into_iter().flat_map(|chain| &chain.steps);
+    let blamed: RuleSet = steps.filter_map(|step| Some(step.mistake.as_ref()?.rule)).collect();
+    if blamed.is_empty() || blamed == disabled {
+        return (Correction::Rules(disabled), say!(store.language, "replay-with-rules").to_owned());
+    }
+
+    let names: Vec<&str> = blamed.iter().map(Rule::id).collect();
+    (Correction::Rules(blamed), say!(store.language, "replay-with-some", rules = names.join(", ")))
+}
+
 /// Replaces the run by a corrected one at the same moment. The lesson view shows a violation at its note, without an
 /// explanation or branches.
 fn replay_moment(store: &mut Store) {
     let is_edited = !sim::internal::edits(store.timeline().world()).is_empty();
-    let correction = if is_edited { Correction::Edits } else { Correction::Rules };
+    let disabled = store.timeline().branch().script().disabled_rules(None);
+    let correction = if is_edited { Correction::Edits } else { Correction::Rules(disabled) };
     let mut play = store.play.corrected(correction);
     play.leap_to(store.play.now());
     store.replace(play);
