@@ -1,10 +1,9 @@
 //! The first screen: a [`View`] drawn with Yew, and the messages that go back.
 
-use crate::ports;
 use crate::preferences::{colours, languages};
 use crate::scene::{AGAIN, PAUSE, PLAY, glyph, scene};
 use crate::shell::Shell;
-use crate::site;
+use crate::{ports, site};
 use scenario::internal::typography::{needs_space, period};
 use scenario::{key, say};
 use std::cell::RefCell;

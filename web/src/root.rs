@@ -1,11 +1,13 @@
 //! The choice between the first screen, the lab, a task, the puzzles and the exercises, by the address.
 
-use crate::downloads::{self, Failure, Request};
-use crate::front::{self, Front};
-use crate::ports::{self, Listener};
+use crate::downloads::{Failure, Request};
+use crate::front::Front;
+use crate::ports::Listener;
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
-use crate::{flight, own, page, puzzle, shell, task, tools, whole_player, workers};
+use crate::{
+    downloads, flight, front, own, page, ports, puzzle, shell, task, tools, whole_player, workers,
+};
 use gloo_timers::callback::Timeout;
 use scenario::internal::has_lessons;
 use std::cell::{Cell, RefCell};

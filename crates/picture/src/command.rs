@@ -11,8 +11,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use view::choice::{Panel, Theme};
 use view::embed::{STAGE, panel_named, rate};
-use view::intent::Intent;
 use view::internal::{ALGORITHM, AlgorithmMsg, Purpose};
+use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
@@ -247,7 +247,7 @@ fn with_algorithm(args: &Arguments, mut store: Store) -> Result<Store, String> {
     if let Some(line) = &args.line {
         let purpose =
             if args.at.is_some() { Purpose::OpenFromStart } else { Purpose::OpenAnywhere };
-        store.dispatch(Intent::Algorithm(AlgorithmMsg::Find(line.clone(), purpose)));
+        store.dispatch(Msg::Algorithm(AlgorithmMsg::Find(line.clone(), purpose)));
         return crate::settle(store).map_err(|why| format!("--line: {why}"));
     }
 

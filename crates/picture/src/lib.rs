@@ -62,9 +62,7 @@ use std::fmt;
 use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Header, Motion, Why};
-use view::geometry::text_width;
-use view::geometry::{Point, Round};
-use view::intent::Intent;
+use view::geometry::{Point, Round, text_width};
 use view::internal::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
 use view::internal::measures::figure;
 use view::internal::{AlgorithmView, Chrome, Headline, RunView, StoryView, Table};
@@ -163,7 +161,7 @@ impl Picture {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
         let mut store = store.for_picture();
         // A new store explains a violation only after a message. This is also the first that the page sends.
-        store.dispatch(Intent::SetLogWidth(width as u32));
+        store.dispatch(Msg::SetLogWidth(width as u32));
         // The timeline of an embed already spans its run, as in the player.
         if self.panels.contains(&Panel::Timeline) && Chrome::of(&store).embed.is_none() {
             store.dispatch(Msg::Fit);
@@ -258,7 +256,7 @@ impl Picture {
 /// A copy of the store that has explained its violation, as a new one does only after a message.
 fn explained(store: &Store) -> Store {
     let mut store = store.for_picture();
-    store.dispatch(Intent::HoverMessage(false));
+    store.dispatch(Msg::HoverMessage(false));
     store
 }
 

@@ -16,10 +16,8 @@ use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::{Header, Motion};
 use view::geometry::Round;
-use view::intent::Intent;
 use view::internal::drawing::ScreenSpeed;
-use view::internal::{Chrome, RunView, StoryMsg};
-use view::internal::{StageMark, Table, marks};
+use view::internal::{Chrome, RunView, StageMark, StoryMsg, Table, marks};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
@@ -287,7 +285,7 @@ impl Scenes {
                 }
             }
 
-            self.store.dispatch(Intent::Story(StoryMsg::Go(record + 1)));
+            self.store.dispatch(Msg::Story(StoryMsg::Go(record + 1)));
             let world = self.store.timeline().world();
             if self.until < world.now() || world.record().number == record {
                 break;

@@ -1,6 +1,6 @@
 //! The page's state and behaviour, without a browser.
 //!
-//! An `Intent` changes the [`store::Store`]. A `Page` says what there is to show, and a
+//! A `Msg` changes the [`store::Store`]. A `Page` says what there is to show, and a
 //! [`frame::Motion`] what moves between two records. `drawing` lays the panels out as shapes, which
 //! the page translates to Yew, and `picture` to SVG.
 //!
@@ -69,7 +69,7 @@ pub use host::{events, queries};
 pub mod visit {
     pub use playback::Visit;
 }
-pub use state::{choice, console, embed, intent, learned, msg, store, user_code};
+pub use state::{choice, console, embed, learned, msg, store, user_code};
 pub use text::decimal::decimal;
 pub use tools::find::{finder, found};
 pub use tools::share::animation;
@@ -101,6 +101,7 @@ pub mod internal {
     pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
     pub use crate::frame::sites::SiteDetails;
     pub use crate::frame::table::Table;
+    pub use crate::geometry::diagram::RolePair;
     pub use crate::geometry::folds::LogColumn;
     pub use crate::geometry::sites::SiteBox;
     pub use crate::host::task::{ButtonView, TaskRequest, TaskView};
@@ -147,22 +148,29 @@ pub mod internal {
     pub use crate::tools::card::edit::{Editable, Editing};
     pub use crate::tools::card::groups::CardRow;
     pub use crate::tools::card::view::{CardView, Subject};
+    pub use crate::tools::compare::state::CompareMsg;
     pub use crate::tools::compare::trials::deployment::Deployment;
     pub use crate::tools::compare::trials::state::TrialsMsg;
     pub use crate::tools::compare::trials::view::{StudyView, TrialProgress, TrialsView};
     pub use crate::tools::compare::trials::worker::{TrialBatch, TrialTask};
+    pub use crate::tools::course::state::CourseMsg;
     pub use crate::tools::find::question::model::Answers;
     pub use crate::tools::find::question::model::{Offer, SearchView};
     pub use crate::tools::find::question::state::SearchMsg;
     pub use crate::tools::find::question::view::figure_8_title;
     pub use crate::tools::find::question::worker::{SearchProgress, SearchTask};
+    pub use crate::tools::find::state::FindMsg;
+    pub use crate::tools::import::state::ImportMsg;
     pub use crate::tools::import::state::Load;
     pub use crate::tools::import::view::{ImportView, LogReport};
     pub use crate::tools::list::ToolSet;
+    pub use crate::tools::scenario::state::ScenarioMsg;
     pub use crate::tools::scenario::task::TaskPreview;
     pub use crate::tools::scenario::view::DraftView;
     pub use crate::tools::settings::sites::{LAYOUTS, SiteInput, SitesView};
+    pub use crate::tools::settings::state::SettingsMsg;
     pub use crate::tools::settings::state::{SiteField, SitesMsg};
+    pub use crate::tools::share::state::ShareMsg;
     pub use crate::tools::share::view::{Exports, Sharing, is_local};
     pub use crate::tools::story::state::StoryMsg;
     pub use crate::tools::story::view::{StoryRow, StoryView};
@@ -174,4 +182,5 @@ pub mod internal {
     pub use listing::internal::{Handler, State};
     pub use playback::internal::{RowReason, RowStep, failover};
     pub use trace::internal::{Limit, Note, Skipped, is_log};
+    pub use trace::{DateOrder, Unit};
 }

@@ -9,7 +9,7 @@ use crate::stage::Scene;
 use crate::stage::details::StageDetails;
 use crate::stage::narration::captioned;
 use crate::state::embed::Embed;
-use crate::state::intent::Intent;
+use crate::state::msg::Msg;
 use crate::state::store::{Store, Toolbox};
 use crate::tools::algorithm::view::Pointed;
 use scenario::Language;
@@ -30,8 +30,8 @@ impl TaskPlayer {
     }
 
     /// Passes on a click, or the time that has passed.
-    pub fn dispatch(&mut self, intent: Intent) {
-        self.store.dispatch(intent);
+    pub fn dispatch(&mut self, msg: Msg) {
+        self.store.dispatch(msg);
 
         // A violation pauses a run, and a task has no Play button.
         if self.task().playing {

@@ -3,10 +3,10 @@
 use super::editor::Contents;
 use super::threads::Engine;
 use super::{draw, kept};
-use crate::ports::{self, Listener};
+use crate::ports::Listener;
 use crate::preferences::{colours, languages};
 use crate::shell::Shell;
-use crate::site;
+use crate::{ports, site};
 use gloo_timers::callback::Timeout;
 use playback::Playback;
 use scenario::{Line, key, say};

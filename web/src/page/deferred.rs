@@ -116,8 +116,8 @@ impl App {
         if !ports::is_saved(ports::Work::Lessons) {
             self.stored.save_learned(&mut self.store);
         }
-        if let Some(intent) = self.stored.unsaved_change() {
-            self.dispatch.emit(intent);
+        if let Some(msg) = self.stored.unsaved_change() {
+            self.dispatch.emit(msg);
         }
     }
 }

@@ -4,18 +4,16 @@ use super::learn::learn_link;
 use super::recent_runs::RecentRuns;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
-use crate::ports;
-use crate::site;
 use crate::tools::tool::{Slot, Tools};
+use crate::{ports, site};
 use scenario::say;
 use sim::internal::set_manual;
 use std::rc::Rc;
 use view::choice::{Opening, Tab, Theme, Tool};
 use view::frame::{BranchView, Dialog, Header};
-use view::intent::Intent;
 use view::internal::{DialogPanel, Section};
 use view::keys::ZOOM;
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::{HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -134,13 +132,13 @@ const ELSEWHERE: [Section; 3] = [Section::Practice, Section::Manual, Section::Se
 fn menu(props: &Props) -> Html {
     let Props { language, theme, dispatch, .. } = props;
     let theme = *theme;
-    let item = |label: &'static str, lang: Option<&'static str>, msg: Intent| {
+    let item = |label: &'static str, lang: Option<&'static str>, msg: Msg| {
         let dispatch = dispatch.clone();
         let onclick = move |_: MouseEvent| {
             dispatch.emit(Msg::Close);
             dispatch.emit(msg.clone());
             // Manual mode needs its list of pending messages.
-            if matches!(msg, Intent::Msg(Msg::Act(_))) {
+            if matches!(msg, Msg::Act(_)) {
                 dispatch.emit(Msg::Show(Tab::Why));
             }
         };
@@ -160,13 +158,11 @@ fn menu(props: &Props) -> Html {
     } else {
         Tool::ALL
     };
-    let mode_item =
-        set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act).into()));
-    let tool_items = tools.iter().map(|it| {
-        item(language.part("panel", it.id(), 0), None, Msg::Drawer(DrawerMsg::Open(*it)).into())
-    });
+    let mode_item = set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act)));
+    let tool_items =
+        tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::OpenTool(*it)));
     let language_items =
-        others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other).into()));
+        others.map(|other| item(other.name(), Some(other.code()), Msg::Speak(*other)));
     html! {
         <>
             <ul class="choices is-row">
@@ -176,19 +172,19 @@ fn menu(props: &Props) -> Html {
             <ul class="choices for-phones">
                 if !is_log {
                     { for mode_item }
-                    { item(say!(language, "note-add"), None, Intent::BeginNote) }
+                    { item(say!(language, "note-add"), None, Msg::BeginNote) }
                 }
                 { for tool_items }
             </ul>
             <ul class="choices">
-                { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed()).into()) }
-                { item(say!(language, "log-open"), None, Msg::Drawer(DrawerMsg::Open(Tool::Log)).into()) }
+                { item(say!(language, "fresh"), None, Msg::Restart(ports::short_seed())) }
+                { item(say!(language, "log-open"), None, Msg::OpenTool(Tool::Log)) }
                 if !is_log {
-                    { item(say!(language, "branches"), None, Msg::Open(Opening::Branches).into()) }
+                    { item(say!(language, "branches"), None, Msg::Open(Opening::Branches)) }
                 }
-                { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM).into()) }
-                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme)).into()) }
-                { item(say!(language, "help-title"), None, Msg::Open(Opening::Help).into()) }
+                { item(say!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM)) }
+                { item(say!(language, "colours"), None, Msg::Paint(ports::other_theme(theme))) }
+                { item(say!(language, "help-title"), None, Msg::Open(Opening::Help)) }
                 <li>
                     <a class="choice" href="#start">{ say!(language, "new-here") }</a>
                 </li>

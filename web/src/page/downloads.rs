@@ -76,8 +76,8 @@ impl App {
         self.downloads.installed.push(group);
         self.tools.0.extend(components);
         self.viewers.extend(tools.viewers);
-        for intent in self.store.install(tools.toolbox) {
-            self.handle(ctx, intent);
+        for msg in self.store.install(tools.toolbox) {
+            self.handle(ctx, msg);
         }
     }
 

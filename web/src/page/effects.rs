@@ -9,7 +9,6 @@ use view::choice::Place;
 use view::internal::{Effect, HistoryStep};
 use view::msg::Msg;
 use view::stage::Screen;
-use view::store::Request;
 use view::visit::Visit;
 use yew::prelude::*;
 
@@ -25,31 +24,22 @@ impl App {
             tool.perform(&effect, &self.store, &self.dispatch);
         }
         match effect {
-            Effect::Request(request) => self.fulfil(ctx, request, before),
+            // Options of the page around this one are no choice of the reader's.
+            Effect::Remember(..) if self.page.chrome.embed.is_some() => {}
+            Effect::Remember(language, theme) => ports::remember(language, theme),
+            Effect::Keep(_) if self.is_embedded => {}
+            Effect::Keep(_) => self.stored.save_learned(&mut self.store),
+            // The tools have performed these.
+            Effect::Find(_)
+            | Effect::Search(_)
+            | Effect::Trials(_)
+            | Effect::FollowLog(_)
+            | Effect::SaveLog => {}
+            Effect::Save(name, text) => ports::save(&name, &text, "text/plain"),
             Effect::History(_) if self.is_embedded => {}
-            Effect::History(HistoryStep::Push) => self.fulfil(ctx, Request::Step, before),
             Effect::History(HistoryStep::Replace(_)) => self.update_address(ctx),
             Effect::History(HistoryStep::Back) => ports::go_back(),
-            Effect::FollowLog(_) | Effect::Search(_) | Effect::Trials(_) => {}
-            Effect::Screen(screen) => {
-                self.watch = None;
-                ports::fill_screen(screen == Screen::Present);
-                ports::save_last_screen(screen == Screen::Lab);
-            }
-        }
-    }
-
-    fn fulfil(&mut self, ctx: &Context<Self>, request: Request, before: Option<&Visit>) {
-        match request {
-            // Options of the page around this one are no choice of the reader's.
-            Request::Remember(..) if self.page.chrome.embed.is_some() => {}
-            Request::Remember(language, theme) => ports::remember(language, theme),
-            Request::Keep(_) if self.is_embedded => {}
-            Request::Keep(_) => self.stored.save_learned(&mut self.store),
-            // The tools have performed these.
-            Request::Search(_) | Request::SaveLog => {}
-            Request::Save(name, text) => ports::save(&name, &text, "text/plain"),
-            Request::Step => {
+            Effect::History(HistoryStep::Push) => {
                 self.address_timer = None;
                 if let Some(before) = before {
                     let kept = ports::replace_visit(before);
@@ -58,16 +48,20 @@ impl App {
                     }
                 }
             }
-            Request::Follow => self.schedule_address_update(ctx, FOLLOW_MS),
-            Request::Copy(text) => {
+            Effect::Follow => self.schedule_address_update(ctx, FOLLOW_MS),
+            Effect::Copy(text) => {
                 let link = ctx.link().clone();
                 let copied = text.clone();
-                let refused = move || {
-                    link.send_message(AppMsg::Intent(Msg::CopyRefused(copied.clone()).into()))
-                };
+                let refused =
+                    move || link.send_message(AppMsg::Store(Msg::CopyRefused(copied.clone())));
                 ports::copy(&text, || {}, refused);
             }
-            Request::Focus(place) => self.focus(ctx, name_of(place).to_owned(), FOCUS_TRIES),
+            Effect::Focus(place) => self.focus(ctx, name_of(place).to_owned(), FOCUS_TRIES),
+            Effect::Screen(screen) => {
+                self.watch = None;
+                ports::fill_screen(screen == Screen::Present);
+                ports::save_last_screen(screen == Screen::Lab);
+            }
         }
     }
 

@@ -15,7 +15,6 @@ use scenario::say;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
 use view::frame::EmbedView;
-use view::intent::Intent;
 use view::internal::{EmbedChrome, FigureMsg, Page, StagePanel};
 use view::msg::Msg;
 use yew::prelude::*;
@@ -147,7 +146,7 @@ impl App {
     }
 
     fn start_again(&self) -> Html {
-        let onclick = on_click(&self.dispatch, Intent::Figure(FigureMsg::StartAgain));
+        let onclick = on_click(&self.dispatch, Msg::Figure(FigureMsg::StartAgain));
         html! {
             <button class="small start-again" {onclick}>
                 { say!(self.page.chrome.language, "start-again") }
@@ -171,7 +170,7 @@ impl App {
                 if let Some(row) = &details.clients {
                     { clients(row, &narration.scene) }
                 }
-                { scene(&narration.scene, details, &self.dispatch.reform(Intent::Press)) }
+                { scene(&narration.scene, details, &self.dispatch.reform(Msg::Press)) }
                 { faults(&details.footnotes(&narration.scene)) }
             </div>
         }

@@ -10,9 +10,7 @@ use crate::tools::Factory;
 use std::cell::Cell;
 use std::rc::Rc;
 use view::geometry::Size;
-use view::intent::Intent;
-use view::internal::Route;
-use view::internal::{Edit, ToolGroup};
+use view::internal::{Edit, Route, ToolGroup};
 use view::msg::Msg;
 use view::stage::Screen;
 use wasm_bindgen::JsCast;
@@ -22,7 +20,7 @@ use yew::prelude::*;
 /// A message to the root component.
 pub(crate) enum AppMsg {
     /// The user, or a link.
-    Intent(Intent),
+    Store(Msg),
     /// The browser draws a frame at this time.
     Frame(f64),
     /// A frame has been painted, and the deferred work can go on.
@@ -60,7 +58,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
     let words = sender.clone();
     let on_click = move |event: Event| {
         if let Some(word) = word::pressed(&event) {
-            words.emit(AppMsg::Intent(Intent::Explain(word)));
+            words.emit(AppMsg::Store(Msg::Explain(word)));
         }
         ports::close_dropdown(event.target().and_then(|it| it.dyn_into().ok()).as_ref());
         let is_pointers = event.dyn_ref::<MouseEvent>().is_some_and(|event| 0 < event.detail());
@@ -83,15 +81,15 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
         }
         if is_ours(&event) {
             keys.emit(AppMsg::Key(event));
-        } else if let Some(intent) = shortcut(&event) {
+        } else if let Some(msg) = shortcut(&event) {
             event.prevent_default();
-            keys.emit(AppMsg::Intent(intent));
+            keys.emit(AppMsg::Store(msg));
         }
     };
     let pasted = sender.clone();
     let on_paste = move |event: Event| {
         if let Some(text) = is_for_editor().then(|| clipboard_text(&event)).flatten() {
-            pasted.emit(AppMsg::Intent(Intent::EditTable(Edit::Paste(text))));
+            pasted.emit(AppMsg::Store(Msg::EditTable(Edit::Paste(text))));
         }
     };
     let leave = sender.clone();
@@ -111,13 +109,13 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
             Some(visit) => Msg::Return(Box::new(visit)),
             None => Msg::Fragment(opening::run_at(&fragment).to_owned()),
         };
-        popped.emit(AppMsg::Intent(msg.into()));
+        popped.emit(AppMsg::Store(msg.into()));
     };
     // The browser takes Escape for itself in full screen.
     let resized = sender.clone();
     let on_screen = move |_: Event| {
         if !ports::is_full_screen() && ports::find(".is-presented").is_some() {
-            resized.emit(AppMsg::Intent(Intent::Screen(Screen::Stage)));
+            resized.emit(AppMsg::Store(Msg::Screen(Screen::Stage)));
         }
     };
     let window = ports::window();
@@ -135,7 +133,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
 }
 
 /// The message of a key with Ctrl or Cmd. A text field keeps its own Undo, and a dialog hides the run.
-fn shortcut(event: &KeyboardEvent) -> Option<Intent> {
+fn shortcut(event: &KeyboardEvent) -> Option<Msg> {
     const TEXT_FIELDS: &str =
         "input:not([type=range], [type=checkbox], [type=radio]), textarea, .scenario-field";
     let has_modifier = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
@@ -146,11 +144,11 @@ fn shortcut(event: &KeyboardEvent) -> Option<Intent> {
 
     let key = view::keys::name(&event.key(), &event.code(), false).to_ascii_lowercase();
     match (key.as_str(), event.shift_key()) {
-        ("z", false) => Some(Msg::Undo.into()),
-        ("z", true) => Some(Intent::Redo),
+        ("z", false) => Some(Msg::Undo),
+        ("z", true) => Some(Msg::Redo),
         // Cmd+Y opens the browser's history.
-        ("y", false) if event.ctrl_key() => Some(Intent::Redo),
-        ("enter", false) if is_for_editor() => Some(Intent::EditTable(Edit::Run)),
+        ("y", false) if event.ctrl_key() => Some(Msg::Redo),
+        ("enter", false) if is_for_editor() => Some(Msg::EditTable(Edit::Run)),
         _ => None,
     }
 }

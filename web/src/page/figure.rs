@@ -2,15 +2,15 @@
 
 use super::app::App;
 use crate::ports;
-use view::intent::Intent;
 use view::internal::{FigureMsg, TaskRequest};
+use view::msg::Msg;
 use yew::Context;
 
 impl App {
     /// Handles a reader's input. In a recording, an action then plays on to its consequence.
-    pub(super) fn handle_user_intent(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
+    pub(super) fn handle_user_msg(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let earlier_actions = self.store.action_count();
-        let mut redraws = self.handle(ctx, intent);
+        let mut redraws = self.handle(ctx, msg);
         if let Some(sequel) = self.store.sequel(earlier_actions) {
             redraws |= self.play_or_skip(ctx, sequel);
         }
@@ -20,7 +20,7 @@ impl App {
     /// Answers a request from the buttons of a task.
     pub(super) fn operate(&mut self, ctx: &Context<Self>, request: &TaskRequest) -> bool {
         let (redraws, error) = match request.msg(&self.store) {
-            Some(Ok(msg)) => (self.play_or_skip(ctx, Intent::Figure(msg)), None),
+            Some(Ok(msg)) => (self.play_or_skip(ctx, Msg::Figure(msg)), None),
             Some(Err(why)) => (false, Some(why)),
             None => return false,
         };
@@ -31,12 +31,12 @@ impl App {
         redraws
     }
 
-    /// Handles an intent that may start playing. A reader who prefers reduced motion sees its end at once.
-    fn play_or_skip(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
-        let mut redraws = self.handle(ctx, intent);
+    /// Handles a message that may start playing. A reader who prefers reduced motion sees its end at once.
+    fn play_or_skip(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let mut redraws = self.handle(ctx, msg);
         if self.store.is_moving() && !self.store.is_on_its_way() && ports::prefers_reduced_motion()
         {
-            redraws |= self.handle(ctx, Intent::Figure(FigureMsg::Skip));
+            redraws |= self.handle(ctx, Msg::Figure(FigureMsg::Skip));
         }
         redraws
     }

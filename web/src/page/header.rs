@@ -14,7 +14,7 @@ use std::rc::Rc;
 use view::choice::{Opening, Theme, Tool};
 use view::frame;
 use view::internal::Section;
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -82,7 +82,7 @@ impl Drawing for Header {
                     <button
                         aria-pressed={opens_log.to_string()}
                         class={button_class}
-                        onclick={send(Msg::Drawer(DrawerMsg::Open(Tool::Log)))}
+                        onclick={send(Msg::OpenTool(Tool::Log))}
                     >
                         { say!(language, "log-open") }
                     </button>
@@ -142,7 +142,7 @@ impl Header {
             Section::Import => {
                 let onclick = self.dispatch.reform(|event: MouseEvent| {
                     event.prevent_default();
-                    Msg::Drawer(DrawerMsg::Open(Tool::Log))
+                    Msg::OpenTool(Tool::Log)
                 });
                 html! { <a href={section.fragment()} {onclick}>{ section.label(language) }</a> }
             }

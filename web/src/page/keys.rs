@@ -21,9 +21,9 @@ impl App {
         }
         let keystroke =
             Keystroke { key: &key, store: self.store.on_screen(), is_embedded: self.is_embedded };
-        let Some(intent) = keystroke.intent(self.page.run.card.menu.as_ref()) else { return false };
+        let Some(msg) = keystroke.msg(self.page.run.card.menu.as_ref()) else { return false };
         event.prevent_default();
-        self.handle_user_intent(ctx, intent)
+        self.handle_user_msg(ctx, msg)
     }
 
     /// The name of the key that was pressed; of two digits that belong together, both.

@@ -3,8 +3,8 @@
 use crate::{downloads, ports, shell, single_file};
 use scenario::Run;
 use view::embed::Embed;
-use view::internal::{PUZZLES, Route, Toolbox, puzzle_fragment};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{ImportMsg, PUZZLES, Route, Toolbox, puzzle_fragment};
+use view::msg::Msg;
 use view::store::Store;
 use view::visit::Visit;
 
@@ -103,7 +103,7 @@ pub(super) fn store(is_embedded: bool) -> Store {
     if let Some((name, log)) = single_file::log()
         && !is_lesson
     {
-        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog(name, log.into_bytes())));
+        store.dispatch(Msg::Import(ImportMsg::Open(name, log.into_bytes())));
     }
 
     if store.is_moving() && ports::prefers_reduced_motion() {

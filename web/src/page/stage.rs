@@ -15,10 +15,9 @@ use scenario::internal::typography::colon;
 use scenario::{Word, say};
 use view::choice::Opening;
 use view::frame::{AnswerView, LessonView, QuestionView};
-use view::intent::Intent;
 use view::internal::sources::further_reading;
-use view::internal::{Edit, LessonPanel, Section, StagePanel};
-use view::msg::{LessonAsk, Msg};
+use view::internal::{Edit, LessonPanel, Section, StagePanel, ViolationMsg};
+use view::msg::Msg;
 use view::stage::{Screen, unbroken};
 use yew::prelude::*;
 
@@ -30,9 +29,9 @@ impl App {
         let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
         let stage_details = &stage.details;
-        let edit_logs = Intent::EditTable(Edit::OpenInitial);
+        let edit_logs = Msg::EditTable(Edit::OpenInitial);
         let presents = self.page.chrome.screen == Screen::Present;
-        let go = |screen| on_click(&self.dispatch, Intent::Screen(screen));
+        let go = |screen| on_click(&self.dispatch, Msg::Screen(screen));
         let lines = if presents { None } else { stage.note_lines };
         let title = self.article_title().unwrap_or(&lesson.title);
         let page_class = classes!(
@@ -49,7 +48,7 @@ impl App {
                     <div class="front-play">
                         if let Some(tabs) = &stage_details.runs { { runs(tabs, language, dispatch) } }
                         if let Some(row) = &stage_details.clients { { clients(row, &narration.scene) } }
-                        { scene(&narration.scene, stage_details, &dispatch.reform(Intent::Press)) }
+                        { scene(&narration.scene, stage_details, &dispatch.reform(Msg::Press)) }
                         { faults(&stage_details.footnotes(&narration.scene)) }
                         { self.below(stage, lesson) }
                     </div>
@@ -130,9 +129,9 @@ impl App {
                     if crate::ports::reachable_course(language).is_none() {
                         { button("plain", say!(language, "stage-lessons"), Msg::Open(Opening::Lessons), dispatch) }
                     }
-                    { button("plain is-wide", say!(language, "stage-present"), Intent::Screen(Screen::Present), dispatch) }
+                    { button("plain is-wide", say!(language, "stage-present"), Msg::Screen(Screen::Present), dispatch) }
                     { button("plain is-wide", say!(language, "share"), Msg::Open(Opening::Share), dispatch) }
-                    { button("lab", say!(language, "stage-open-lab"), Intent::Screen(Screen::Lab), dispatch) }
+                    { button("lab", say!(language, "stage-open-lab"), Msg::Screen(Screen::Lab), dispatch) }
                 }
             </header>
         }
@@ -177,9 +176,9 @@ impl App {
         html! {
             <footer>
                 if lesson.goal.is_some() {
-                    { button("plain", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
+                    { button("plain", say!(language, "start-again"), Msg::StartAgain, dispatch) }
                 } else if lesson.place > 1 && stage.walkthrough.is_none() {
-                    <button class="plain" onclick={on_click(&self.dispatch, Intent::Replay)}>
+                    <button class="plain" onclick={on_click(&self.dispatch, Msg::Replay)}>
                         { glyph(AGAIN) }
                         { say!(language, "stage-replay") }
                     </button>
@@ -263,7 +262,7 @@ impl App {
                     { violation(texts, &narration.scene) }
                 }
                 if let (Some(label), None) = (stage.details.replay, stage.walkthrough) {
-                    <p>{ button("small", label, Msg::PlayAgain, &self.dispatch) }</p>
+                    <p>{ button("small", label, Msg::Violation(ViolationMsg::Replay), &self.dispatch) }</p>
                 }
                 if lesson.is_left {
                     <p class="telling-above">{ say!(language, "lesson-left") }</p>
@@ -284,7 +283,7 @@ impl App {
         let has_buttons = question.answers.iter().any(|it| it.server.is_none());
         let answer = |(place, it): (usize, &AnswerView)| {
             if question.is_open {
-                let onclick = on_click(&self.dispatch, Msg::Lesson(LessonAsk::Answer(place)));
+                let onclick = on_click(&self.dispatch, Msg::Answer(place));
                 return html! { if has_buttons { <button {onclick}>{ &it.label }</button> } };
             }
             let (class, sign) = verdict(question, it, language);

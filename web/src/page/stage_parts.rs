@@ -8,7 +8,7 @@ use crate::scene::{at, percent};
 use raft::Term;
 use scenario::say;
 use view::internal::{ClientCard, Clients, RunTab, server_names};
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::shapes::CLIENT;
 use view::stage::{Lane, Scene};
 use view::words::Language;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub(super) fn runs(tabs: &[RunTab; 2], language: Language, dispatch: &Dispatch) -> Html {
     let tab = |tab: &RunTab| {
         let can_turn = !tab.is_shown && !tab.is_later;
-        let onclick = can_turn.then(|| on_click(dispatch, Msg::Drawer(DrawerMsg::Turn)));
+        let onclick = can_turn.then(|| on_click(dispatch, Msg::TurnPair));
         html! {
             <button aria-pressed={tab.is_shown.to_string()} disabled={tab.is_later} {onclick}>
                 <b key={tab.name.clone()}>{ &tab.name }</b>

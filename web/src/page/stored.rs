@@ -1,9 +1,9 @@
 //! The lab's changes to what all tabs share: the recent runs, the progress and the reader's own lessons.
 
 use crate::ports::{self, Work};
-use view::intent::Intent;
 use view::internal::RunKeeper;
 use view::learned::Learned;
+use view::msg::Msg;
 use view::store::Store;
 
 /// The relation of this page to the browser's storage.
@@ -42,14 +42,14 @@ impl Stored {
     }
 
     /// The message for the store if the number of unsaved runs and lessons has changed.
-    pub(super) fn unsaved_change(&mut self) -> Option<Intent> {
+    pub(super) fn unsaved_change(&mut self) -> Option<Msg> {
         let others =
             [Work::LongRun, Work::Lessons].into_iter().filter(|work| !ports::is_saved(*work));
         let count = ports::unsaved_runs().len() + others.count();
         if core::mem::replace(&mut self.reported_unsaved, count) == count {
             None
         } else {
-            Some(Intent::Unsaved(count))
+            Some(Msg::Unsaved(count))
         }
     }
 

@@ -7,7 +7,6 @@ use super::opening::names_lesson;
 use crate::downloads::{self, Failure, Request};
 use scenario::internal::has_lessons;
 use scenario::say;
-use view::intent::Intent;
 use view::msg::Msg;
 use view::queries::{Asked, Question};
 use view::words::{self, Language};
@@ -43,13 +42,11 @@ impl Texts {
 #[allow(clippy::wildcard_enum_match_arm, reason = "only these open a run")]
 fn opens_lesson(msg: &AppMsg) -> bool {
     match msg {
-        AppMsg::Intent(Intent::Msg(Msg::Fragment(run)))
+        AppMsg::Store(Msg::Fragment(run))
         | AppMsg::Host(FromHost::Query(Asked { ask: Question::Open, with: run, .. })) => {
             names_lesson(run)
         }
-        AppMsg::Intent(Intent::Msg(Msg::Return(visit) | Msg::Reload(visit))) => {
-            visit.names_lesson()
-        }
+        AppMsg::Store(Msg::Return(visit) | Msg::Reload(visit)) => visit.names_lesson(),
         _ => false,
     }
 }
@@ -57,7 +54,7 @@ fn opens_lesson(msg: &AppMsg) -> bool {
 #[allow(clippy::wildcard_enum_match_arm, reason = "only these choose a language")]
 fn chosen_language(msg: &AppMsg) -> Option<Language> {
     match msg {
-        AppMsg::Intent(Intent::Msg(Msg::Speak(language))) => Some(*language),
+        AppMsg::Store(Msg::Speak(language)) => Some(*language),
         AppMsg::Host(FromHost::Query(Asked { ask: Question::Set, with: option, .. })) => {
             let option = option.to_ascii_lowercase();
             words::of_codes([option.strip_prefix("lang=")?.trim()])

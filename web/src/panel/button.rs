@@ -1,23 +1,19 @@
 //! Buttons, and what they have in common.
 
 use crate::dispatch::Dispatch;
-use view::intent::Intent;
+use view::msg::Msg;
 use yew::prelude::*;
 
 /// A handler that sends `msg` at a click.
-pub(crate) fn on_click(dispatch: &Dispatch, msg: impl Into<Intent>) -> Callback<MouseEvent> {
-    emit_on_click(dispatch, msg.into())
-}
-
-fn emit_on_click(dispatch: &Dispatch, intent: Intent) -> Callback<MouseEvent> {
-    dispatch.reform(move |_| intent.clone())
+pub(crate) fn on_click(dispatch: &Dispatch, msg: Msg) -> Callback<MouseEvent> {
+    dispatch.reform(move |_| msg.clone())
 }
 
 /// A button with a word on it.
 pub(crate) fn button(
     class: &'static str,
     label: &'static str,
-    msg: impl Into<Intent>,
+    msg: Msg,
     dispatch: &Dispatch,
 ) -> Html {
     html! { <button {class} onclick={on_click(dispatch, msg)}>{ label }</button> }
@@ -28,7 +24,7 @@ pub(crate) fn sign_button(
     class: &'static str,
     label: &'static str,
     sign: &'static str,
-    msg: impl Into<Intent>,
+    msg: Msg,
     dispatch: &Dispatch,
 ) -> Html {
     html! {
@@ -43,7 +39,7 @@ pub(crate) fn choice(
     class: &'static str,
     label: impl Into<AttrValue>,
     is_on: bool,
-    msg: impl Into<Intent>,
+    msg: Msg,
     dispatch: &Dispatch,
 ) -> Html {
     let label = label.into();
@@ -62,8 +58,7 @@ pub(crate) fn choice(
 }
 
 /// The key handler of a drawn element that acts as a button.
-pub(crate) fn on_key_press(dispatch: &Dispatch, msg: impl Into<Intent>) -> Callback<KeyboardEvent> {
-    let msg: Intent = msg.into();
+pub(crate) fn on_key_press(dispatch: &Dispatch, msg: Msg) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         if super::presses(&event) {

@@ -9,7 +9,6 @@ use scenario::{Pin, say};
 use sim::{Act, ReadBy};
 use std::rc::Rc;
 use view::frame::{RequestState, RequestView};
-use view::intent::Intent;
 use view::internal::{ClientPanel, StoryMsg};
 use view::msg::Msg;
 use view::words::Language;
@@ -146,7 +145,7 @@ fn request(
     let overwrite = panel.overwritten.iter().find(|(request, _)| *request == id);
     let overwrite = overwrite.map(|(_, event)| StoryMsg::Reveal(*event));
     let class = classes!(outcome_class(request.state), overwrite.map(|_| "has-trace"));
-    let pin = Intent::TogglePin(Pin::Reply(Some(id.0)));
+    let pin = Msg::TogglePin(Pin::Reply(Some(id.0)));
     let open = on_click(dispatch, Msg::OpenRequest(id));
 
     html! {
@@ -166,7 +165,7 @@ fn request(
                 { &request.outcome }
                 if let Some(msg) = overwrite {
                     { "; " }
-                    { button("plain overwritten", say!(language, "story-trace"), Intent::Story(msg), dispatch) }
+                    { button("plain overwritten", say!(language, "story-trace"), Msg::Story(msg), dispatch) }
                 }
             </span>
             if !request.took.is_empty() {

@@ -25,7 +25,6 @@ use std::rc::Rc;
 use view::choice::{Composed, MenuOf};
 use view::frame;
 use view::geometry::{Rect, Ring, Round, Size, path};
-use view::intent::Intent;
 use view::internal::drawing::RingDrawing;
 use view::internal::{CardView, ClusterPanel, NextWrite, SiteBox};
 use view::msg::Msg;
@@ -140,8 +139,8 @@ impl Drawing for Cluster {
                         <g
                             data-name={MESSAGES}
                             onpointerdown={select_by_pointer(dispatch)}
-                            onpointermove={dispatch.reform(|event: PointerEvent| Intent::HoverMessage(event.pointer_type() != "touch"))}
-                            onpointerout={dispatch.reform(|_| Intent::HoverMessage(false))}
+                            onpointermove={dispatch.reform(|event: PointerEvent| Msg::HoverMessage(event.pointer_type() != "touch"))}
+                            onpointerout={dispatch.reform(|_| Msg::HoverMessage(false))}
                             onkeydown={select_by_key(dispatch)}
                         />
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
@@ -203,7 +202,7 @@ fn head(
                 class="icon cluster-menu"
                 aria-label={say!(language, "cluster-menu")}
                 title={say!(language, "cluster-menu")}
-                onclick={on_click(dispatch, Intent::ToggleClusterMenu)}
+                onclick={on_click(dispatch, Msg::ToggleClusterMenu)}
             >
                 { "⋯" }
             </button>
@@ -268,7 +267,7 @@ impl Drawing for LinkTargets {
         bands.extend(self.ring.boxes().iter().map(|frame| self.site(frame)));
 
         let dispatch = &self.dispatch;
-        let point = on_link(dispatch, Intent::HoverLink);
+        let point = on_link(dispatch, Msg::HoverLink);
         let onpointermove = Callback::from(move |event: PointerEvent| {
             if event.pointer_type() != "touch" && event.buttons() == 0 {
                 point.emit(event.into());
@@ -278,10 +277,10 @@ impl Drawing for LinkTargets {
         html! {
             <g
                 class="ways"
-                onclick={on_link(dispatch, Intent::ClickLink)}
-                oncontextmenu={on_link(dispatch, |one, other| Msg::Menu(MenuOf::Link(one, other)).into())}
+                onclick={on_link(dispatch, Msg::ClickLink)}
+                oncontextmenu={on_link(dispatch, |one, other| Msg::Menu(MenuOf::Link(one, other)))}
                 {onpointermove}
-                onpointerout={dispatch.reform(|_| Intent::HoverMessage(false))}
+                onpointerout={dispatch.reform(|_| Msg::HoverMessage(false))}
             >
                 { for bands }
             </g>
@@ -297,7 +296,7 @@ impl LinkTargets {
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if super::presses(&event) {
                 event.prevent_default();
-                dispatch.emit(Intent::SelectSite(position));
+                dispatch.emit(Msg::SelectSite(position));
             }
         });
 
@@ -309,20 +308,20 @@ impl LinkTargets {
                 role="button"
                 tabindex="0"
                 aria-label={say!(self.language, "story-site", site = site)}
-                onclick={on_click(&self.dispatch, Intent::SelectSite(position))}
+                onclick={on_click(&self.dispatch, Msg::SelectSite(position))}
                 {onkeydown}
             />
         }
     }
 }
 
-/// Sends an intent about the link under the pointer.
-fn on_link(dispatch: &Dispatch, intent: fn(NodeId, NodeId) -> Intent) -> Callback<MouseEvent> {
+/// Sends a message about the link under the pointer.
+fn on_link(dispatch: &Dispatch, msg: fn(NodeId, NodeId) -> Msg) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         if let Some((one, other)) = link_at(&event) {
             event.prevent_default();
-            dispatch.emit(intent(one, other));
+            dispatch.emit(msg(one, other));
         }
     })
 }

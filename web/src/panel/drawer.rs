@@ -10,7 +10,7 @@ use std::rc::Rc;
 use view::choice::Tool;
 use view::frame::DrawerView;
 use view::internal::DrawerPanel;
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -54,7 +54,7 @@ pub(crate) fn tools(
                 aria-pressed={shown.is_some().to_string()}
                 disabled={why_not.is_some()}
                 title={why_not}
-                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Open(shown.unwrap_or(first))))}
+                onclick={on_click(dispatch, Msg::OpenTool(shown.unwrap_or(first)))}
             >
                 { name }
             </button>
@@ -95,7 +95,7 @@ fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html 
 
     // `Open` closes a tool that is open, so that tab has no handler.
     let is_open = tool == open;
-    let msg = Msg::Drawer(DrawerMsg::Open(tool));
+    let msg = Msg::OpenTool(tool);
     let onclick = if is_open { None } else { Some(on_click(dispatch, msg)) };
     let button_class = classes!("plain", "tool", is_open.then_some("is-open"));
 
@@ -126,7 +126,7 @@ impl Drawing for Drawer {
         let Self { panel, tools, language, dispatch } = self;
         let Some(panel) = panel else { return Html::default() };
         let DrawerView { tool, is_wide, .. } = panel.view;
-        let close = Msg::Drawer(DrawerMsg::Shut);
+        let close = Msg::CloseDrawer;
 
         html! {
             <section
@@ -146,7 +146,7 @@ impl Drawing for Drawer {
                         aria-pressed={is_wide.to_string()}
                         aria-label={say!(language, "widen")}
                         title={say!(language, "widen")}
-                        onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Widen(!is_wide)))}
+                        onclick={on_click(dispatch, Msg::WidenDrawer(!is_wide))}
                     >
                         { "⇔" }
                     </button>

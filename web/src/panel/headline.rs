@@ -7,7 +7,6 @@ use scenario::internal::typography::join;
 use scenario::say;
 use sim::LinkAct;
 use std::rc::Rc;
-use view::intent::Intent;
 use view::internal::{Headline, StoryMsg};
 use view::msg::Msg;
 use view::words::Language;
@@ -56,7 +55,7 @@ pub(crate) fn panel(
 
 /// The button Watch what happened.
 pub(crate) fn watch_button(class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
-    let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
+    let watch = Msg::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
     button(class, say!(language, "watch"), watch, dispatch)
 }
 
@@ -81,7 +80,7 @@ fn Contents(props: &Props) -> Html {
     let announcement = announced.borrow().1.clone();
 
     // The buttons that were there when the pointer or the focus came. They stay until it leaves or presses one.
-    let held = use_state_eq(|| None::<Vec<(String, Intent)>>);
+    let held = use_state_eq(|| None::<Vec<(String, Msg)>>);
     let hold = {
         let held = held.clone();
         let repairs = headline.repairs.clone();
@@ -98,15 +97,15 @@ fn Contents(props: &Props) -> Html {
     };
 
     let repairs = held.as_ref().unwrap_or(&headline.repairs).iter().enumerate();
-    let buttons = repairs.filter(|(_, (_, intent))| !is_heal(intent)).map(|(place, repair)| {
-        let (label, intent) = repair.clone();
+    let buttons = repairs.filter(|(_, (_, msg))| !is_heal(msg)).map(|(place, repair)| {
+        let (label, msg) = repair.clone();
         let is_current = !headline.is_outdated && headline.repairs.contains(repair);
         let release = release.clone();
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             release.emit(());
             if is_current {
-                dispatch.emit(intent.clone());
+                dispatch.emit(msg.clone());
             }
         });
         html! {
@@ -154,7 +153,7 @@ fn Contents(props: &Props) -> Html {
 }
 
 /// True for a plain Heal. The ring has that button, where it stays in place while the sentence changes.
-fn is_heal(intent: &Intent) -> bool {
+fn is_heal(msg: &Msg) -> bool {
     let heal = sim::Act::from(LinkAct::Heal());
-    *intent == Msg::Act(heal.clone()).into() || *intent == Msg::ActAll(vec![heal]).into()
+    *msg == Msg::Act(heal.clone()) || *msg == Msg::ActAll(vec![heal])
 }

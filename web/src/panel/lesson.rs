@@ -9,10 +9,8 @@ use crate::panel::button::{button, on_click, sign_button};
 use scenario::say;
 use std::rc::Rc;
 use view::frame::LessonView;
-use view::intent::Intent;
 use view::internal::sources::further_reading;
-use view::internal::{Edit, LessonPanel, Pinned};
-use view::internal::{SearchMsg, figure_8_title};
+use view::internal::{Edit, LessonPanel, Pinned, SearchMsg, figure_8_title};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::words::Language;
@@ -48,7 +46,7 @@ impl Drawing for Lesson {
         let sign = if screen == Screen::Lab { "⤡" } else { "⤢" };
         let screen_class =
             if screen == Screen::Present { "plain icon small present" } else { "plain icon small" };
-        let edit_logs = Intent::EditTable(Edit::OpenInitial);
+        let edit_logs = Msg::EditTable(Edit::OpenInitial);
 
         html! {
             <section class="panel lesson" aria-label={say!(language, "panel.lesson")}>
@@ -67,7 +65,7 @@ impl Drawing for Lesson {
                         </button>
                         { onward(lesson, *language, dispatch) }
                     </span>
-                    { sign_button(screen_class, screen_label, sign, Intent::Screen(screen), dispatch) }
+                    { sign_button(screen_class, screen_label, sign, Msg::Screen(screen), dispatch) }
                     { sign_button("plain icon small", say!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
                 </div>
                 { steps(lesson) }
@@ -161,7 +159,7 @@ pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatc
 /// The buttons with which the lesson on Figure 8 ends.
 pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
     let buttons = [(false, "c"), (true, "e")].into_iter().map(|(is_later, part)| {
-        let onclick = on_click(dispatch, Intent::Search(SearchMsg::Figure8(is_later)));
+        let onclick = on_click(dispatch, Msg::Search(SearchMsg::Figure8(is_later)));
         html! {
             <button class="small" title={figure_8_title(is_later, language)} {onclick}>
                 { say!(language, "search-ask-figure", part = part) }

@@ -14,7 +14,6 @@ use scenario::say;
 use std::rc::Rc;
 use table::Selection;
 use view::frame;
-use view::intent::Intent;
 use view::internal::drawing::{LanesDrawing, LogsDrawing, RowSize};
 use view::internal::{Edit, LogsPanel, Pinned, StoryMsg, Table};
 use view::msg::Msg;
@@ -118,7 +117,7 @@ impl Logs {
         let items = html! {
             <>
                 if panel.controls.can_ask {
-                    { command(say!(language, "table-edit"), Intent::EditTable(Edit::Open), dispatch) }
+                    { command(say!(language, "table-edit"), Msg::EditTable(Edit::Open), dispatch) }
                 }
                 { pins::choices(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }
             </>
@@ -138,16 +137,16 @@ pub(crate) fn on_table_click(
     let columns = table.columns.clone();
     Callback::from(move |event: MouseEvent| {
         if let Some(stack) = data_number(&event, "data-stack").and_then(|slot| columns.get(slot)) {
-            return dispatch.emit(Intent::OpenStack(*stack));
+            return dispatch.emit(Msg::OpenStack(*stack));
         }
         if let Some(position) = data_number(&event, "data-overwrite") {
-            return dispatch.emit(Intent::Story(StoryMsg::Reveal(position)));
+            return dispatch.emit(Msg::Story(StoryMsg::Reveal(position)));
         }
 
         let Some(number) = data_number(&event, "data-server") else { return };
         let Some(id) = NodeId::new(number as u8) else { return };
         match data_number(&event, "data-index") {
-            Some(index) if can_ask => dispatch.emit(Intent::EditTable(Edit::Select(id, index))),
+            Some(index) if can_ask => dispatch.emit(Msg::EditTable(Edit::Select(id, index))),
             Some(_) => {}
             None => dispatch.emit(Msg::Select(id)),
         }

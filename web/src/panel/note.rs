@@ -3,7 +3,7 @@
 use super::button::button;
 use crate::dispatch::Dispatch;
 use scenario::say;
-use view::intent::Intent;
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -20,13 +20,13 @@ pub(crate) fn note_form(
     dispatch: &Dispatch,
 ) -> Html {
     let oninput = dispatch.reform(|event: InputEvent| {
-        Intent::TypeNote(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
+        Msg::TypeNote(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
     let keys = dispatch.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" && !crate::ports::is_for_ime(&event) {
             event.prevent_default();
-            keys.emit(Intent::SaveNote);
+            keys.emit(Msg::SaveNote);
         }
     });
 
@@ -41,8 +41,8 @@ pub(crate) fn note_form(
                 {oninput}
                 {onkeydown}
             />
-            { button("primary", say!(language, "note-save"), Intent::SaveNote, dispatch) }
-            { button("", say!(language, "note-cancel"), Intent::TypeNote(None), dispatch) }
+            { button("primary", say!(language, "note-save"), Msg::SaveNote, dispatch) }
+            { button("", say!(language, "note-cancel"), Msg::TypeNote(None), dispatch) }
             <span key={moment.clone()} class="hint">
                 { say!(language, "note-moment", moment = moment) }
             </span>

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::ports;
-use view::intent::Intent;
+use view::msg::Msg;
 use yew::prelude::*;
 
 /// The button and its menu. `name` lets the focus return to it when a form that one of its items opened is closed.
@@ -16,11 +16,10 @@ pub(super) fn overflow_menu(name: &'static str, label: &'static str, items: Html
 }
 
 /// An item that closes the menu.
-pub(super) fn command(label: &'static str, msg: impl Into<Intent>, dispatch: &Dispatch) -> Html {
-    let intent: Intent = msg.into();
+pub(super) fn command(label: &'static str, msg: Msg, dispatch: &Dispatch) -> Html {
     let onclick = dispatch.reform(move |_: MouseEvent| {
         ports::close_dropdown(None);
-        intent.clone()
+        msg.clone()
     });
     html! { <button class="plain" {onclick}>{ label }</button> }
 }

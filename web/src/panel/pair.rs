@@ -3,7 +3,7 @@
 use super::button::on_click;
 use crate::dispatch::Dispatch;
 use view::frame::Names;
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use yew::prelude::*;
 
 /// The switch between two runs.
@@ -20,7 +20,7 @@ pub(super) fn switch(names: &Names, dispatch: &Dispatch) -> Html {
 /// The button of one run: 0 is the original, and 1 the changed one.
 fn run_button(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
-    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::Drawer(DrawerMsg::Turn))) };
+    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::TurnPair)) };
     let name = names.sides[side].clone();
     html! {
         <button

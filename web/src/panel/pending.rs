@@ -11,7 +11,6 @@ use scenario::{Pin, say};
 use sim::internal::set_manual;
 use sim::{MessageAct, ServerAct};
 use std::rc::Rc;
-use view::intent::Intent;
 use view::internal::{AlgorithmView, Pending, PendingMessage};
 use view::msg::Msg;
 use view::shapes::shape_id;
@@ -111,7 +110,7 @@ impl PendingList {
         let Pending { servers, filter, .. } = *self.pending;
         let onchange = self.dispatch.reform(|event: Event| {
             let number = event.target_unchecked_into::<HtmlSelectElement>().value();
-            Intent::FilterPending(number.parse().ok().and_then(NodeId::new))
+            Msg::FilterPending(number.parse().ok().and_then(NodeId::new))
         });
         let options = servers.iter().map(|id| {
             let value = id.number().to_string();
@@ -133,7 +132,7 @@ impl PendingList {
         let preview =
             self.pending.preview.as_ref().filter(|(of, _)| *of == id).map(|(_, text)| text);
         let is_pinned = self.pins.contains(&Pin::Message(id));
-        let on_select = on_click(dispatch, Intent::PreviewMessage(id));
+        let on_select = on_click(dispatch, Msg::PreviewMessage(id));
 
         html! {
             <li key={id.to_string()} class={preview.map(|_| "is-selected")}>
@@ -156,7 +155,7 @@ impl PendingList {
                 if let Some(text) = preview {
                     <p class="preview" role="status">
                         <b>{ say!(language, "pending-preview") }</b>{ " " }{ text }{ " " }
-                        { choice("small", say!(language, "pin"), is_pinned, Intent::TogglePin(Pin::Message(id)), dispatch) }
+                        { choice("small", say!(language, "pin"), is_pinned, Msg::TogglePin(Pin::Message(id)), dispatch) }
                     </p>
                     { self.listing() }
                 }

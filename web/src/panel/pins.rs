@@ -4,8 +4,8 @@ use super::button::{choice, sign_button};
 use super::client::outcome_class;
 use crate::dispatch::Dispatch;
 use scenario::{Pin, Variable, say};
-use view::intent::Intent;
 use view::internal::{Pinned, PinnedCard, PinnedVariable};
+use view::msg::Msg;
 use view::shapes::CLIENT;
 use view::words::Language;
 use yew::prelude::*;
@@ -64,7 +64,7 @@ fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch
             "plain icon small",
             say!(language, "unpin"),
             "×",
-            Intent::TogglePin(card.pin),
+            Msg::TogglePin(card.pin),
             dispatch,
         )
     });
@@ -90,7 +90,7 @@ pub(crate) fn choices(pins: &[Pin], language: Language, dispatch: &Dispatch) -> 
     let variables = Variable::ALL.iter().map(|it| (Pin::Variable(*it), it.name()));
     let all = variables.chain([(Pin::Reply(None), say!(language, "pin-reply"))]);
     let items = all.map(|(pin, name)| {
-        choice("plain", name, pins.contains(&pin), Intent::TogglePin(pin), dispatch)
+        choice("plain", name, pins.contains(&pin), Msg::TogglePin(pin), dispatch)
     });
 
     html! {

@@ -4,7 +4,7 @@ use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::say;
 use view::frame::{AimView, AnswerView, GoalView, QuestionView};
-use view::msg::{LessonAsk, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
                 {key}
                 {class}
                 disabled={!question.is_open}
-                onclick={on_click(dispatch, Msg::Lesson(LessonAsk::Answer(place)))}
+                onclick={on_click(dispatch, Msg::Answer(place))}
             >
                 { sign }
                 <b>{ &answer.label }</b>
@@ -91,7 +91,7 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
                 >
                     { faults }
                 </span>
-                { button("small", say!(language, "start-again"), Msg::Lesson(LessonAsk::StartAgain), dispatch) }
+                { button("small", say!(language, "start-again"), Msg::StartAgain, dispatch) }
             </div>
             if let Some(reason) = goal.reached.as_ref().filter(|reason| !reason.is_empty()) {
                 <p key={reason.clone()}>{ reason }</p>

@@ -4,7 +4,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::Rule;
 use scenario::say;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::SettingsMsg;
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -21,7 +22,7 @@ pub(crate) fn paragraph(
                 { " " }
                 <button
                     class="section link"
-                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(rule)))}
+                    onclick={on_click(dispatch, Msg::Settings(SettingsMsg::ShowRule(rule)))}
                 >
                     { cited(rule.section(), language) }
                 </button>

@@ -9,7 +9,6 @@ use crate::dispatch::Dispatch;
 use scenario::say;
 use std::rc::Rc;
 use view::geometry::{Round, Size};
-use view::intent::Intent;
 use view::internal::RolesPanel;
 use view::internal::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
 use view::msg::Msg;
@@ -72,8 +71,8 @@ fn arrow(arrow: ArrowDrawing, is_tab_stop: bool, dispatch: &Dispatch) -> Html {
             tabindex={if is_tab_stop { "0" } else { "-1" }}
             aria-label={description.clone()}
             aria-disabled={(!is_taken).to_string()}
-            onclick={on_click(dispatch, Intent::SeekArrow(pair))}
-            onkeydown={on_key_press(dispatch, Intent::SeekArrow(pair))}
+            onclick={on_click(dispatch, Msg::SeekArrow(pair))}
+            onkeydown={on_key_press(dispatch, Msg::SeekArrow(pair))}
         >
             <title>{ description }</title>
             <path class="hit" d={line} />

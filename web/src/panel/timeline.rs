@@ -13,7 +13,6 @@ pub(crate) use overview::{NOW, OVERVIEW};
 use std::rc::Rc;
 pub(crate) use tracks::{PLAYHEAD, VEIL, kind_class};
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button};
-use view::intent::Intent;
 use view::internal::drawing::TimelineDrawing;
 use view::internal::{Pending, TimelinePanel};
 
@@ -29,7 +28,7 @@ use view::choice::Opening;
 use view::frame::Names;
 use view::geometry::{Round, Size};
 use view::keys::ZOOM;
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -136,7 +135,7 @@ fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: 
     };
     let items = html! {
         <>
-            { command(say!(language, "note-add"), Intent::BeginNote, dispatch) }
+            { command(say!(language, "note-add"), Msg::BeginNote, dispatch) }
             { command(say!(language, "branches"), Msg::Open(Opening::Branches), dispatch) }
         </>
     };
@@ -171,7 +170,7 @@ fn names(names: &Names, dispatch: &Dispatch) -> Html {
 fn run_name(names: &Names, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
     let class = classes!("run", is_on.then_some("is-on"));
-    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::Drawer(DrawerMsg::Turn))) };
+    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::TurnPair)) };
     html! {
         <button
             key={names.whole(side)}

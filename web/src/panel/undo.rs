@@ -3,7 +3,6 @@
 use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::say;
-use view::intent::Intent;
 use view::internal::Chrome;
 use view::msg::Msg;
 use view::words::Language;
@@ -50,12 +49,12 @@ impl Undo {
                         aria-label={say!(language, "redo")}
                         title={say!(language, "redo")}
                         disabled={!self.can_redo}
-                        onclick={on_click(dispatch, Intent::Redo)}
+                        onclick={on_click(dispatch, Msg::Redo)}
                     >
                         { "↷" }
                     </button>
                 } else if self.can_redo {
-                    { button("plain redo", say!(language, "redo"), Intent::Redo, dispatch) }
+                    { button("plain redo", say!(language, "redo"), Msg::Redo, dispatch) }
                 }
             </>
         }

@@ -10,7 +10,6 @@ use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
 use view::frame::{self, Names, Reason};
-use view::intent::Intent;
 use view::internal::{AlgorithmView, Page, StoryMsg, StoryView};
 use view::msg::Msg;
 use view::words::Language;
@@ -54,7 +53,7 @@ impl Drawing for Why {
         } else {
             say!(language, "why-every-event")
         };
-        let show_records = |does| Intent::Story(StoryMsg::ShowRecords(does));
+        let show_records = |does| Msg::Story(StoryMsg::ShowRecords(does));
 
         html! {
             <section
@@ -65,7 +64,7 @@ impl Drawing for Why {
                     <h2>{ say!(language, "panel.why") }</h2>
                     { run_label(pair.as_deref()) }
                     if let (&Contents::Records(_, Some(is_on)), false) = (contents, self.has_listing()) {
-                        { choice("plain small losses", say!(language, "why-losses"), is_on, Intent::ShowLosses(!is_on), dispatch) }
+                        { choice("plain small losses", say!(language, "why-losses"), is_on, Msg::ShowLosses(!is_on), dispatch) }
                     }
                     <div class="seek why-views">
                         <div>

@@ -14,7 +14,7 @@ use view::internal::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
 use view::msg::Msg;
 use yew::prelude::*;
 
-/// Draws the board, with a ring of this size. `dispatch` takes the intents of the log table.
+/// Draws the board, with a ring of this size. `dispatch` takes the messages of the log table.
 pub(super) fn board(
     view: &PuzzleView,
     size: Size,

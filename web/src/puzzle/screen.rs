@@ -8,16 +8,15 @@ use crate::page::host::{FromHost, Host};
 use crate::page::motion::Mover;
 use crate::page::panes::{Pane, Sizes, Watch};
 use crate::panel::scrubber::EMBED;
-use crate::ports::{self, Listener};
+use crate::ports::Listener;
 use crate::preferences::{colours, languages};
 use crate::shell::Shell;
-use crate::{downloads, site};
+use crate::{downloads, ports, site};
 use scenario::say;
 use view::choice::Theme;
 use view::embed::Embed;
 use view::frame::Motion;
 use view::geometry::Size;
-use view::intent::Intent;
 use view::internal::puzzle::{
     Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session,
 };
@@ -35,8 +34,8 @@ pub(crate) struct Props {
 
 pub(crate) enum Msg {
     Input(PuzzleMsg),
-    /// An intent of the log table.
-    Table(Intent),
+    /// A message of the log table.
+    Table(view::msg::Msg),
     /// The browser draws a frame at this time.
     Frame(f64),
     Measured(Pane, Size),
@@ -108,7 +107,7 @@ impl Component for Puzzle {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Input(input) => self.handle(input),
-            Msg::Table(intent) => self.adjust_table(intent),
+            Msg::Table(msg) => self.adjust_table(msg),
             Msg::Frame(now) => {
                 let elapsed = self.shell.elapsed(now);
                 self.handle(PuzzleMsg::Tick(elapsed));
@@ -198,15 +197,15 @@ impl Puzzle {
         }
     }
 
-    fn adjust_table(&mut self, intent: Intent) {
+    fn adjust_table(&mut self, msg: view::msg::Msg) {
         if let Ok((session, _)) = &mut self.open {
-            session.adjust_table(intent);
+            session.adjust_table(msg);
         }
     }
 
     fn resize(&mut self, pane: Pane, size: Size) {
         self.sizes.set(pane, size);
-        self.adjust_table(Intent::SetLogWidth(self.sizes.logs.width as u32));
+        self.adjust_table(view::msg::Msg::SetLogWidth(self.sizes.logs.width as u32));
         if pane != Pane::Embed {
             return;
         }
@@ -328,7 +327,7 @@ impl Puzzle {
 
         let send = &ctx.link().callback(Msg::Input);
         let link = ctx.link().clone();
-        let dispatch = Dispatch::new(move |intent| link.send_message(Msg::Table(intent)));
+        let dispatch = Dispatch::new(move |msg| link.send_message(Msg::Table(msg)));
         let side =
             Side { view, titles: &self.titles, is_embedded: self.host.is_some(), language, send };
         let class = match view.phase {

@@ -5,7 +5,6 @@ use crate::ports;
 use crate::scene::scene;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::intent::Intent;
 use view::internal::{FigureMsg, TaskPlayer, TaskView};
 use view::msg::Msg;
 use view::words::Language;
@@ -15,17 +14,14 @@ use yew::prelude::*;
 
 /// Plays the task in a text or a fragment. Returns its player, and the callback for its buttons.
 #[hook]
-pub(crate) fn use_task(
-    run: &str,
-    language: Language,
-) -> (Rc<RefCell<TaskPlayer>>, Callback<Intent>) {
+pub(crate) fn use_task(run: &str, language: Language) -> (Rc<RefCell<TaskPlayer>>, Callback<Msg>) {
     let player = use_memo(run.to_owned(), |run| RefCell::new(TaskPlayer::open(run, language)));
     player.borrow_mut().set_language(language);
 
     let redraw = use_force_update();
     let receiver = Rc::clone(&player);
-    let send = Callback::from(move |intent| {
-        receiver.borrow_mut().dispatch(intent);
+    let send = Callback::from(move |msg| {
+        receiver.borrow_mut().dispatch(msg);
         redraw.force_update();
     });
 
@@ -36,7 +32,7 @@ pub(crate) fn use_task(
 
 /// Sends the time of the next frame after each drawing, while the figure moves.
 #[hook]
-fn use_frames(is_moving: bool, send: Callback<Intent>) {
+fn use_frames(is_moving: bool, send: Callback<Msg>) {
     let last_frame = use_mut_ref(|| None::<f64>);
     use_effect(move || {
         if !is_moving {
@@ -45,11 +41,7 @@ fn use_frames(is_moving: bool, send: Callback<Intent>) {
         let on_frame = Closure::<dyn FnMut(f64)>::new(move |now| {
             let elapsed = now - last_frame.replace(Some(now)).unwrap_or(now);
             let skips = ports::prefers_reduced_motion();
-            send.emit(if skips {
-                Intent::Figure(FigureMsg::Skip)
-            } else {
-                Msg::Tick(elapsed).into()
-            });
+            send.emit(if skips { Msg::Figure(FigureMsg::Skip) } else { Msg::Tick(elapsed) });
         });
 
         let mut handle = None;
@@ -82,7 +74,7 @@ pub(crate) fn stage(player: &TaskPlayer) -> Option<Html> {
 }
 
 /// The author's buttons, and Start again.
-pub(crate) fn buttons(task: &TaskView, send: &Callback<Intent>) -> Html {
+pub(crate) fn buttons(task: &TaskView, send: &Callback<Msg>) -> Html {
     html! {
         <div class="task-buttons">
             for (position, own) in task.buttons.iter().enumerate() {
@@ -94,7 +86,7 @@ pub(crate) fn buttons(task: &TaskView, send: &Callback<Intent>) -> Html {
 }
 
 /// A button that does nothing keeps the keyboard's focus, so it is only marked as disabled.
-fn button(label: &str, is_disabled: bool, msg: FigureMsg, send: &Callback<Intent>) -> Html {
-    let onclick = send.reform(move |_: MouseEvent| Intent::Figure(msg));
+fn button(label: &str, is_disabled: bool, msg: FigureMsg, send: &Callback<Msg>) -> Html {
+    let onclick = send.reform(move |_: MouseEvent| Msg::Figure(msg));
     html! { <button aria-disabled={is_disabled.then_some("true")} {onclick}>{ label.to_owned() }</button> }
 }

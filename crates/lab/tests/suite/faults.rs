@@ -5,7 +5,7 @@ use raft::NodeId;
 use view::choice::{Theme, Tool};
 use view::frame::Content;
 use view::internal::{Headline, Page, StageDetails, captioned};
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
@@ -51,7 +51,7 @@ pub(crate) fn at_end(lines: &str) -> Store {
         store.dispatch(Msg::Tick(0.0));
     }
     store.dispatch(Msg::Select(NodeId::new(2).expect("a server")));
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
+    store.dispatch(Msg::OpenTool(Tool::Status));
     store
 }
 
@@ -179,7 +179,7 @@ fn status_counts_an_election_that_follows_a_pre_vote() {
     let text = "raft-scenario 1\nraft pre-vote on\nat 0us timeout S2\n";
     let mut store = Store::open("", text, Language::ENGLISH, Theme::Light);
     store.dispatch(Msg::Seek(sim::Time::ms(140)));
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
+    store.dispatch(Msg::OpenTool(Tool::Status));
     let frame = Page::of_one_run(&store);
     assert_eq!(["elections started", "elections won"].map(|row| status(&frame, row)), ["1", "1"]);
 }

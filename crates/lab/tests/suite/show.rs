@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use view::choice::Theme;
 use view::frame::Motion;
-use view::internal::Page;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{ImportMsg, Page};
+use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
 
@@ -141,7 +141,7 @@ fn a_run_looks_the_same_when_its_log_is_opened() {
         let (_, trace, _) = lab(&["trace", "--json", &format!("lesson/{lesson}")], "");
         let open = |run: &str| Store::open("", run, Language::ENGLISH, Theme::System);
         let (mut run, mut log) = (open(&format!("lesson/{lesson}")), open(""));
-        log.dispatch(Msg::Drawer(DrawerMsg::OpenLog("run.jsonl".to_owned(), trace.into_bytes())));
+        log.dispatch(Msg::Import(ImportMsg::Open("run.jsonl".to_owned(), trace.into_bytes())));
         for ms in (100..=1_000).step_by(100) {
             for store in [&mut run, &mut log] {
                 store.dispatch(Msg::Seek(Time::ms(ms)));

@@ -6,7 +6,7 @@ use crate::remark::Remark;
 use crate::state::seek_target::SeekTarget;
 use scenario::limits::MAX_RECORDS;
 use scenario::link::{Replay, ShareLink};
-use sim::{Edge, MarkKind, Span, Time};
+use sim::{MarkKind, Span, Time};
 
 /// A moment to go to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,8 +21,6 @@ pub enum Destination {
     Previous,
     /// The next event of this kind, or with `false` the one before.
     Event(MarkKind, bool),
-    /// The last time that a server changed its role in this way, or else the next.
-    Change(Edge),
 }
 
 /// The time for which the next event is searched.
@@ -38,12 +36,6 @@ impl Playback {
     pub fn go(&mut self, to: Destination) -> Option<Remark> {
         if self.log.is_some() {
             return self.seek_in_log(to);
-        }
-        if let Destination::Change(edge) = to {
-            let Some(record) = self.changed(edge) else { return Some(Remark::Nowhere) };
-            self.leave_passage();
-            self.timeline.seek_record(record);
-            return None;
         }
         self.leave_passage();
         match to {
@@ -64,7 +56,6 @@ impl Playback {
                     None => return Some(Remark::Nowhere),
                 }
             }
-            Destination::Change(_) => {}
         }
         None
     }
@@ -190,17 +181,7 @@ impl Playback {
         Some(found)
     }
 
-    /// The record in which a server changed its role in this way last before this moment, or else
-    /// first.
-    fn changed(&self, edge: Edge) -> Option<u64> {
-        let here = self.record();
-        let mut taken = self.history().changes().iter().filter(|it| it.edge == Some(edge));
-        let before = taken.clone().rfind(|change| change.record < here);
-        before.or_else(|| taken.next()).map(|change| change.record)
-    }
-
     fn seek_in_log(&mut self, to: Destination) -> Option<Remark> {
-        let changed = if let Destination::Change(edge) = to { self.changed(edge) } else { None };
         let log = self.log.as_mut()?;
         let record = match to {
             Destination::Time(time) => {
@@ -220,10 +201,6 @@ impl Playback {
                     None => return Some(Remark::Nowhere),
                 }
             }
-            Destination::Change(_) => match changed {
-                Some(record) => record,
-                None => return Some(Remark::Nowhere),
-            },
         };
         log.seek_record(record);
         None

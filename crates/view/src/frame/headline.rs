@@ -1,9 +1,9 @@
 //! The sentence about the cluster, with its buttons.
 
 use crate::state::choice::{Panel, Tab};
-use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
+use crate::tools::violation::state::ViolationMsg;
 use core::mem::{Discriminant, discriminant};
 use playback::internal::{Condition, Health, Outcome, Repair, StateReport, activity};
 use playback::messages::BrokenView;
@@ -20,7 +20,7 @@ pub struct Headline {
     /// The second fact, and then the forecast. May be empty.
     pub other: String,
     /// The label and the message of each action that could help.
-    pub repairs: Vec<(String, Intent)>,
+    pub repairs: Vec<(String, Msg)>,
     /// The reason and the fate of pending requests.
     pub(crate) fates: Vec<(RequestId, String)>,
     /// The kind of the sentence. A screen reader hears only its changes.
@@ -77,8 +77,10 @@ impl Headline {
         let property = language.part("property", chain.violation.property.id(), 0);
         let replay = store.replay_label(&violation);
         self.sentence = say!(language, "story-violated", property = property);
-        self.repairs =
-            replay.map(|label| (label.to_owned(), Msg::PlayAgain.into())).into_iter().collect();
+        self.repairs = replay
+            .map(|label| (label.to_owned(), Msg::Violation(ViolationMsg::Replay)))
+            .into_iter()
+            .collect();
         self.definition = Some([violation.sentence, violation.section].join(" "));
         self.other = violation.says;
         self.is_violation = true;
@@ -89,16 +91,16 @@ impl Headline {
         let language = store.language;
         let mut repairs = Vec::new();
         if only_needs_time(store, report) {
-            repairs.push((say!(language, "health-play").to_owned(), Msg::PlayOrPause.into()));
+            repairs.push((say!(language, "health-play").to_owned(), Msg::PlayOrPause));
         }
         for (label, acts) in &report.remedies {
-            repairs.push((label.clone(), Msg::ActAll(acts.clone()).into()));
+            repairs.push((label.clone(), Msg::ActAll(acts.clone())));
         }
         for repair in &report.repairs {
             if *repair != Repair::Show(store.timeline().record())
-                && let Some(intent) = intent(*repair)
+                && let Some(msg) = msg(*repair)
             {
-                repairs.push((repair.label(language), intent));
+                repairs.push((repair.label(language), msg));
             }
         }
 
@@ -159,15 +161,15 @@ fn only_needs_time(store: &Store, report: &StateReport) -> bool {
         && WorkingLeader::new(store.timeline().world()).current().is_none()
 }
 
-fn intent(repair: Repair) -> Option<Intent> {
+fn msg(repair: Repair) -> Option<Msg> {
     match repair {
-        Repair::Show(record) | Repair::Rewind(record) => Some(Msg::SeekRecord(record).into()),
-        Repair::Recover(id) => Some(Intent::OpenRecoveries(id)),
+        Repair::Show(record) | Repair::Rewind(record) => Some(Msg::SeekRecord(record)),
+        Repair::Recover(id) => Some(Msg::OpenRecoveries(id)),
         // The list of pending messages has that button.
         Repair::Deliver(_) => None,
         Repair::Restart(_) | Repair::Unfreeze(_) | Repair::Heal | Repair::Disk(_) => {
-            repair.acts().pop().map(|act| Msg::Act(act).into())
+            repair.acts().pop().map(Msg::Act)
         }
-        Repair::RestartSite(_) => Some(Msg::ActAll(repair.acts()).into()),
+        Repair::RestartSite(_) => Some(Msg::ActAll(repair.acts())),
     }
 }

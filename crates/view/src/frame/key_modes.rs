@@ -5,7 +5,6 @@
 use super::LessonView;
 use super::pending::{Pending, filtered, oldest_first};
 use crate::state::choice::{MenuOf, Opening};
-use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
@@ -26,16 +25,16 @@ pub struct Keystroke<'a> {
     pub is_embedded: bool,
 }
 
-fn perform(act: impl Into<Act>) -> Intent {
-    Intent::Msg(Msg::Act(act.into()))
+fn perform(act: impl Into<Act>) -> Msg {
+    Msg::Act(act.into())
 }
 
-pub(super) fn toggle_manual_mode(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+pub(super) fn toggle_manual_mode(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
     set_manual(!store.play.is_manual()).map(perform)
 }
 
 /// Selects the next message in flight, and after the last one the first.
-pub(super) fn next_message(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+pub(super) fn next_message(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
     let selected = store.selected.message();
     let messages = oldest_first(store.timeline().world());
     let next =
@@ -43,11 +42,11 @@ pub(super) fn next_message(Keystroke { store, .. }: Keystroke<'_>) -> Option<Int
     if Some(next.id) == selected || store.screen() != Screen::Lab {
         return None;
     }
-    Some(Msg::SelectMessage(next.id).into())
+    Some(Msg::SelectMessage(next.id))
 }
 
 /// Selects the next link, or the first one of the selected server.
-pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
     if store.screen() != Screen::Lab || store.play.log().is_some() {
         return None;
     }
@@ -64,11 +63,11 @@ pub(super) fn next_link(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent
         Some(Selection::Message(_) | Selection::Site(_)) | None => None,
     };
     let &(one, other) = next.or(links.first())?;
-    Some(Msg::Menu(MenuOf::Link(one, other)).into())
+    Some(Msg::Menu(MenuOf::Link(one, other)))
 }
 
 /// Selects, delivers or duplicates a pending message.
-pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Intent> {
+pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg> {
     let selected = store.selected.message();
     if key == "D" {
         return Some(perform(MessageAct::Duplicate(selected?)));
@@ -88,32 +87,32 @@ pub(super) fn pending_messages(Keystroke { key, store, .. }: Keystroke<'_>) -> O
         Some(position) => position + 1,
         None => 0,
     };
-    Some(Intent::PreviewMessage(messages.get(position)?.id))
+    Some(Msg::PreviewMessage(messages.get(position)?.id))
 }
 
 /// Opens the field for a note, or closes it while it is empty: a slip of the finger must not discard a text.
-pub(super) fn note(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Intent> {
+pub(super) fn note(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg> {
     if key == "A" {
-        return Some(Intent::BeginNote);
+        return Some(Msg::BeginNote);
     }
     let is_empty = store.note.as_ref().is_some_and(String::is_empty);
-    if is_empty { Some(Intent::TypeNote(None)) } else { None }
+    if is_empty { Some(Msg::TypeNote(None)) } else { None }
 }
 
 /// Opens the questions. With a server selected, it asks about the last entry, and then about each one before it.
-pub(super) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Intent> {
+pub(super) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
     if let Some((id, index)) = store.entry {
-        return Some(Intent::EditTable(Edit::Select(id, index.saturating_sub(1))));
+        return Some(Msg::EditTable(Edit::Select(id, index.saturating_sub(1))));
     }
     let Some(id) = store.selected.server() else {
-        return Some(Intent::Search(SearchMsg::Open));
+        return Some(Msg::Search(SearchMsg::Open));
     };
     let last_index = store.timeline().world().server(id)?.node().log().last_index();
-    Some(Intent::EditTable(Edit::Select(id, last_index.0 as usize)))
+    Some(Msg::EditTable(Edit::Select(id, last_index.0 as usize)))
 }
 
 /// Starts or ends a presentation, and turns the steps on the stage.
-pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> Option<Intent> {
+pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> Option<Msg> {
     if is_embedded {
         return None;
     }
@@ -125,28 +124,28 @@ pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> O
     let has_notice = store.notices.shown.is_some();
     let is_walkthrough = store.story.pace.is_some();
     match (key, screen) {
-        ("Escape", _) if is_walkthrough => Some(Msg::CloseLesson.into()),
+        ("Escape", _) if is_walkthrough => Some(Msg::CloseLesson),
         (" ", _) if is_walkthrough => None,
-        ("w" | "Escape", Screen::Present) => Some(Intent::Screen(Screen::Stage)),
-        ("w", _) => Some(Intent::Screen(Screen::Present)),
+        ("w" | "Escape", Screen::Present) => Some(Msg::Screen(Screen::Stage)),
+        ("w", _) => Some(Msg::Screen(Screen::Present)),
         (_, Screen::Lab) => None,
-        ("PageDown", _) => Some(Intent::Advance),
-        ("PageUp", _) => Some(Msg::PreviousNote.into()),
-        ("ArrowRight", _) if is_on_stage => Some(Intent::Advance),
-        (" ", _) if is_on_stage && !has_open_goal => Some(Intent::Advance),
-        ("ArrowLeft", _) if is_on_stage => Some(Msg::PreviousNote.into()),
-        ("Escape", _) if !has_notice => Some(Msg::Open(Opening::Lessons).into()),
+        ("PageDown", _) => Some(Msg::Advance),
+        ("PageUp", _) => Some(Msg::PreviousNote),
+        ("ArrowRight", _) if is_on_stage => Some(Msg::Advance),
+        (" ", _) if is_on_stage && !has_open_goal => Some(Msg::Advance),
+        ("ArrowLeft", _) if is_on_stage => Some(Msg::PreviousNote),
+        ("Escape", _) if !has_notice => Some(Msg::Open(Opening::Lessons)),
         _ => None,
     }
 }
 
 /// The meaning of a key in the log editor, which takes all keys that the browser does not need.
-pub(super) fn in_log_editor(key: &str, editor: &Editor) -> Option<Intent> {
+pub(super) fn in_log_editor(key: &str, editor: &Editor) -> Option<Msg> {
     let is_function_key = 1 < key.len() && key.starts_with('F');
     if key == "Tab" || is_function_key {
         return None;
     }
-    Some(Intent::EditTable(match key {
+    Some(Msg::EditTable(match key {
         "Escape" if editor.text.is_some() => Edit::Type(None),
         "Escape" if !editor.is_edited() => Edit::Close,
         _ => Edit::Key(key.to_owned()),

@@ -4,8 +4,7 @@ use self::Meaning::{InMode, Usual};
 use super::key_modes::{self, Keystroke};
 use crate::frame::{Composer, LessonView, MenuView, QuestionView};
 use crate::state::choice::{Composed, Jump, MenuOf, Opening, Tool};
-use crate::state::intent::Intent;
-use crate::state::msg::{DrawerMsg, LessonAsk, Msg};
+use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::words::Language;
@@ -55,7 +54,7 @@ enum Meaning {
     /// The meaning in the lab, which the released [`Situation`] decides.
     Usual(fn(&str, &Situation) -> Option<Msg>),
     /// A meaning that depends on a mode, and comes before the usual one.
-    InMode(fn(Keystroke<'_>) -> Option<Intent>),
+    InMode(fn(Keystroke<'_>) -> Option<Msg>),
 }
 
 /// The table, in the order of help.
@@ -99,7 +98,7 @@ pub const TABLE: &[Row] = &[
         meaning: Usual(|key, now| {
             let number = key.parse().ok()?;
             if let Some(question) = now.question.as_ref().filter(|question| question.is_open) {
-                return question.pressed(number).map(|place| Msg::Lesson(LessonAsk::Answer(place)));
+                return question.pressed(number).map(Msg::Answer);
             }
             let id = NodeId::new(number)?;
             Some(match (now.composing.is_some(), key.as_bytes()) {
@@ -272,13 +271,13 @@ pub const TABLE: &[Row] = &[
         shown: "v",
         means: line("key-turn"),
         keys: &["v"],
-        meaning: Usual(|_, _| Some(Msg::Drawer(DrawerMsg::Turn))),
+        meaning: Usual(|_, _| Some(Msg::TurnPair)),
     },
     Row {
         shown: "d",
         means: line("key-difference"),
         keys: &["d"],
-        meaning: Usual(|_, _| Some(Msg::Drawer(DrawerMsg::ToDifference))),
+        meaning: Usual(|_, _| Some(Msg::ToDifference)),
     },
     Row {
         shown: "k",
@@ -302,7 +301,7 @@ pub const TABLE: &[Row] = &[
         shown: "L",
         means: line("key-edit"),
         keys: &["L"],
-        meaning: InMode(|_| Some(Intent::EditTable(Edit::Open))),
+        meaning: InMode(|_| Some(Msg::EditTable(Edit::Open))),
     },
     Row { shown: "q", means: line("key-what-if"), keys: &["q"], meaning: InMode(key_modes::ask) },
     Row {
@@ -327,7 +326,7 @@ pub const TABLE: &[Row] = &[
         shown: "o",
         means: line("key-settings"),
         keys: &["o"],
-        meaning: Usual(|_, _| Some(Msg::Drawer(DrawerMsg::Open(Tool::Settings)))),
+        meaning: Usual(|_, _| Some(Msg::OpenTool(Tool::Settings))),
     },
     Row {
         shown: "Esc",
@@ -372,14 +371,14 @@ fn rows(key: &str) -> impl Iterator<Item = &'static Row> {
 impl Keystroke<'_> {
     /// The meaning of the key on its page, which shows this menu.
     #[must_use]
-    pub fn intent(self, menu: Option<&MenuView>) -> Option<Intent> {
-        if let Some(intent) = self.intent_in_mode() {
-            return Some(intent);
+    pub fn msg(self, menu: Option<&MenuView>) -> Option<Msg> {
+        if let Some(msg) = self.msg_in_mode() {
+            return Some(msg);
         }
-        message(self.key, &Situation::with_menu(self.store, menu.cloned())).map(Intent::Msg)
+        message(self.key, &Situation::with_menu(self.store, menu.cloned()))
     }
 
-    fn intent_in_mode(self) -> Option<Intent> {
+    fn msg_in_mode(self) -> Option<Msg> {
         let Self { key, store, .. } = self;
 
         // A dialog, a menu and a selection of several servers have keys of their own.
@@ -393,10 +392,10 @@ impl Keystroke<'_> {
             return key_modes::in_log_editor(key, editor);
         }
         if key == "Escape" && store.layout.is_stretched {
-            return Some(Msg::Stretch(false).into());
+            return Some(Msg::Stretch(false));
         }
         rows(key).find_map(|row| match row.meaning {
-            InMode(intent) => intent(self),
+            InMode(msg) => msg(self),
             Usual(_) => None,
         })
     }
@@ -479,7 +478,7 @@ impl Situation {
         } else if self.menu.is_some() {
             Some(Msg::Menu(MenuOf::Nothing))
         } else if self.drawer {
-            Some(Msg::Drawer(DrawerMsg::Shut))
+            Some(Msg::CloseDrawer)
         } else if self.server.is_some() || self.message.is_some() {
             Some(Msg::Deselect)
         } else {

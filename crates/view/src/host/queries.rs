@@ -85,7 +85,7 @@ impl Asked {
         };
         let embed = store.embedded.as_ref().map(|embedded| &embedded.embed);
         match msg {
-            Some(msg) if embed.is_some_and(|embed| !embed.accepts(&msg.clone().into())) => {
+            Some(msg) if embed.is_some_and(|embed| !embed.accepts(&msg.clone())) => {
                 Err(say!(store.language, "only-to-look-at").to_owned())
             }
             msg => Ok(msg),

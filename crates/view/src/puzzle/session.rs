@@ -6,7 +6,6 @@ use super::history::{MoveRow, history};
 use super::rescue::Rescue;
 use crate::state::choice::Theme;
 use crate::state::embed::{Embed, Embedded};
-use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::{Store, Toolbox};
@@ -151,13 +150,10 @@ impl Session {
         }
     }
 
-    /// Passes on an intent of the log table. Only moves change the run.
-    pub fn adjust_table(&mut self, intent: Intent) {
-        if matches!(
-            intent,
-            Intent::SetLogWidth(_) | Intent::OpenStack(_) | Intent::Msg(Msg::CloseStack)
-        ) {
-            self.store.dispatch(intent);
+    /// Passes on a message of the log table. Only moves change the run.
+    pub fn adjust_table(&mut self, msg: Msg) {
+        if matches!(msg, Msg::SetLogWidth(_) | Msg::OpenStack(_) | Msg::CloseStack) {
+            self.store.dispatch(msg);
         }
     }
 

@@ -28,7 +28,7 @@ mod scene;
 mod step;
 pub(crate) mod texts;
 
-pub use crate::state::intent::Press;
+pub use crate::state::msg::Press;
 pub use crate::state::plan::Plan;
 pub use crate::state::staging::Screen;
 pub(crate) use cluster::votes;

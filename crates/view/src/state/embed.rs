@@ -2,7 +2,6 @@
 //! `?embed&panels=cluster,logs&theme=dark&autoplay&start=1s&end=2s&speed=1/10&loop&readonly`.
 
 use crate::state::choice::{Panel, Tab, Theme};
-use crate::state::intent::Intent;
 use crate::state::lost_write::LostWrite;
 use crate::state::msg::Msg;
 use crate::state::player::{Player, Speed};
@@ -306,11 +305,10 @@ impl Embed {
 
     /// True if the message is accepted: its panel exists here, and it changes nothing in a
     /// read-only playground.
-    pub(crate) fn accepts(&self, intent: &Intent) -> bool {
-        let class = intent.class();
+    pub(crate) fn accepts(&self, msg: &Msg) -> bool {
+        let class = msg.class();
         let has_console = self.panels.contains(&Panel::Tab(Tab::Client));
-        let has_panel = !class.is_lab_only
-            && (has_console || !matches!(intent, Intent::Msg(Msg::FocusConsole)));
+        let has_panel = !class.is_lab_only && (has_console || !matches!(msg, Msg::FocusConsole));
         has_panel && !(self.is_readonly && (class.changes_run() || class.prepares_action))
     }
 }

@@ -4,11 +4,16 @@
 
 use super::selection::CardEdit;
 use crate::state::choice::{Opening, Tab, Tool};
-use crate::state::intent::Intent;
-use crate::state::msg::{DrawerMsg, LessonAsk, Msg};
+use crate::state::msg::Msg;
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
+use crate::tools::compare::state::CompareMsg;
 use crate::tools::compare::trials::state::TrialsMsg;
+use crate::tools::course::state::CourseMsg;
 use crate::tools::find::question::state::SearchMsg;
+use crate::tools::find::state::FindMsg;
+use crate::tools::import::state::ImportMsg;
+use crate::tools::scenario::state::ScenarioMsg;
+use crate::tools::settings::state::SettingsMsg;
 use crate::tools::story::state::StoryMsg;
 use crate::tools::table::state::Edit;
 use crate::tools::violation::state::ViolationMsg;
@@ -81,9 +86,8 @@ impl Class {
     }
 }
 
-impl Intent {
-    /// True if the intent can change the run, or open or close a view.
-    #[doc(hidden)]
+impl Msg {
+    /// True if the message can change the run, or open or close a view.
     #[must_use]
     pub const fn may_add_step(&self) -> bool {
         if matches!(self, Self::Screen(_)) {
@@ -91,69 +95,17 @@ impl Intent {
         }
 
         let class = self.class();
-        let closes = matches!(self, Self::Msg(Msg::Close));
+        let closes = matches!(self, Self::Close);
         !class.is_background && (class.is_lab_only || closes || !matches!(class.kind, Kind::View))
     }
 
-    /// True if the intent changes a text or a pin that a reload must keep.
-    #[doc(hidden)]
+    /// True if the message changes a text or a pin that a reload must keep.
     #[must_use]
     pub const fn edits_draft(&self) -> bool {
         self.class().edits_draft
     }
 
-    pub(crate) const fn class(&self) -> Class {
-        match self {
-            Self::Msg(msg) => msg.class(),
-            Self::Story(msg) => msg.class(),
-            Self::Algorithm(msg) => msg.class(),
-            Self::Violation(ViolationMsg::ShowChain(_)) => VIEW,
-            Self::Violation(ViolationMsg::ShowHandler(_)) => RUN.draft(),
-            Self::CanFollow(_)
-            | Self::Follow(_)
-            | Self::OpenStack(_)
-            | Self::SeekArrow(_)
-            | Self::SelectSite(_)
-            | Self::ShowCluster(_) => VIEW,
-            Self::Explain(_)
-            | Self::SetLogWidth(_)
-            | Self::Unsaved(_)
-            | Self::ShowLosses(_)
-            | Self::FilterPending(_)
-            | Self::HoverLink(..)
-            | Self::HoverMessage(_) => VIEW.background(),
-            Self::OpenLogs(_) | Self::Grow(_) => VIEW.lab_only(),
-            Self::LoadLog(_) => VIEW.lab_only().background(),
-            Self::ShareFromStart(_)
-            | Self::ShareInLab(_)
-            | Self::Replay
-            | Self::Advance
-            | Self::PreviewMessage(_) => RUN,
-            // A task is read-only apart from its buttons, and has no Undo.
-            Self::Figure(_) => RUN,
-            Self::Screen(_) => RUN.background(),
-            Self::TogglePin(_)
-            | Self::TogglePinOfSelected
-            | Self::TypeNote(_)
-            | Self::RestoreDraft => RUN.draft(),
-            Self::ToggleClusterMenu
-            | Self::ToggleCardSection(_)
-            | Self::ToggleCardValues
-            | Self::ClickLink(..) => VIEW.prepares(),
-            Self::Write(_) | Self::CardEdit(CardEdit::Apply) => CHANGES,
-            Self::CardEdit(_) | Self::OpenRecoveries(_) => RUN.prepares(),
-            Self::SeekToLine(_) | Self::PresentDraft => OPENS,
-            Self::Redo => CHANGES,
-            Self::BeginNote | Self::Sites(_) => RUN.lab_only(),
-            Self::Press(_) | Self::SaveNote => CHANGES,
-            Self::EditTable(edit) => edit.class().draft().lab_only(),
-            Self::Search(msg) => msg.class(),
-            Self::Trials(msg) => msg.class().lab_only(),
-        }
-    }
-}
-
-impl Msg {
+    #[expect(clippy::too_many_lines, reason = "a table with a row for each message")]
     pub(crate) const fn class(&self) -> Class {
         match self {
             Self::PlayOrPause
@@ -164,8 +116,8 @@ impl Msg {
             | Self::Leap(_)
             | Self::Seek(_)
             | Self::SeekRecord(_)
+            | Self::SeekArrow(_)
             | Self::Jump(..)
-            | Self::SeekEdge(_)
             | Self::Speed(_)
             | Self::Zoom(_)
             | Self::ZoomAt(..)
@@ -173,103 +125,123 @@ impl Msg {
             | Self::Center(_)
             | Self::Fit
             | Self::Select(_)
+            | Self::SelectSite(_)
             | Self::Deselect
+            | Self::OpenStack(_)
             | Self::CloseStack
             | Self::Close
             | Self::Dismiss
             | Self::Speak(_)
             | Self::Paint(_)
-            | Self::CloseAccount => VIEW,
-            Self::Tick(_) => VIEW.background(),
-            Self::Menu(_) => VIEW.prepares(),
+            | Self::CloseAccount
+            | Self::ShowBroken(_)
+            | Self::CloseLog => VIEW,
+            Self::Tick(_)
+            | Self::Explain(_)
+            | Self::SetLogWidth(_)
+            | Self::Unsaved(_)
+            | Self::ShowLosses(_)
+            | Self::FilterPending(_)
+            | Self::HoverLink(..)
+            | Self::HoverMessage(_) => VIEW.background(),
+            Self::Menu(_)
+            | Self::ToggleClusterMenu
+            | Self::ToggleCardSection(_)
+            | Self::ToggleCardValues
+            | Self::ClickLink(..) => VIEW.prepares(),
             Self::Show(Tab::Why | Tab::Logs | Tab::Roles)
-            | Self::Look
             | Self::Stretch(_)
-            | Self::Open(Opening::Menu | Opening::Lessons | Opening::Help) => VIEW.lab_only(),
+            | Self::Open(Opening::Menu | Opening::Lessons | Opening::Help)
+            | Self::OpenTool(Tool::Log)
+            | Self::CloseDrawer
+            | Self::WidenDrawer(_) => VIEW.lab_only(),
             Self::SelectMessage(_)
+            | Self::PreviewMessage(_)
             | Self::SwitchSide(_)
             | Self::SwitchInstead(_)
             | Self::GiveUpComposed
             | Self::Target(_)
             | Self::ReadBy(_)
+            | Self::OpenRequest(_)
+            | Self::FocusConsole
+            | Self::CopyLink
+            | Self::CopyStatus
             | Self::CopyRefused(_)
             | Self::NotSaved
-            | Self::ShareAs(_)
-            | Self::Film(_)
-            | Self::OpenRequest(_)
             | Self::NextNote
             | Self::PreviousNote
             | Self::CloseLesson
             | Self::ReopenLesson
-            | Self::Copied
-            | Self::FocusConsole => RUN,
-            Self::Option(..) => RUN.background(),
-            Self::Compose(_) | Self::Drag(..) => RUN.prepares(),
+            | Self::Answer(_)
+            | Self::Replay
+            | Self::Advance
+            | Self::TurnPair
+            | Self::ToDifference
+            | Self::EndComparison
+            | Self::Share(_) => RUN,
+            // A task is read-only apart from its buttons, and has no Undo.
+            Self::Figure(_) => RUN,
+            Self::Option(..) | Self::Screen(_) => RUN.background(),
+            Self::TogglePin(_) | Self::TogglePinOfSelected | Self::TypeNote(_) => RUN.draft(),
             Self::Type(_) => RUN.prepares().draft(),
             Self::Show(Tab::Client | Tab::Lesson)
-            | Self::Open(Opening::Share | Opening::Text | Opening::Branches) => RUN.lab_only(),
+            | Self::Open(Opening::Share | Opening::Text | Opening::Branches)
+            | Self::OpenTool(_)
+            | Self::BeginNote
+            | Self::Sites(_) => RUN.lab_only(),
             Self::Act(_)
             | Self::ActAll(_)
+            | Self::Write(_)
             | Self::Send
             | Self::Branch(_)
             | Self::Undo
-            | Self::PlayAgain => CHANGES,
+            | Self::Redo
+            | Self::StartAgain
+            | Self::Press(_)
+            | Self::SaveNote
+            | Self::CardEdit(CardEdit::Apply) => CHANGES,
+            Self::Compose(_) | Self::Drag(..) | Self::CardEdit(_) | Self::OpenRecoveries(_) => {
+                RUN.prepares()
+            }
             Self::Rename(..) => CHANGES.lab_only(),
             Self::Restart(_) => OPENS,
             Self::OpenLesson(_) => OPENS.lab_only(),
             Self::Fragment(_) | Self::Return(_) | Self::Reload(_) => ADDRESS,
-            Self::Lesson(msg) => msg.class(),
-            Self::Drawer(msg) => msg.class(),
+            Self::Algorithm(msg) => msg.class(),
+            Self::Compare(msg) => msg.class(),
+            Self::Course(msg) => msg.class(),
+            Self::Find(msg) => msg.class(),
+            Self::Import(msg) => msg.class(),
+            Self::Scenario(msg) => msg.class(),
+            Self::Search(msg) => msg.class(),
+            Self::Settings(msg) => msg.class(),
+            Self::Story(msg) => msg.class(),
+            Self::Violation(msg) => msg.class(),
+            Self::EditTable(edit) => edit.class().draft().lab_only(),
+            Self::Trials(msg) => msg.class().lab_only(),
         }
     }
 }
 
-impl LessonAsk {
+impl CourseMsg {
     const fn class(self) -> Class {
         match self {
             Self::DropOwn(_) | Self::PutBackOwn => VIEW,
-            Self::Answer(_) => RUN,
-            Self::StartAgain => CHANGES,
             Self::GoOnWith(_) | Self::OpenOwn(_) => OPENS,
         }
     }
 }
 
-impl DrawerMsg {
+impl SettingsMsg {
     const fn class(&self) -> Class {
         match self {
-            Self::Patterns(_)
-            | Self::LogUnit(_)
-            | Self::LogDateOrder(_)
-            | Self::ReadAgain
-            | Self::SaveLog
-            | Self::ShowBroken(_)
-            | Self::CloseLog => VIEW,
-            Self::Open(Tool::Log) | Self::Shut | Self::Widen(_) | Self::OpenLog(..) => {
-                VIEW.lab_only()
-            }
             Self::List(_)
             | Self::Words(_)
             | Self::Fold(_)
-            | Self::Find(_)
-            | Self::Quest(_)
-            | Self::StopFinding
             | Self::Seed(_)
             | Self::TypeSeed(_)
-            | Self::Discard
-            | Self::Save
-            | Self::Copy(_)
-            | Self::Differ(_)
-            | Self::DifferBy(_)
-            | Self::DifferFromStart(_)
-            | Self::Turn
-            | Self::ToDifference
-            | Self::EndComparison => RUN,
-            Self::Hear(..) => RUN.background(),
-            Self::Write(..) | Self::File(_) | Self::Correct(_) | Self::NewLesson | Self::Reread => {
-                RUN.draft()
-            }
-            Self::Open(_) | Self::ShowRule(_) => RUN.lab_only(),
+            | Self::Discard => RUN,
+            Self::ShowRule(_) => RUN.lab_only(),
             Self::Set(..)
             | Self::Type(..)
             | Self::Way(..)
@@ -281,10 +253,68 @@ impl DrawerMsg {
             | Self::PutBack
             | Self::RunWithout(_)
             | Self::RunNamed(_)
-            | Self::OpenFound
-            | Self::Start
-            | Self::Run
-            | Self::Compare => CHANGES,
+            | Self::Start => CHANGES,
+        }
+    }
+}
+
+impl ScenarioMsg {
+    const fn class(&self) -> Class {
+        match self {
+            Self::Save | Self::CopyText | Self::CopyTrace => RUN,
+            Self::Write(_)
+            | Self::File(_)
+            | Self::Correct(_)
+            | Self::NewLesson
+            | Self::Reread
+            | Self::RestoreDraft => RUN.draft(),
+            Self::Run => CHANGES,
+            Self::SeekToLine(_) | Self::Present => OPENS,
+        }
+    }
+}
+
+impl FindMsg {
+    const fn class(&self) -> Class {
+        match self {
+            Self::Start(_) | Self::SetOptions(_) | Self::Stop | Self::CopyLink => RUN,
+            Self::Progress(..) => RUN.background(),
+            Self::OpenFound => CHANGES,
+        }
+    }
+}
+
+impl CompareMsg {
+    const fn class(&self) -> Class {
+        match self {
+            Self::Differ(_) | Self::DifferBy(_) | Self::DifferFromStart(_) => RUN,
+            Self::Start => CHANGES,
+        }
+    }
+}
+
+impl ImportMsg {
+    const fn class(&self) -> Class {
+        match self {
+            Self::Patterns(_)
+            | Self::Unit(_)
+            | Self::DateOrder(_)
+            | Self::ReadAgain
+            | Self::Save
+            | Self::Follow(_)
+            | Self::ShowCluster(_) => VIEW,
+            Self::Open(..) => VIEW.lab_only(),
+            Self::Load(_) => VIEW.lab_only().background(),
+        }
+    }
+}
+
+impl ViolationMsg {
+    const fn class(self) -> Class {
+        match self {
+            Self::ShowChain(_) => VIEW,
+            Self::ShowHandler(_) => RUN.draft(),
+            Self::Replay => CHANGES,
         }
     }
 }

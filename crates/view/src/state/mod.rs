@@ -10,7 +10,6 @@ pub mod embed;
 pub(crate) mod figure;
 pub(crate) mod groups;
 pub(crate) mod headline;
-pub mod intent;
 pub(crate) mod kind;
 pub(crate) mod layout;
 pub mod learned;

@@ -1,22 +1,34 @@
-//! The messages to the page.
+//! The input of [`Store::dispatch`](crate::state::store::Store::dispatch).
 
-use crate::state::choice::{
-    Composed, Jump, Listed, MenuOf, Opening, Place, Shared, Tab, Theme, Tool,
-};
+use super::figure::FigureMsg;
+use super::selection::{CardEdit, CardSection};
+use crate::geometry::diagram::RolePair;
+use crate::geometry::folds::LogColumn;
+use crate::state::choice::{Composed, Jump, MenuOf, Opening, Tab, Theme, Tool};
+use crate::state::staging::Screen;
 use crate::text::words::Language;
-use crate::tools::find::finder::{News, SearchOptions};
-use crate::tools::share::animation::AnimationOptions;
+use crate::tools::algorithm::state::AlgorithmMsg;
+use crate::tools::compare::state::CompareMsg;
+use crate::tools::compare::trials::state::TrialsMsg;
+use crate::tools::course::state::CourseMsg;
+use crate::tools::find::question::state::SearchMsg;
+use crate::tools::find::state::FindMsg;
+use crate::tools::import::state::ImportMsg;
+use crate::tools::scenario::state::ScenarioMsg;
+use crate::tools::settings::state::{SettingsMsg, SitesMsg};
+use crate::tools::share::state::ShareMsg;
+use crate::tools::story::state::StoryMsg;
+use crate::tools::table::state::Edit;
+use crate::tools::violation::state::ViolationMsg;
 use playback::Visit;
-use raft::{NodeId, RequestId, Rule};
-use scenario::{Change, Profile};
-use sim::{
-    Act, Amount, BranchId, Edge, LinkSelector, MessageId, RandomFaults, ReadBy, Setting, Time,
-};
-pub use trace::{DateOrder, Unit};
+use raft::{NodeId, RequestId};
+use scenario::{Pin, Word};
+use sim::{Act, BranchId, MessageId, ReadBy, Time};
 
 /// A message from the user, the clock or the browser.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
+    // Playback and the timeline.
     /// Real time that has passed, in milliseconds.
     Tick(f64),
     /// Play if paused, pause if playing.
@@ -37,8 +49,8 @@ pub enum Msg {
     SeekRecord(u64),
     /// To the next (or, with false, previous) election won, commit, or fault.
     Jump(Jump, bool),
-    /// To where this edge of the role diagram was last taken.
-    SeekEdge(Edge),
+    /// Goes to the last time that a server took this arrow of the role diagram.
+    SeekArrow(RolePair),
     /// The position on the scale of speeds, from 0 to 40.
     Speed(u8),
     /// Zoom the timeline: a factor above or below 1 on the window's length.
@@ -51,18 +63,18 @@ pub enum Msg {
     Center(Time),
     /// Show all of the run that is known.
     Fit,
+    /// Go to this branch.
+    Branch(BranchId),
+    /// Give this branch a name; an empty one takes it away.
+    Rename(BranchId, String),
+
+    // Actions.
     /// Do this to the cluster, now.
     Act(Act),
-    /// Show this server.
-    Select(NodeId),
-    /// Open this menu, or none.
-    Menu(MenuOf),
-    /// Show this message.
-    SelectMessage(MessageId),
-    /// Show neither.
-    Deselect,
     /// Performs several actions now, as composed.
     ActAll(Vec<Act>),
+    /// Sends a fresh value to this server, or else to the newest leader.
+    Write(Option<NodeId>),
     /// Begin to compose this.
     Compose(Composed),
     /// Put this server into the next part of it.
@@ -73,6 +85,48 @@ pub enum Msg {
     Drag(NodeId, Option<NodeId>),
     /// Give it up.
     GiveUpComposed,
+    /// Starts a fresh cluster with this seed.
+    Restart(u64),
+    /// Back to the run that a new cluster, a lesson or a link took the place of.
+    Undo,
+    /// Repeats the change that was undone last.
+    Redo,
+
+    // The selection and its card.
+    /// Show this server.
+    Select(NodeId),
+    /// Show this message.
+    SelectMessage(MessageId),
+    /// Selects the site at this position.
+    SelectSite(usize),
+    /// Show neither.
+    Deselect,
+    /// Open this menu, or none.
+    Menu(MenuOf),
+    /// Opens or closes the menu of the whole cluster.
+    ToggleClusterMenu,
+    /// Opens or closes a group of actions in the card. Without a selection, that is the leader's.
+    ToggleCardSection(CardSection),
+    /// Shows or hides a server's values in a phone's card.
+    ToggleCardValues,
+    /// Pauses, and lists the costs of the forced recoveries, this server's first.
+    OpenRecoveries(NodeId),
+    /// Select a pending message, without hiding the list on a small screen.
+    PreviewMessage(MessageId),
+    /// List only the pending messages from or to this server.
+    FilterPending(Option<NodeId>),
+    /// True while the pointer is on a message. The run then waits, so that a click can hit it.
+    HoverMessage(bool),
+    /// The pointer is on a link. That holds the run if the link has a message.
+    HoverLink(NodeId, NodeId),
+    /// A click on a link. While the run plays, it may have been aimed at a message.
+    ClickLink(NodeId, NodeId),
+    /// Pin this value, or unpin it.
+    TogglePin(Pin),
+    /// Pin the selected message, or unpin it.
+    TogglePinOfSelected,
+
+    // The Client, Logs and Why panels.
     /// The console's text changed.
     Type(String),
     /// Ask this server, or the leader.
@@ -81,54 +135,92 @@ pub enum Msg {
     ReadBy(Option<ReadBy>),
     /// Sends the typed request.
     Send,
-    /// The browser refused to copy this.
-    CopyRefused(String),
-    /// The page could not be saved as one file.
-    NotSaved,
-    /// Share the moment as this.
-    ShareAs(Shared),
-    /// Change the choices for a moving picture.
-    Film(AnimationOptions),
+    /// Type into the console.
+    FocusConsole,
     /// Look at this request, or no more.
     OpenRequest(RequestId),
+    /// The log table is this many pixels wide.
+    SetLogWidth(u32),
+    /// Pauses, and opens a folded range of the logs.
+    OpenStack(LogColumn),
     /// Shows the newest entries again, after a stack of older ones was opened.
     CloseStack,
+    /// List lost messages among the last events, or fold them.
+    ShowLosses(bool),
+    /// Returns from the explanation of a broken property to the last events.
+    CloseAccount,
+    /// Explain this word.
+    Explain(Word),
+
+    // Lessons and notes.
     /// Open this lesson.
     OpenLesson(&'static str),
-    /// The next note.
-    NextNote,
-    /// The note before.
-    PreviousNote,
-    /// To the course or the open lesson.
-    Lesson(LessonAsk),
     /// Leave it, and keep the cluster.
     CloseLesson,
     /// Show the notes of the reader's own scenario again.
     ReopenLesson,
-    /// Starts a fresh cluster with this seed.
-    Restart(u64),
-    /// Go to this branch.
-    Branch(BranchId),
+    /// The next note.
+    NextNote,
+    /// The note before.
+    PreviousNote,
+    /// Answers the question with the answer at this place.
+    Answer(usize),
+    /// Begins the task again.
+    StartAgain,
+    /// Show the lesson there, at the same step and the same moment.
+    Screen(Screen),
+    /// Something on the stage was clicked.
+    Press(Press),
+    /// Play the step that led to this note once more.
+    Replay,
+    /// Go on, as a presenter's remote asks: past an open question only at the second time.
+    Advance,
+    /// Open the field for a note at this moment, with the note that is there.
+    BeginNote,
+    /// Change the text in that field; none closes it.
+    TypeNote(Option<String>),
+    /// Save the note.
+    SaveNote,
+
+    // A second run, and an imported log.
+    /// Show the other one of both.
+    TurnPair,
+    /// To the first difference between them.
+    ToDifference,
+    /// Compare no more.
+    EndComparison,
+    /// Explain the broken property at this place.
+    ShowBroken(usize),
+    /// Back to the run.
+    CloseLog,
+
+    // The layout, the drawer and the dialogs.
     /// Show this panel, where there is room for one.
     Show(Tab),
-    /// Shows the selection there.
-    Look,
     /// On a phone: shows the whole timeline, or a strip of it.
     Stretch(bool),
+    /// Open this tool in the drawer, or close it.
+    OpenTool(Tool),
+    /// Close the drawer.
+    CloseDrawer,
+    /// Make the drawer wide, or as it was.
+    WidenDrawer(bool),
     /// Open a dialog.
     Open(Opening),
     /// Close it.
     Close,
-    /// The link was copied.
-    Copied,
-    /// Type into the console.
-    FocusConsole,
     /// Dismiss the notice.
     Dismiss,
     /// Speak this language.
     Speak(Language),
     /// Use these colours.
     Paint(Theme),
+    /// Copies the link to this moment.
+    CopyLink,
+    /// Copies the status of the servers.
+    CopyStatus,
+
+    // The browser.
     /// The fragment of the address changed: a link was opened.
     Fragment(String),
     /// The page around this one changes an option of its frame.
@@ -137,174 +229,57 @@ pub enum Msg {
     Return(Box<Visit>),
     /// The page was reloaded at this visit.
     Reload(Box<Visit>),
-    /// Back to the run that a new cluster, a lesson or a link took the place of.
-    Undo,
-    /// Returns from the explanation of a broken property to the last events.
-    CloseAccount,
-    /// The same run once more, as Raft is written.
-    PlayAgain,
-    /// To the drawer.
-    Drawer(DrawerMsg),
-    /// Give this branch a name; an empty one takes it away.
-    Rename(BranchId, String),
+    /// The browser refused to copy this.
+    CopyRefused(String),
+    /// The page could not be saved as one file.
+    NotSaved,
+    /// The browser could not store this many runs and lessons.
+    Unsaved(usize),
+
+    // The tools, and the buttons of a figure.
+    /// A message about the algorithm.
+    Algorithm(AlgorithmMsg),
+    /// A step of an edit in the card.
+    CardEdit(CardEdit),
+    /// A message to the Compare tab.
+    Compare(CompareMsg),
+    /// A message to the list of lessons.
+    Course(CourseMsg),
+    /// Edit the logs, or ask about an entry.
+    EditTable(Edit),
+    /// A reader operates an embedded figure.
+    Figure(FigureMsg),
+    /// A message to the search for a counterexample.
+    Find(FindMsg),
+    /// A message to the log import.
+    Import(ImportMsg),
+    /// A message to the scenario editor.
+    Scenario(ScenarioMsg),
+    /// A message about a question that the searches answer.
+    Search(SearchMsg),
+    /// A message to the Settings, Network and Rules tabs.
+    Settings(SettingsMsg),
+    /// A message to the Share dialog.
+    Share(ShareMsg),
+    /// Changes the sites of the next run.
+    Sites(SitesMsg),
+    /// A message about the story.
+    Story(StoryMsg),
+    /// A message about the comparison over many runs.
+    Trials(TrialsMsg),
+    /// A message about the explanation of a violation.
+    Violation(ViolationMsg),
 }
 
-impl Msg {
-    /// The place that receives the focus with this message.
-    #[must_use]
-    pub const fn focus(&self) -> Option<Place> {
-        if matches!(self, Self::FocusConsole) {
-            Some(Place::Console)
-        } else if matches!(self, Self::Menu(of) if !matches!(of, MenuOf::Nothing)) {
-            Some(Place::Menu)
-        } else if matches!(
-            self,
-            Self::OpenLesson(_)
-                | Self::ReopenLesson
-                | Self::Lesson(LessonAsk::GoOnWith(_) | LessonAsk::OpenOwn(_))
-        ) {
-            Some(Place::Lesson)
-        } else if matches!(self, Self::Drawer(DrawerMsg::Open(_) | DrawerMsg::ShowRule(_))) {
-            Some(Place::Drawer)
-        } else {
-            None
-        }
-    }
-}
-
-/// A message to the course or the open lesson.
+/// A thing on the stage that can be clicked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LessonAsk {
-    /// Go on with the lesson of this name where it was left.
-    GoOnWith(&'static str),
-    /// Open the reader's own lesson at this place of the list.
-    OpenOwn(usize),
-    /// Take it off the list.
-    DropOwn(usize),
-    /// Put the last one back.
-    PutBackOwn,
-    /// Answers the question with the answer at this place.
+pub enum Press {
+    /// The one button.
+    Button,
+    /// A server.
+    Server(NodeId),
+    /// The place right of so many columns.
+    Between(usize),
+    /// An index beside the logs, by its place among the answers.
     Answer(usize),
-    /// Begins the task again.
-    StartAgain,
-}
-
-/// A message to the drawer.
-#[derive(Clone, Debug, PartialEq)]
-pub enum DrawerMsg {
-    /// Open this tool in the drawer, or close it.
-    Open(Tool),
-    /// Close the drawer.
-    Shut,
-    /// Make the drawer wide, or as it was.
-    Widen(bool),
-    /// Changes a setting, at once or in the next run.
-    Set(&'static Setting, Amount),
-    /// Changes a setting to a typed value.
-    Type(&'static Setting, String),
-    /// Selects a link; if it is selected already, cuts or restores it.
-    Way(NodeId, NodeId),
-    /// Changes a setting of some links to a typed value.
-    Dial(LinkSelector, &'static Setting, String),
-    /// Sets these links like the selected one.
-    Same(LinkSelector),
-    /// Changes every setting of a profile to its value.
-    Profile(&'static Profile),
-    /// List these rules.
-    List(Listed),
-    /// List those that have these words.
-    Words(String),
-    /// Show this rule in the list of all.
-    ShowRule(Rule),
-    /// Fold this chapter, or unfold it.
-    Fold(&'static str),
-    /// Show the run that breaks without this rule.
-    RunWithout(Rule),
-    /// Search for a run that breaks without this rule; with none, without those that are off.
-    Find(Option<Rule>),
-    /// Choose what to search for.
-    Quest(SearchOptions),
-    /// Stop the search.
-    StopFinding,
-    /// A thread of the search reports, so many milliseconds after the start.
-    Hear(News, f64),
-    /// Open the found run.
-    OpenFound,
-    /// Show the run of this name that shows something which is no rule.
-    RunNamed(&'static str),
-    /// Changes the random faults, at once if they are on.
-    Trouble(RandomFaults),
-    /// Changes the average time between random faults, as typed.
-    TroubleEvery(String),
-    /// The next run's seed.
-    Seed(u64),
-    /// Changes the seed, as typed.
-    TypeSeed(String),
-    /// Resets every setting to its default.
-    PutBack,
-    /// Discards the changes that wait for the next run.
-    Discard,
-    /// The next run starts now.
-    Start,
-    /// The scenario is written like this.
-    Write(String),
-    /// Puts a file's contents into the editor.
-    File(Vec<u8>),
-    /// Opens the edited scenario.
-    Run,
-    /// The mistake at this place in the list is corrected.
-    Correct(usize),
-    /// The editor gets the beginning of a new lesson.
-    NewLesson,
-    /// Returns to the text of the run.
-    Reread,
-    /// Saves the scenario as a file.
-    Save,
-    /// Copies a text to the clipboard.
-    Copy(Copied),
-    /// Choose this difference for a second run, or no more.
-    Differ(Change),
-    /// The value of the setting there, as typed.
-    DifferBy(String),
-    /// True if the runs differ from the beginning.
-    DifferFromStart(bool),
-    /// Play the second run beside this one.
-    Compare,
-    /// Show the other one of both.
-    Turn,
-    /// To the first difference between them.
-    ToDifference,
-    /// Compare no more.
-    EndComparison,
-    /// Show the log of another cluster: the name of its file, and its contents.
-    OpenLog(String, Vec<u8>),
-    /// The patterns for its plain prints, as typed.
-    Patterns(String),
-    /// The unit of its times.
-    LogUnit(Unit),
-    /// The numeric dates of the log have this order.
-    LogDateOrder(DateOrder),
-    /// Read it again with these patterns.
-    ReadAgain,
-    /// Save the page with the log as one file.
-    SaveLog,
-    /// Explain the broken property at this place.
-    ShowBroken(usize),
-    /// Back to the run.
-    CloseLog,
-}
-
-/// A text that can be copied.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Copied {
-    /// The link to this moment.
-    Link,
-    /// The link to the found run.
-    Found,
-    /// The scenario.
-    Text,
-    /// The trace of the run.
-    Trace,
-    /// A server's status.
-    Status,
 }

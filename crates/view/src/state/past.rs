@@ -88,7 +88,7 @@ pub(crate) enum View {
 /// A step in the browser's history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HistoryStep {
-    /// Adds an entry, because a view was opened.
+    /// Adds an entry, because the run has changed or a view was opened.
     Push,
     /// Overwrites the current entry, because a view was closed, or because it adds nothing to the one before. True if the run has changed.
     Replace(bool),

@@ -10,9 +10,9 @@ use crate::state::drawer::Drawer;
 use crate::state::embed::Embedded;
 use crate::state::groups::Composing;
 use crate::state::headline::HeldHealth;
-use crate::state::intent::Intent;
 use crate::state::layout::Layout;
 use crate::state::learned::Learned;
+use crate::state::msg::Msg;
 use crate::state::notice::{Notice, Notices};
 use crate::state::past::{Label, Past};
 use crate::state::player::Player;
@@ -35,8 +35,7 @@ use crate::tools::settings::state::SettingsState;
 use crate::tools::share::state::ShareState;
 use crate::tools::story::state::StoryState;
 use crate::tools::table::state::{Editor, TableAnswers};
-use playback::internal::StepFocus;
-use playback::internal::{Health, StateReport};
+use playback::internal::{Health, StateReport, StepFocus};
 use playback::{Done, Opening, Playback, Remark};
 use raft::NodeId;
 use scenario::link::LinkError;
@@ -47,7 +46,7 @@ use sim::{Act, MessageId, Script, Settings, Sites, Span, Time, Timeline};
 use std::cell::RefCell;
 use std::fmt::Debug;
 
-pub use crate::state::effect::{Effect, Request};
+pub use crate::state::effect::Effect;
 
 /// The page's state.
 #[derive(Clone, Debug)]
@@ -124,7 +123,7 @@ pub(crate) trait Handler: Debug {
     fn id(&self) -> ToolId;
 
     /// Handles a message that `update/dispatch.rs` has routed to this tool.
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request>;
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect>;
 
     /// Reacts to a change of the run or the moment. It is called after every message.
     fn after_message(&self, _: &mut Store) -> Option<Effect> {
@@ -150,7 +149,7 @@ pub(crate) trait Handler: Debug {
 #[doc(hidden)]
 pub struct Toolbox {
     pub(crate) installed: Vec<&'static dyn Handler>,
-    pub(crate) waiting: Vec<(ToolId, Intent)>,
+    pub(crate) waiting: Vec<(ToolId, Msg)>,
     /// True if the user has cancelled a download. An edited table then waits unseen until its tool arrives.
     pub(crate) is_cancelled: bool,
     /// True if the tools leave slow work to [`Store::resume_work`].

@@ -2,7 +2,7 @@
 //! S2's fields, the role diagram, and the rules in the drawer.
 
 use crate::state::choice::{Opening, Tab, Tool};
-use crate::state::intent::Intent;
+use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
@@ -275,7 +275,7 @@ impl Store {
     }
 
     fn edit_table(&mut self, edit: Edit) {
-        self.delegate(ToolId::Table, Intent::EditTable(edit));
+        self.delegate(ToolId::Table, Msg::EditTable(edit));
     }
 
     /// The server `S2`, the links between `S1-S2`, or the first site `site.1`, if they exist.
@@ -305,7 +305,7 @@ mod tests {
     use super::*;
     use crate::page::Page;
     use crate::state::choice::{MenuOf, Theme};
-    use crate::state::msg::{DrawerMsg, Msg};
+    use crate::state::msg::Msg;
     use crate::text::words::Language;
 
     fn open(fragment: &str) -> Store {
@@ -319,7 +319,7 @@ mod tests {
         assert_eq!(store.shared_link(), store.link());
         store.dispatch(Msg::Select(NodeId::new(2).unwrap()));
         store.dispatch(Msg::Show(Tab::Roles));
-        store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+        store.dispatch(Msg::OpenTool(Tool::Rules));
         let link = store.shared_link().unwrap();
         assert!(link.ends_with(";S2;roles;rules"), "{link}");
         let other = open(&link);
@@ -334,7 +334,7 @@ mod tests {
     fn the_link_of_a_lesson_never_opens_its_text() {
         for (run, opens) in [("lesson/cut-off-leader", false), ("servers=3", true)] {
             let mut store = open(run);
-            store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+            store.dispatch(Msg::OpenTool(Tool::Text));
             assert_eq!(store.shared_link().unwrap().ends_with(";text"), opens, "{run}");
         }
     }

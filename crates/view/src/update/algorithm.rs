@@ -1,7 +1,7 @@
 //! The player's side of the algorithm in Why: when it is shown, and its word in an address.
 
 use crate::state::choice::Tab;
-use crate::state::intent::Intent;
+use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
@@ -78,6 +78,6 @@ impl Store {
     }
 
     pub(super) fn send_to_algorithm(&mut self, msg: AlgorithmMsg) {
-        self.delegate(ToolId::Algorithm, Intent::Algorithm(msg));
+        self.delegate(ToolId::Algorithm, Msg::Algorithm(msg));
     }
 }

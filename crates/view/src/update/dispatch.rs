@@ -1,15 +1,15 @@
 //! The one path by which the page's state changes: guard, handler, follow-up.
 
-use crate::state::choice::Place;
-use crate::state::choice::{Opening, Tab, Tool};
-use crate::state::intent::Intent;
+use crate::state::choice::{MenuOf, Opening, Place, Tab, Tool};
 use crate::state::kind::{Class, Kind};
-use crate::state::msg::{LessonAsk, Msg};
+use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::request::Opened;
 use crate::state::selection::Selection;
-use crate::state::store::{Effect, Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::course::state::CourseMsg;
+use crate::tools::settings::state::SettingsMsg;
 use playback::Destination;
 use scenario::Pin;
 use sim::{BranchId, MessageId, Time};
@@ -31,54 +31,48 @@ impl Position {
 }
 
 /// The element that gets the focus after a message.
-fn focus_after(intent: &Intent) -> Option<Place> {
-    if let Intent::Msg(Msg::Lesson(LessonAsk::Answer(_))) = intent {
-        // The pressed button goes, or is disabled.
-        Some(Place::Lesson)
-    } else if let Intent::Msg(msg) = intent {
-        msg.focus()
-    } else if matches!(intent, Intent::ToggleClusterMenu | Intent::OpenRecoveries(_)) {
-        Some(Place::Menu)
-    } else {
-        None
+const fn focus_after(msg: &Msg) -> Option<Place> {
+    #[allow(clippy::wildcard_enum_match_arm, reason = "most messages leave the focus alone")]
+    match msg {
+        Msg::FocusConsole => Some(Place::Console),
+        Msg::Menu(MenuOf::Nothing) => None,
+        Msg::Menu(_) | Msg::ToggleClusterMenu | Msg::OpenRecoveries(_) => Some(Place::Menu),
+        // The button of an answer goes, or is disabled.
+        Msg::Answer(_)
+        | Msg::OpenLesson(_)
+        | Msg::ReopenLesson
+        | Msg::Course(CourseMsg::GoOnWith(_) | CourseMsg::OpenOwn(_)) => Some(Place::Lesson),
+        Msg::OpenTool(_) | Msg::Settings(SettingsMsg::ShowRule(_)) => Some(Place::Drawer),
+        _ => None,
     }
 }
 
 /// True if the message goes to one record, which Why then explains.
-const fn is_step(intent: &Intent) -> bool {
-    matches!(
-        intent,
-        Intent::Msg(Msg::StepForward | Msg::StepBack | Msg::SeekRecord(_) | Msg::SeekEdge(_))
-            | Intent::SeekArrow(_)
-    )
+const fn is_step(msg: &Msg) -> bool {
+    matches!(msg, Msg::StepForward | Msg::StepBack | Msg::SeekRecord(_) | Msg::SeekArrow(_))
 }
 
 /// True if the message plays or steps, during which the log table keeps its columns.
-const fn is_continuous(intent: &Intent) -> bool {
-    matches!(intent, Intent::Msg(Msg::Tick(_) | Msg::StepForward | Msg::StepBack))
-        || matches!(intent.class().kind, Kind::Changes)
+const fn is_continuous(msg: &Msg) -> bool {
+    matches!(msg, Msg::Tick(_) | Msg::StepForward | Msg::StepBack)
+        || matches!(msg.class().kind, Kind::Changes)
 }
 
 /// True if the algorithm's chosen line stays, even if this message shows another event.
-fn keeps_line(intent: &Intent) -> bool {
-    let class = intent.class();
+fn keeps_line(msg: &Msg) -> bool {
+    let class = msg.class();
     class.is_background
         || class.kind == Kind::Address
-        || matches!(intent, Intent::Algorithm(_) | Intent::Msg(Msg::Undo) | Intent::Redo)
+        || matches!(msg, Msg::Algorithm(_) | Msg::Undo | Msg::Redo)
 }
 
 impl Store {
-    /// Handles a message or an intent, and returns what the browser must do.
-    #[doc(hidden)]
-    pub fn dispatch(&mut self, intent: impl Into<Intent>) -> Vec<Effect> {
-        self.dispatch_intent(intent.into())
-    }
-
-    fn dispatch_intent(&mut self, intent: Intent) -> Vec<Effect> {
+    /// Handles a message, and returns what the browser must do.
+    pub fn dispatch(&mut self, msg: Msg) -> Vec<Effect> {
         let screen = self.screen();
         let followed_log = self.follows_log();
-        let mut effects = match self.admit(intent) {
-            Some(intent) => self.handle_and_follow_up(intent),
+        let mut effects = match self.admit(msg) {
+            Some(msg) => self.handle_and_follow_up(msg),
             None => Vec::new(),
         };
 
@@ -94,64 +88,64 @@ impl Store {
 
     /// Turns a click on the stage or a link into its message, and drops what the embed or the log does not allow. A message
     /// that opens another run closes the imported log first.
-    fn admit(&mut self, mut intent: Intent) -> Option<Intent> {
+    fn admit(&mut self, mut msg: Msg) -> Option<Msg> {
         if self.play.log().is_none() {
-            if let Intent::Press(press) = intent {
-                intent = self.press(press)?.into();
-            } else if intent == Intent::Advance {
-                intent = self.advance()?.into();
+            if let Msg::Press(press) = msg {
+                msg = self.press(press)?;
+            } else if msg == Msg::Advance {
+                msg = self.advance()?;
             }
         }
-        if let Intent::ClickLink(one, other) = intent {
-            intent = self.click_link(one, other).into();
+        if let Msg::ClickLink(one, other) = msg {
+            msg = self.click_link(one, other);
         }
 
         let is_refused =
-            self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.accepts(&intent));
-        let needs_run = !matches!(intent, Intent::Msg(Msg::Fragment(_) | Msg::Option(..)));
+            self.embedded.as_ref().is_some_and(|embedded| !embedded.embed.accepts(&msg));
+        let needs_run = !matches!(msg, Msg::Fragment(_) | Msg::Option(..));
         let has_no_run = self.embed_error().is_some();
         if is_refused || (needs_run && has_no_run) {
             return None;
         }
 
         if self.play.log().is_some() {
-            match intent.class().kind {
+            match msg.class().kind {
                 Kind::View => {}
                 // A log has no engine.
                 Kind::Run | Kind::Changes => return None,
                 Kind::Opens | Kind::Address => self.close_log(),
             }
         }
-        Some(intent)
+        Some(msg)
     }
 
     /// Runs the handler, and updates everything that depends on its result.
-    fn handle_and_follow_up(&mut self, intent: Intent) -> Vec<Effect> {
-        let Class { kind, edits_draft, is_background, .. } = intent.class();
-        let undo_checkpoint = self.checkpoint(&intent);
+    fn handle_and_follow_up(&mut self, msg: Msg) -> Vec<Effect> {
+        let Class { kind, edits_draft, is_background, .. } = msg.class();
+        let undo_checkpoint = self.checkpoint(&msg);
         let old_revision = self.past.revision;
         let old_position = self.paused_position();
         let old_moment = self.shown_moment();
         let old_entry = self.entry;
         let old_selection = self.selected.what;
-        let keeps_line = keeps_line(&intent);
+        let keeps_line = keeps_line(&msg);
         let old_preferences = (self.language, self.theme);
-        let focus = focus_after(&intent);
-        let draft = self.draft_at_risk(&intent);
-        let is_step = is_step(&intent);
-        let is_continuous = is_continuous(&intent);
+        let focus = focus_after(&msg);
+        let draft = self.draft_at_risk(&msg);
+        let is_step = is_step(&msg);
+        let is_continuous = is_continuous(&msg);
         let old_script = self.script_version();
-        let elapsed = if let Intent::Msg(Msg::Tick(ms)) = intent { ms } else { 0.0 };
+        let elapsed = if let Msg::Tick(ms) = msg { ms } else { 0.0 };
 
-        let mut requests = Vec::new();
+        let mut effects = Vec::new();
         // Any message from the user ends a hold, and cancels a long seek.
         self.player.is_held &= is_background;
         let cancelled_seek = if is_background { false } else { self.cancel_seek() };
-        if cancelled_seek && intent == Msg::PlayOrPause.into() {
+        if cancelled_seek && msg == Msg::PlayOrPause {
             // Play/Pause during a long seek only cancels the seek.
             self.player.pause();
-        } else if let Some(intent) = self.filter_for_walkthrough(intent, &mut requests) {
-            self.handle_intent(intent, &mut requests);
+        } else if let Some(msg) = self.filter_for_walkthrough(msg, &mut effects) {
+            self.handle_msg(msg, &mut effects);
         }
         if let Some(draft) = draft {
             self.keep_draft(draft);
@@ -197,24 +191,23 @@ impl Store {
             self.update_embed_link();
         }
 
-        let mut effects: Vec<Effect> = requests.into_iter().map(Effect::Request).collect();
         if let Some(step) = undo_checkpoint.and_then(|checkpoint| self.record_change(checkpoint)) {
             effects.push(step);
         } else if has_paused_elsewhere || edits_draft {
             // The address is updated, without a new step in the history.
-            effects.push(Effect::Request(Request::Follow));
+            effects.push(Effect::Follow);
         }
         if (self.language, self.theme) != old_preferences {
-            effects.push(Effect::Request(Request::Remember(self.language, self.theme)));
+            effects.push(Effect::Remember(self.language, self.theme));
         }
         if let Some(lesson) = self.play.lesson() {
             self.learned.follow(lesson);
         }
         if core::mem::take(&mut self.learned.is_new) {
-            effects.push(Effect::Request(Request::Keep(self.learned.clone())));
+            effects.push(Effect::Keep(self.learned.clone()));
         }
         if let Some(place) = focus {
-            effects.push(Effect::Request(Request::Focus(place)));
+            effects.push(Effect::Focus(place));
         }
         effects
     }
@@ -247,74 +240,9 @@ impl Store {
         }
     }
 
-    /// Calls the handler of an intent. `Msg` has the released messages, and `Intent` adds all later ones. An
-    /// intent that is delegated to a tool waits until that tool is installed.
-    fn handle_intent(&mut self, intent: Intent, requests: &mut Vec<Request>) {
-        match intent {
-            Intent::Msg(msg) => self.handle_msg(msg, requests),
-            Intent::Explain(word) => self.explain(word),
-            Intent::Screen(screen) => requests.extend(self.show_screen(screen)),
-            Intent::Figure(msg) => self.operate(msg),
-            Intent::SeekArrow(pair) => self.seek_arrow(pair),
-            Intent::Replay => self.replay(),
-            Intent::TogglePin(pin) => self.toggle_pin(pin),
-            Intent::TogglePinOfSelected => {
-                if let Some(id) = self.selected.message() {
-                    self.toggle_pin(Pin::Message(id));
-                }
-            }
-            Intent::PreviewMessage(id) => self.preview(id),
-            Intent::FilterPending(server) => self.layout.pending_filter = server,
-            Intent::HoverMessage(is_held) => self.player.is_held = is_held,
-            Intent::HoverLink(one, other) => {
-                self.player.is_held = self.message_between(one, other).is_some()
-            }
-            Intent::BeginNote => self.begin_note(),
-            Intent::TypeNote(text) => self.note = text,
-            Intent::SaveNote => self.save_note(),
-            Intent::Unsaved(count) => {
-                self.past.unsaved = count;
-                self.past.dismissed_unsaved = self.past.dismissed_unsaved.min(count);
-            }
-            Intent::SetLogWidth(width) => self.layout.log_width = Some(width),
-            Intent::OpenStack(stack) => {
-                self.player.pause();
-                self.layout.opened_stack = Some(stack);
-            }
-            Intent::Write(server) => self.write(server),
-            Intent::ShareFromStart(_) | Intent::ShareInLab(_) => {
-                requests.extend(self.delegate(ToolId::Share, intent))
-            }
-            Intent::OpenLogs(_)
-            | Intent::Grow(_)
-            | Intent::LoadLog(_)
-            | Intent::CanFollow(_)
-            | Intent::Follow(_)
-            | Intent::ShowCluster(_) => requests.extend(self.delegate(ToolId::Import, intent)),
-            Intent::SelectSite(position) => self.selected.select(Selection::Site(position)),
-            Intent::Sites(_) => requests.extend(self.delegate(ToolId::Settings, intent)),
-            Intent::ToggleClusterMenu => self.open_cluster_menu(),
-            Intent::ToggleCardSection(section) => self.toggle_card_section(section),
-            Intent::ToggleCardValues => self.toggle_card_values(),
-            Intent::CardEdit(_) => requests.extend(self.delegate(ToolId::Card, intent)),
-            Intent::OpenRecoveries(id) => self.open_recoveries(id),
-            Intent::Redo => self.redo(),
-            Intent::Story(_) => requests.extend(self.delegate(ToolId::Story, intent)),
-            Intent::Violation(_) => requests.extend(self.delegate(ToolId::Violation, intent)),
-            Intent::Algorithm(msg) => self.send_to_algorithm(msg),
-            Intent::ShowLosses(is_on) => self.layout.shows_losses = is_on,
-            Intent::RestoreDraft | Intent::SeekToLine(_) | Intent::PresentDraft => {
-                requests.extend(self.delegate(ToolId::Scenario, intent))
-            }
-            Intent::EditTable(_) => requests.extend(self.delegate(ToolId::Table, intent)),
-            Intent::Search(_) => requests.extend(self.delegate(ToolId::Find, intent)),
-            Intent::Trials(_) => requests.extend(self.delegate(ToolId::Compare, intent)),
-            // `admit` has replaced these, unless an imported log is open, for which they mean nothing.
-            Intent::Press(_) | Intent::ClickLink(..) | Intent::Advance => {}
-        }
-    }
-
-    pub(crate) fn handle_msg(&mut self, msg: Msg, requests: &mut Vec<Request>) {
+    /// Calls the handler of a message. A message for a tool waits until that tool is installed.
+    #[expect(clippy::too_many_lines, reason = "a table with a row for each message")]
+    pub(crate) fn handle_msg(&mut self, msg: Msg, effects: &mut Vec<Effect>) {
         match msg {
             Msg::Tick(ms) => self.tick(ms),
             Msg::PlayOrPause => self.play_or_pause(),
@@ -326,63 +254,118 @@ impl Store {
             Msg::Seek(time) => self.seek(time),
             Msg::SeekRecord(record) => self.go(Destination::Record(record)),
             Msg::Jump(jump, forward) => self.jump(jump, forward),
-            Msg::SeekEdge(edge) => self.seek_edge(edge),
+            Msg::SeekArrow(pair) => self.seek_arrow(pair),
             Msg::Speed(place) => self.player.set_speed(place),
-            Msg::Fit => self.fit(),
             Msg::Zoom(factor) => self.zoom(factor),
             Msg::ZoomAt(factor, at) => self.window.zoom(factor, at),
             Msg::Pan(share) => self.window.pan(share, self.play.known_end()),
             Msg::Center(at) => self.window.centre_on(at),
+            Msg::Fit => self.fit(),
+            Msg::Branch(id) => self.switch_branch(id),
+            Msg::Rename(id, name) => self.rename(id, name.trim()),
             Msg::Act(act) => self.choose_action(act),
             Msg::ActAll(acts) => self.perform_composed(acts),
-            Msg::Select(id) => self.selected.select(Selection::Server(id)),
-            Msg::Menu(of) => self.open_menu(of),
-            Msg::SelectMessage(id) => self.select_message(id),
-            Msg::Deselect => self.selected.clear(),
+            Msg::Write(server) => self.write(server),
             Msg::Compose(composed) => self.compose(composed),
             Msg::SwitchSide(id) => self.switch_side(id),
             Msg::SwitchInstead(id) => self.switch_instead(id),
             Msg::Drag(id, to) => self.drag(id, to),
             Msg::GiveUpComposed => self.end_composing(),
+            Msg::Restart(seed) => self.open_run(playback::Opening::greeting(seed)),
+            Msg::Undo => self.undo(),
+            Msg::Redo => self.redo(),
+            Msg::Select(id) => self.selected.select(Selection::Server(id)),
+            Msg::SelectMessage(id) => self.select_message(id),
+            Msg::SelectSite(position) => self.selected.select(Selection::Site(position)),
+            Msg::Deselect => self.selected.clear(),
+            Msg::Menu(of) => self.open_menu(of),
+            Msg::ToggleClusterMenu => self.open_cluster_menu(),
+            Msg::ToggleCardSection(section) => self.toggle_card_section(section),
+            Msg::ToggleCardValues => self.toggle_card_values(),
+            Msg::OpenRecoveries(id) => self.open_recoveries(id),
+            Msg::PreviewMessage(id) => self.preview(id),
+            Msg::FilterPending(server) => self.layout.pending_filter = server,
+            Msg::HoverMessage(is_held) => self.player.is_held = is_held,
+            Msg::HoverLink(one, other) => {
+                self.player.is_held = self.message_between(one, other).is_some()
+            }
+            Msg::TogglePin(pin) => self.toggle_pin(pin),
+            Msg::TogglePinOfSelected => {
+                if let Some(id) = self.selected.message() {
+                    self.toggle_pin(Pin::Message(id));
+                }
+            }
             Msg::Type(text) => self.console.type_in(text),
             Msg::Target(target) => self.console.target = target,
             Msg::ReadBy(by) => self.console.reads = by,
             Msg::Send => self.send_console_command(),
+            Msg::FocusConsole => self.show_console(),
             Msg::OpenRequest(id) => Opened::toggle(&mut self.opened, id),
+            Msg::SetLogWidth(width) => self.layout.log_width = Some(width),
+            Msg::OpenStack(stack) => {
+                self.player.pause();
+                self.layout.opened_stack = Some(stack);
+            }
             Msg::CloseStack => self.layout.opened_stack = None,
+            Msg::ShowLosses(is_on) => self.layout.shows_losses = is_on,
+            Msg::CloseAccount => self.play.close_explanation(),
+            Msg::Explain(word) => self.explain(word),
             Msg::OpenLesson(name) => self.open_lesson(name),
-            Msg::NextNote => self.next_note(),
-            Msg::PreviousNote => self.previous_note(),
-            Msg::Lesson(LessonAsk::Answer(place)) => self.answer(place),
-            Msg::Lesson(LessonAsk::StartAgain) => self.start_again(),
-            Msg::Lesson(_) => requests.extend(self.delegate(ToolId::Course, msg)),
             Msg::CloseLesson => self.close_lesson(),
             Msg::ReopenLesson => self.reopen_lesson(),
-            Msg::Restart(seed) => self.open_run(playback::Opening::greeting(seed)),
-            Msg::Branch(id) => self.switch_branch(id),
+            Msg::NextNote => self.next_note(),
+            Msg::PreviousNote => self.previous_note(),
+            Msg::Answer(place) => self.answer(place),
+            Msg::StartAgain => self.start_again(),
+            Msg::Screen(screen) => effects.extend(self.show_screen(screen)),
+            Msg::Replay => self.replay(),
+            Msg::BeginNote => self.begin_note(),
+            Msg::TypeNote(text) => self.note = text,
+            Msg::SaveNote => self.save_note(),
+            Msg::TurnPair => self.turn_pair(),
+            Msg::ToDifference => self.seek_difference(),
+            Msg::EndComparison => self.play.end_comparison(),
+            Msg::ShowBroken(place) => self.show_broken(place),
+            Msg::CloseLog => self.close_log(),
             Msg::Show(tab) => self.show_panel(tab),
-            Msg::Look => self.selected.is_looking = true,
             Msg::Stretch(whole) => self.layout.is_stretched = whole,
+            Msg::OpenTool(tool) => self.toggle_tool(tool),
+            Msg::CloseDrawer => effects.extend(self.close_drawer()),
+            Msg::WidenDrawer(is_wide) => self.drawer.is_wide = is_wide,
             Msg::Open(opening) => self.open_dialog(opening),
             Msg::Close => self.dialogs.close(),
-            Msg::NotSaved => self.notices.show(Notice::NotSaved),
-            Msg::CopyRefused(text) => self.dialogs.show_refused(text),
-            Msg::Copied | Msg::ShareAs(_) | Msg::Film(_) => {
-                requests.extend(self.delegate(ToolId::Share, msg))
-            }
-            Msg::FocusConsole => self.show_console(),
             Msg::Dismiss => self.dismiss_notice(),
             Msg::Speak(language) => self.language = language,
             Msg::Paint(theme) => self.theme = theme,
+            Msg::CopyLink => effects.extend(self.copy_link()),
             Msg::Fragment(fragment) => self.open_here(&fragment),
             Msg::Option(name, value) => self.set_option(&name, &value),
             Msg::Return(visit) => self.navigate(&visit),
             Msg::Reload(visit) => self.reload(&visit),
-            Msg::Undo => self.undo(),
-            Msg::CloseAccount => self.play.close_explanation(),
-            Msg::PlayAgain => requests.extend(self.delegate(ToolId::Violation, Msg::PlayAgain)),
-            Msg::Drawer(ask) => requests.extend(self.handle_drawer_msg(ask)),
-            Msg::Rename(id, name) => self.rename(id, name.trim()),
+            Msg::CopyRefused(text) => self.dialogs.show_refused(text),
+            Msg::NotSaved => self.notices.show(Notice::NotSaved),
+            Msg::Unsaved(count) => {
+                self.past.unsaved = count;
+                self.past.dismissed_unsaved = self.past.dismissed_unsaved.min(count);
+            }
+            Msg::Algorithm(msg) => self.send_to_algorithm(msg),
+            Msg::Figure(msg) => self.operate(msg),
+            Msg::CardEdit(_) => effects.extend(self.delegate(ToolId::Card, msg)),
+            Msg::Compare(_) | Msg::Trials(_) => effects.extend(self.delegate(ToolId::Compare, msg)),
+            Msg::Course(_) => effects.extend(self.delegate(ToolId::Course, msg)),
+            Msg::Find(_) | Msg::Search(_) => effects.extend(self.delegate(ToolId::Find, msg)),
+            Msg::Import(_) => effects.extend(self.delegate(ToolId::Import, msg)),
+            Msg::Scenario(_) => effects.extend(self.delegate(ToolId::Scenario, msg)),
+            Msg::Settings(_) | Msg::Sites(_) => {
+                effects.extend(self.delegate(ToolId::Settings, msg))
+            }
+            Msg::Share(_) => effects.extend(self.delegate(ToolId::Share, msg)),
+            Msg::CopyStatus => effects.extend(self.delegate(ToolId::Status, msg)),
+            Msg::Story(_) => effects.extend(self.delegate(ToolId::Story, msg)),
+            Msg::EditTable(_) => effects.extend(self.delegate(ToolId::Table, msg)),
+            Msg::Violation(_) => effects.extend(self.delegate(ToolId::Violation, msg)),
+            // `admit` has replaced these, unless an imported log is open, for which they mean nothing.
+            Msg::Press(_) | Msg::ClickLink(..) | Msg::Advance => {}
         }
     }
 

@@ -1,11 +1,11 @@
 //! The texts that the user has typed: that of the run, and the drafts that something else has replaced in the editor.
 
-use crate::state::intent::Intent;
 use crate::state::kind::Kind;
-use crate::state::msg::{DrawerMsg, Msg};
+use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::compare::trials::state::TrialsMsg;
+use crate::tools::scenario::state::ScenarioMsg;
 use scenario::Scenario;
 use sim::Settings;
 
@@ -37,20 +37,20 @@ impl Store {
         scenario::with_comments(&printed, written)
     }
 
-    /// The draft that this intent may replace. Typing, a correction and Run continue it, and Restore keeps it itself.
-    pub(crate) fn draft_at_risk(&self, intent: &Intent) -> Option<String> {
+    /// The draft that this message may replace. Typing, a correction and Run continue it, and Restore keeps it itself.
+    pub(crate) fn draft_at_risk(&self, msg: &Msg) -> Option<String> {
         let draft = self.scenario.draft.as_ref()?;
         let continues = matches!(
-            intent,
-            Intent::RestoreDraft
-                | Intent::SeekToLine(_)
-                | Intent::PresentDraft
-                | Intent::Msg(Msg::Drawer(
-                    DrawerMsg::Write(..) | DrawerMsg::Correct(_) | DrawerMsg::Run
-                ))
+            msg,
+            Msg::Scenario(ScenarioMsg::RestoreDraft)
+                | Msg::Scenario(ScenarioMsg::SeekToLine(_))
+                | Msg::Scenario(ScenarioMsg::Present)
+                | Msg::Scenario(ScenarioMsg::Write(..))
+                | Msg::Scenario(ScenarioMsg::Correct(_))
+                | Msg::Scenario(ScenarioMsg::Run)
         );
-        let is_corrected = draft.is_applied && *intent == TrialsMsg::UseRealProfile.into();
-        if continues || is_corrected || intent.class().kind == Kind::View {
+        let is_corrected = draft.is_applied && *msg == Msg::Trials(TrialsMsg::UseRealProfile);
+        if continues || is_corrected || msg.class().kind == Kind::View {
             return None;
         }
         Some(draft.text.clone())

@@ -2,8 +2,8 @@
 
 use crate::state::embed::{Embed, Embedded};
 use crate::state::figure::FigureMsg;
-use crate::state::intent::Intent;
 use crate::state::lost_write::LostWrite;
+use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::Store;
 use scenario::internal::Attempt;
@@ -39,13 +39,13 @@ impl Store {
         self.action_count
     }
 
-    /// The intent that follows a reader's input, given the [`Store::action_count`] before it. A host's input has none.
+    /// The message that follows a reader's input, given the [`Store::action_count`] before it. A host's input has none.
     #[doc(hidden)]
     #[must_use]
-    pub fn sequel(&self, earlier_actions: usize) -> Option<Intent> {
+    pub fn sequel(&self, earlier_actions: usize) -> Option<Msg> {
         let has_end = self.embedded.as_ref()?.embed.end.is_some();
         if has_end && self.action_count > earlier_actions {
-            Some(Intent::Figure(FigureMsg::PlayOn))
+            Some(Msg::Figure(FigureMsg::PlayOn))
         } else {
             None
         }

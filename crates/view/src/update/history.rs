@@ -4,15 +4,14 @@
 //! the view that was opened last, and a reload changes nothing.
 
 use crate::state::choice::{Opening, Tab, Tool};
-use crate::state::intent::Intent;
 use crate::state::kind::Kind;
 use crate::state::msg::Msg;
 use crate::state::past::{Change, HistoryStep, Label, View};
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
-use crate::state::store::{Effect, Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::state::window::Window;
-use crate::tools::scenario::state::Draft;
+use crate::tools::scenario::state::{Draft, ScenarioMsg};
 use crate::tools::story::state::Moment;
 use crate::tools::table::state::Editor;
 use playback::internal::SavedView;
@@ -59,22 +58,19 @@ enum Cause {
 
 impl Store {
     /// The state before this message; none if it only moves in time or looks.
-    pub(crate) fn checkpoint(&self, intent: &Intent) -> Option<Before> {
-        #[allow(
-            clippy::wildcard_enum_match_arm,
-            reason = "`Intent::class` has the exhaustive match"
-        )]
-        let cause = match intent {
-            _ if !intent.may_add_step() => return None,
-            Intent::Msg(Msg::Undo) => Cause::Undo,
-            Intent::Redo => Cause::Redo,
-            Intent::Msg(Msg::Reload(_)) => Cause::Reload,
-            Intent::SeekToLine(_) => Cause::Typing,
-            _ if intent.class().kind == Kind::Address => Cause::Navigation,
+    pub(crate) fn checkpoint(&self, msg: &Msg) -> Option<Before> {
+        #[allow(clippy::wildcard_enum_match_arm, reason = "`Msg::class` has the exhaustive match")]
+        let cause = match msg {
+            _ if !msg.may_add_step() => return None,
+            Msg::Undo => Cause::Undo,
+            Msg::Redo => Cause::Redo,
+            Msg::Reload(_) => Cause::Reload,
+            Msg::Scenario(ScenarioMsg::SeekToLine(_)) => Cause::Typing,
+            _ if msg.class().kind == Kind::Address => Cause::Navigation,
             _ => Cause::User,
         };
         let visit = self.snapshot();
-        let needs_run = !visit.is_complete() && intent.class().kind != Kind::View;
+        let needs_run = !visit.is_complete() && msg.class().kind != Kind::View;
         let run = needs_run.then(|| Box::new(self.play.clone()));
         Some(Before {
             change: Change { label: Label::Other, visit, has_work: self.past.has_work, run },
@@ -205,8 +201,6 @@ impl Store {
         }
         if reuses_entry || continues_typing {
             Some(Effect::History(HistoryStep::Replace(is_changed)))
-        } else if is_changed {
-            Some(Effect::Request(Request::Step))
         } else {
             Some(Effect::History(HistoryStep::Push))
         }

@@ -10,7 +10,7 @@ use crate::state::window::Window;
 use crate::tools::algorithm::state::AlgorithmMsg;
 use playback::{Destination, Passage, Remark};
 use sim::internal::{manual_since, transitions};
-use sim::{Edge, Span, Time};
+use sim::{Span, Time};
 
 impl Store {
     /// The factor by which a picture of this span plays slower than usual: a second per step in manual mode.
@@ -117,14 +117,7 @@ impl Store {
         }
     }
 
-    /// Goes to the last time this transition was taken, or else to the next.
-    pub(crate) fn seek_edge(&mut self, edge: Edge) {
-        if self.play.go(Destination::Change(edge)).is_none() {
-            self.player.pause();
-        }
-    }
-
-    /// The same for an arrow of the role diagram.
+    /// Goes to the last time that a server took this arrow of the role diagram, or else to the first.
     pub(crate) fn seek_arrow(&mut self, pair: RolePair) {
         let all = transitions(self.play.history()).up_to(u64::MAX);
         let mut taken = all.iter().filter(|transition| RolePair::of(transition) == pair);

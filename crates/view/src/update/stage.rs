@@ -2,16 +2,14 @@
 
 use crate::stage::wanted_write;
 use crate::state::choice::{Place, Tab, Tool};
-use crate::state::intent::Press;
-use crate::state::msg::{LessonAsk, Msg};
+use crate::state::msg::{Msg, Press};
 use crate::state::notice::Notice;
 use crate::state::plan::{Outlook, Plan, shows};
 use crate::state::staging::Screen;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use playback::Lesson;
 use raft::NodeId;
-use scenario::Note;
-use scenario::{Choice, Word};
+use scenario::{Choice, Note, Word};
 use sim::{Act, ClientAct, Command, RoleKind, ServerAct, Target};
 
 impl Store {
@@ -113,12 +111,12 @@ impl Store {
         }
     }
 
-    pub(crate) fn show_screen(&mut self, screen: Screen) -> Vec<Request> {
+    pub(crate) fn show_screen(&mut self, screen: Screen) -> Vec<Effect> {
         if core::mem::take(&mut self.staging.presents_draft) && screen != Screen::Present {
             self.staging.presents_lab = false;
             self.enter(Screen::Lab);
             self.drawer.tool = Some(Tool::Text);
-            return vec![Request::Follow, Request::Focus(Place::Drawer)];
+            return vec![Effect::Follow, Effect::Focus(Place::Drawer)];
         }
         self.enter(screen);
         self.staging.presents_lab = screen == Screen::Present && self.staging.screen == Screen::Lab;
@@ -126,7 +124,7 @@ impl Store {
             self.drawer.tool = None;
             self.show_panel(Tab::Lesson);
         }
-        vec![Request::Follow, Request::Focus(Place::Lesson)]
+        vec![Effect::Follow, Effect::Focus(Place::Lesson)]
     }
 
     /// Explains a word: on the stage in the place of the note, until the next press.
@@ -152,7 +150,7 @@ impl Store {
             }
             Press::Server(id) => self.press_server(id),
             Press::Between(_) => None,
-            Press::Answer(place) => Some(Msg::Lesson(LessonAsk::Answer(place))),
+            Press::Answer(place) => Some(Msg::Answer(place)),
         }
     }
 
@@ -162,7 +160,7 @@ impl Store {
         {
             let place =
                 self.play.answers_now(question).iter().position(|it| *it == Choice::Server(id))?;
-            return Some(Msg::Lesson(LessonAsk::Answer(place)));
+            return Some(Msg::Answer(place));
         }
         if !self.takes_faults() {
             return None;

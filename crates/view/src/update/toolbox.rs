@@ -1,29 +1,29 @@
 //! The player's side of the interface to the tools, which the page installs one download at a time.
 
 use crate::state::choice::{Opening, Tool};
-use crate::state::intent::Intent;
-use crate::state::store::{Effect, Request, Store, Toolbox};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Store, Toolbox};
 use crate::state::tool_id::{ToolGroup, ToolId};
 use crate::tools::find::question::state::SearchMsg;
 
 impl Store {
     /// Passes a message to its tool, or keeps it until that is installed.
-    pub(crate) fn delegate(&mut self, id: ToolId, intent: impl Into<Intent>) -> Option<Request> {
+    pub(crate) fn delegate(&mut self, id: ToolId, msg: Msg) -> Option<Effect> {
         let Some(tool) = self.toolbox.get(id) else {
-            let message = (id, intent.into());
+            let message = (id, msg);
             // A second click on a button that seems to do nothing means the same as the first.
             if self.toolbox.waiting.last() != Some(&message) {
                 self.toolbox.waiting.push(message);
             }
             return None;
         };
-        tool.handle(self, intent.into())
+        tool.handle(self, msg)
     }
 
     /// Adds tools, and returns the messages that have waited for them. The caller dispatches those.
     #[doc(hidden)]
     #[must_use]
-    pub fn install(&mut self, tools: Toolbox) -> Vec<Intent> {
+    pub fn install(&mut self, tools: Toolbox) -> Vec<Msg> {
         for tool in tools.installed {
             if self.toolbox.get(tool.id()).is_none() {
                 self.toolbox.installed.push(tool);
@@ -37,7 +37,7 @@ impl Store {
         let waiting = core::mem::take(&mut self.toolbox.waiting).into_iter();
         let (ready, others): (Vec<_>, _) = waiting.partition(|it| self.toolbox.get(it.0).is_some());
         self.toolbox.waiting = others;
-        ready.into_iter().map(|(_, intent)| intent).collect()
+        ready.into_iter().map(|(_, msg)| msg).collect()
     }
 
     /// Makes the view model leave out what is slow to compute: the forecast, and the log editor's answers. The caller
@@ -133,13 +133,13 @@ impl Store {
     /// Starts the search that a word of an address names.
     pub(crate) fn resume_search(&mut self, word: &str, is_typed: bool) {
         let msg = SearchMsg::Resume { word: word.to_owned(), is_typed };
-        self.delegate(ToolId::Find, Intent::Search(msg));
+        self.delegate(ToolId::Find, Msg::Search(msg));
     }
 
     /// The word of the search that is shown, or that waits for its tool.
     pub(crate) fn search_word(&self) -> Option<String> {
-        let waiting = self.toolbox.waiting.iter().find_map(|(_, intent)| {
-            let Intent::Search(SearchMsg::Resume { word, .. }) = intent else { return None };
+        let waiting = self.toolbox.waiting.iter().find_map(|(_, msg)| {
+            let Msg::Search(SearchMsg::Resume { word, .. }) = msg else { return None };
             Some(word.clone())
         });
         waiting.or_else(|| self.toolbox.get(ToolId::Find)?.save(self))

@@ -1,6 +1,7 @@
 //! The player's side of the comparison over many runs: its words in an address, and the measured period.
 
 use crate::state::choice::Tool;
+use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::state::window::Window;
@@ -31,7 +32,7 @@ impl Store {
         let is_shown =
             self.drawer.tool == Some(Tool::Compare) && !self.compare.trials.words.is_empty();
         if is_shown && self.toolbox.get(ToolId::Compare).is_none() {
-            self.delegate(ToolId::Compare, TrialsMsg::Resume);
+            self.delegate(ToolId::Compare, Msg::Trials(TrialsMsg::Resume));
         }
     }
 

@@ -1,9 +1,8 @@
 //! The player's side of Watch what happened: when it is offered, and which messages it takes.
 
-use crate::state::intent::Intent;
 use crate::state::kind::Kind;
 use crate::state::msg::Msg;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::state::tool_id::ToolId;
 use crate::tools::story::state::{Moment, StoryMsg};
 use sim::{BranchId, MarkKind};
@@ -76,40 +75,38 @@ impl Store {
     /// Gives the open walkthrough its messages, and closes it for others. Returns what is left for the run.
     pub(super) fn filter_for_walkthrough(
         &mut self,
-        intent: Intent,
-        requests: &mut Vec<Request>,
-    ) -> Option<Intent> {
-        let Some(inner) = &mut self.walkthrough else { return Some(intent) };
-        let class = intent.class();
+        msg: Msg,
+        effects: &mut Vec<Effect>,
+    ) -> Option<Msg> {
+        let Some(inner) = &mut self.walkthrough else { return Some(msg) };
+        let class = msg.class();
 
         #[allow(clippy::wildcard_enum_match_arm, reason = "the class decides about the others")]
-        let own = match intent {
-            Intent::Msg(Msg::StepForward) => Msg::NextNote.into(),
-            Intent::Msg(Msg::StepBack) => Msg::PreviousNote.into(),
-            Intent::Explain(_)
-            | Intent::Replay
-            | Intent::Msg(
-                Msg::Tick(_)
-                | Msg::PlayOrPause
-                | Msg::NextNote
-                | Msg::PreviousNote
-                | Msg::Dismiss
-                | Msg::Speak(_),
-            ) => intent,
-            Intent::SetLogWidth(_) | Intent::Msg(Msg::Paint(_)) => {
-                inner.dispatch(intent.clone());
-                return Some(intent);
+        let own = match msg {
+            Msg::StepForward => Msg::NextNote,
+            Msg::StepBack => Msg::PreviousNote,
+            Msg::Explain(_)
+            | Msg::Replay
+            | Msg::Tick(_)
+            | Msg::PlayOrPause
+            | Msg::NextNote
+            | Msg::PreviousNote
+            | Msg::Dismiss
+            | Msg::Speak(_) => msg,
+            Msg::SetLogWidth(_) | Msg::Paint(_) => {
+                inner.dispatch(msg.clone());
+                return Some(msg);
             }
-            Intent::Screen(_) => return None,
-            _ if class.is_background => return Some(intent),
+            Msg::Screen(_) => return None,
+            _ if class.is_background => return Some(msg),
             _ => {
                 // An action was meant for the moment on the screen, which is not that of the run.
                 self.walkthrough = None;
-                let is_dropped = class.kind == Kind::Changes || intent == Msg::CloseLesson.into();
-                return if is_dropped { None } else { Some(intent) };
+                let is_dropped = class.kind == Kind::Changes || msg == Msg::CloseLesson;
+                return if is_dropped { None } else { Some(msg) };
             }
         };
-        requests.extend(self.delegate(ToolId::Story, own));
+        effects.extend(self.delegate(ToolId::Story, own));
         None
     }
 
@@ -120,7 +117,7 @@ impl Store {
 
     pub(super) fn resume_walkthrough(&mut self, step: Option<usize>) {
         if let Some(step) = step {
-            self.delegate(ToolId::Story, Intent::Story(StoryMsg::ResumeWatching(step)));
+            self.delegate(ToolId::Story, Msg::Story(StoryMsg::ResumeWatching(step)));
         }
     }
 }

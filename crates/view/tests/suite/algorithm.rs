@@ -1,14 +1,12 @@
 //! The algorithm in Why: the shown handler, and its lines as handles.
 
-use crate::support::sharing;
-use crate::support::{act, at_end, open, seek, server};
+use crate::support::{act, at_end, open, seek, server, sharing};
 use raft::{Index, Rule};
 use sim::{RoleKind, ServerAct, Time};
 use std::rc::Rc;
 use view::embed::Embed;
-use view::intent::Intent;
 use view::internal::{
-    AlgorithmMsg, AlgorithmView, Handler, LineView, Page, Purpose, State, StoryMsg,
+    AlgorithmMsg, AlgorithmView, Handler, LineView, Page, Purpose, ShareMsg, State, StoryMsg,
 };
 use view::msg::Msg;
 use view::store::Store;
@@ -20,7 +18,7 @@ const REPAIR: &str = "servers 3; seed 7; raft batch 2; at 10ms timeout S1; at 30
     at 1.2s heal; at 1.6s put y 1; end 1.7s";
 
 fn send(store: &mut Store, msg: AlgorithmMsg) {
-    store.dispatch(Intent::Algorithm(msg));
+    store.dispatch(Msg::Algorithm(msg));
 }
 
 /// Returns the number of frames that it took.
@@ -82,9 +80,9 @@ fn a_story_row_leads_to_its_handler_whose_line_marks_its_arrow() {
         story.rows.iter().find(|row| row.sentence.contains("won term 2")).unwrap().clone()
     };
     let row = won(store);
-    store.dispatch(Intent::Story(StoryMsg::Open(Some(row.position))));
+    store.dispatch(Msg::Story(StoryMsg::Open(Some(row.position))));
     let record = won(store).handler.unwrap();
-    store.dispatch(Intent::Story(StoryMsg::ShowHandler(record)));
+    store.dispatch(Msg::Story(StoryMsg::ShowHandler(record)));
     assert!(line(store, "won").is_lit);
 
     send(store, AlgorithmMsg::Choose("vote-reply.lead".into()));
@@ -148,7 +146,7 @@ fn a_link_and_a_reload_keep_the_chosen_line() {
     assert_eq!(shown(reloaded), shown(store));
 
     store.dispatch(Msg::Open(view::choice::Opening::Share));
-    store.dispatch(Intent::ShareFromStart(false));
+    store.dispatch(Msg::Share(ShareMsg::FromStart(false)));
     let sharing = format!("{:?}", sharing(store));
     assert!(sharing.contains("line=append-entries.truncate"), "{sharing}");
 }
@@ -185,7 +183,7 @@ fn manual_mode_shows_a_step_with_its_disk_write_and_previews_a_message() {
     assert_eq!(handlers(store), [Handler::ElectionTimeout, Handler::DiskDone]);
 
     let id = store.timeline().world().messages().next().unwrap().id;
-    store.dispatch(Intent::PreviewMessage(id));
+    store.dispatch(Msg::PreviewMessage(id));
     let preview = shown(store);
     assert!(preview.is_preview);
 

@@ -7,7 +7,7 @@ use scenario::corpus;
 use sim::{Property, Run, Script, Time, Violation};
 use std::fmt::Write;
 use view::frame::StepView;
-use view::internal::Page;
+use view::internal::{Page, ViolationMsg};
 use view::msg::Msg;
 use view::store::Store;
 
@@ -182,7 +182,7 @@ fn the_replay_enables_the_blamed_rule_and_leaves_the_others_off() {
     let rows = story(&mut store, None);
     let mistake = rows.iter().find(|row| row.mistake.is_some()).expect("a mistake");
 
-    store.dispatch(Msg::PlayAgain);
+    store.dispatch(Msg::Violation(ViolationMsg::Replay));
     let world = store.timeline().world();
     assert_eq!(world.settings().raft.off, RuleSet::NONE.with(Rule::CountsAcknowledgement));
     assert_eq!(world.record().number, mistake.record);

@@ -7,7 +7,6 @@ use raft::NodeId;
 use scenario::Language;
 use view::choice::{MenuOf, Theme};
 
-use view::intent::Intent;
 use view::internal::Page;
 use view::msg::Msg;
 use view::store::Store;
@@ -28,7 +27,7 @@ fn offered(store: &mut Store) -> Vec<Msg> {
 
     let mut rows = card.rows.clone();
     for (section, label) in &card.sections {
-        store.dispatch(Intent::ToggleCardSection(*section));
+        store.dispatch(Msg::ToggleCardSection(*section));
         let opened = Page::of(store, false).run.card.view.unwrap();
         assert!(!opened.rows.is_empty(), "{label} of {} is empty", card.title);
         rows.extend(opened.rows.clone());
@@ -36,7 +35,7 @@ fn offered(store: &mut Store) -> Vec<Msg> {
 
     // The actions on the whole cluster are in its own card, and only there.
     let mut cluster = store.clone();
-    cluster.dispatch(Intent::ToggleClusterMenu);
+    cluster.dispatch(Msg::ToggleClusterMenu);
     let of_cluster = Page::of(&mut cluster, false).run.card.view.unwrap().rows.clone();
     assert!(rows.iter().all(|row| !row.name.is_empty()));
     assert!(

@@ -5,7 +5,6 @@ use crate::support::{at_end, headline};
 use playback::internal::{Health, StateReport};
 use raft::NodeId;
 use sim::{ServerAct, Time};
-use view::intent::Intent;
 use view::internal::{Answers, Edit, EditorRow, EditorView, Page};
 use view::msg::Msg;
 use view::store::Store;
@@ -153,8 +152,8 @@ fn editor(store: &mut Store) -> EditorView {
 /// Opens the editor with five logs of this length.
 fn edit_logs(store: &mut Store, length: usize) {
     let rows: Vec<String> = (1..=5).map(|id| format!("S{id}:{}", " 1".repeat(length))).collect();
-    store.dispatch(Intent::EditTable(Edit::Open));
-    store.dispatch(Intent::EditTable(Edit::Paste(rows.join("\n"))));
+    store.dispatch(Msg::EditTable(Edit::Open));
+    store.dispatch(Msg::EditTable(Edit::Paste(rows.join("\n"))));
     settle(store);
 }
 
@@ -168,8 +167,8 @@ fn a_key_in_a_large_table_shows_before_its_answers_and_without_outdated_ones() {
     edit_logs(&mut deferred, 30);
 
     for key in KEYS {
-        immediate.dispatch(Intent::EditTable(Edit::Key(key.to_owned())));
-        deferred.dispatch(Intent::EditTable(Edit::Key(key.to_owned())));
+        immediate.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
+        deferred.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
 
         let expected = editor(&mut immediate);
         let first = editor(&mut deferred);
@@ -197,8 +196,8 @@ fn a_small_table_has_its_answers_at_once() {
     edit_logs(&mut deferred, 8);
 
     for key in KEYS {
-        immediate.dispatch(Intent::EditTable(Edit::Key(key.to_owned())));
-        deferred.dispatch(Intent::EditTable(Edit::Key(key.to_owned())));
+        immediate.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
+        deferred.dispatch(Msg::EditTable(Edit::Key(key.to_owned())));
         assert_eq!(editor(&mut deferred), editor(&mut immediate), "{key}");
     }
 }

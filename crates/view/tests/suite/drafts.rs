@@ -2,36 +2,35 @@
 
 use crate::support::open;
 use view::choice::Tool;
-use view::intent::Intent;
-use view::internal::Page;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{Page, ScenarioMsg, SettingsMsg};
+use view::msg::Msg;
 use view::store::Store;
 
 fn write(store: &mut Store, text: &str) {
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.into())));
 }
 
 fn has_old_draft(store: &mut Store) -> bool {
     if Page::of(store, false).drawer.and_then(|it| it.draft.clone()).is_none() {
-        store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+        store.dispatch(Msg::OpenTool(Tool::Text));
     }
     Page::of(store, false).drawer.and_then(|it| it.draft.clone()).is_some_and(|it| it.has_old_draft)
 }
 
 fn restore(store: &mut Store) -> Option<String> {
     assert!(has_old_draft(store));
-    store.dispatch(Intent::RestoreDraft);
+    store.dispatch(Msg::Scenario(ScenarioMsg::RestoreDraft));
     store.visit().draft
 }
 
 #[test]
 fn a_draft_that_is_replaced_can_be_restored_even_after_a_reload() {
     for replace in [
-        Msg::Drawer(DrawerMsg::NewLesson),
-        Msg::Drawer(DrawerMsg::File(b"raft-scenario 1\n".into())),
-        Msg::Drawer(DrawerMsg::File(vec![0xff, 0xfe, 0])),
-        Msg::Drawer(DrawerMsg::Reread),
-        Msg::Drawer(DrawerMsg::Start),
+        Msg::Scenario(ScenarioMsg::NewLesson),
+        Msg::Scenario(ScenarioMsg::File(b"raft-scenario 1\n".into())),
+        Msg::Scenario(ScenarioMsg::File(vec![0xff, 0xfe, 0])),
+        Msg::Scenario(ScenarioMsg::Reread),
+        Msg::Settings(SettingsMsg::Start),
         Msg::OpenLesson("figure-7"),
         Msg::Fragment("servers=5".into()),
     ] {
@@ -52,7 +51,7 @@ fn restoring_cycles_through_the_drafts_and_loses_none() {
     let mut store = open("servers=3");
     for text in ["one", "two"] {
         write(&mut store, text);
-        store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
+        store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
     }
     write(&mut store, "three");
     let seen = [(); 4].map(|()| restore(&mut store).unwrap_or_default());
@@ -62,10 +61,10 @@ fn restoring_cycles_through_the_drafts_and_loses_none() {
 #[test]
 fn typing_running_and_an_untouched_template_leave_nothing_to_restore() {
     let mut store = open("servers=3");
-    store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
-    store.dispatch(Msg::Drawer(DrawerMsg::Reread));
+    store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Reread));
     write(&mut store, "raft-scenario");
     write(&mut store, "raft-scenario 1\n");
-    store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     assert!(!has_old_draft(&mut store));
 }

@@ -8,8 +8,8 @@ use scenario::Language;
 use sim::internal::{Field, edits};
 use sim::{MessageAct, MessageKind, Time};
 use view::events::Teller;
+use view::internal::ViolationMsg;
 
-use view::intent::Intent;
 use view::internal::{CardEdit, Editing, Page, StoryView};
 use view::msg::Msg;
 use view::store::Store;
@@ -24,7 +24,7 @@ fn at(lines: &str, ms: u64) -> Store {
 }
 
 fn step(store: &mut Store, step: CardEdit) -> Option<Editing> {
-    store.dispatch(Intent::CardEdit(step));
+    store.dispatch(Msg::CardEdit(step));
     Page::of(store, true).run.card.view?.editing.clone()
 }
 
@@ -65,14 +65,14 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
 
     store.dispatch(Msg::Undo);
     assert_eq!((edits(store.timeline().world()).len(), denials_on_timeline(&store)), (0, 1));
-    store.dispatch(Intent::Redo);
+    store.dispatch(Msg::Redo);
     store.dispatch(Msg::Act(MessageAct::Deliver(denial).into()));
     let broken = Page::of_one_run(&store).run.why.violation.unwrap();
     assert!(
         broken.can_play_again && broken.steps.iter().any(|it| it.headline.contains("false → true"))
     );
 
-    store.dispatch(Msg::PlayAgain);
+    store.dispatch(Msg::Violation(ViolationMsg::Replay));
     let world = store.timeline().world();
     assert_eq!((world.now(), world.broken().len(), edits(world).len()), (Time::ms(7), 0, 0));
     assert!(
@@ -165,7 +165,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     assert_eq!(modifications, "1 edit · S2→S3 voteGranted: false → true");
 
     let moment = lesson.timeline().now();
-    lesson.dispatch(Msg::PlayAgain);
+    lesson.dispatch(Msg::Violation(ViolationMsg::Replay));
     assert_eq!(lesson.timeline().now(), moment);
     assert!(edits(lesson.timeline().world()).is_empty());
     assert_eq!(lesson.timeline().world().broken(), []);

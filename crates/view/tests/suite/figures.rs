@@ -2,9 +2,8 @@
 
 use sim::Time;
 use view::embed::Embed;
-use view::intent::{Intent, Press};
 use view::internal::{FigureMsg, Page, TaskRequest, TaskView};
-use view::msg::Msg;
+use view::msg::{Msg, Press};
 use view::store::Store;
 use view::words::Language;
 
@@ -22,7 +21,7 @@ fn embed(options: &str, run: &str) -> Store {
 
 fn press(store: &mut Store, button: usize) -> Result<(), String> {
     let request = TaskRequest { id: 1, ask: "press".into(), with: button.to_string() };
-    store.dispatch(Intent::Figure(request.msg(store).expect("a request")?));
+    store.dispatch(Msg::Figure(request.msg(store).expect("a request")?));
     Ok(())
 }
 
@@ -53,7 +52,7 @@ fn wins(store: &Store, clicks: &str) -> Vec<String> {
     for (button, letter) in "ABC".chars().enumerate() {
         let mut next = store.clone();
         if clicks.len() < 4 && press(&mut next, button).is_ok() {
-            next.dispatch(Intent::Figure(FigureMsg::Skip));
+            next.dispatch(Msg::Figure(FigureMsg::Skip));
             assert_eq!(
                 next.timeline().world().digest(),
                 next.attempt().expect("a task").world().digest()
@@ -264,7 +263,7 @@ fn start_again_and_a_link_give_the_same_task_and_another_run_has_none() {
     press(&mut store, 0).unwrap();
     rest(&mut store);
     let linked = embed("", &start.link().unwrap());
-    store.dispatch(Intent::Figure(FigureMsg::StartAgain));
+    store.dispatch(Msg::Figure(FigureMsg::StartAgain));
     for again in [&store, &linked] {
         assert_eq!(again.timeline().world().digest(), start.timeline().world().digest());
         assert_eq!(wins(again, ""), wins(&start, ""));
@@ -289,7 +288,7 @@ fn a_readers_fault_plays_past_the_end_and_a_hosts_does_not() {
     assert_eq!((rest(&mut hosted), hosted.timeline().now()), (0, Time::ms(430)));
 
     let before = store.action_count();
-    store.dispatch(Intent::Press(Press::Server(leader)));
+    store.dispatch(Msg::Press(Press::Server(leader)));
     store.dispatch(store.sequel(before).unwrap());
     assert!(
         rest(&mut store) <= 12_000
@@ -297,7 +296,7 @@ fn a_readers_fault_plays_past_the_end_and_a_hosts_does_not() {
     );
     assert!(store.timeline().world().leader().is_some_and(|new| new != leader));
 
-    store.dispatch(Intent::Figure(FigureMsg::StartAgain));
+    store.dispatch(Msg::Figure(FigureMsg::StartAgain));
     store.dispatch(Msg::PlayOrPause);
     rest(&mut store);
     assert_eq!(

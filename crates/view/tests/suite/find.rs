@@ -7,10 +7,9 @@ use sim::{Property, Time};
 use view::choice::Tool;
 use view::finder::{Fault, Finder, Mix, News, SearchOptions, Share, Task};
 use view::frame::{Content, FindView, FoundView};
-use view::internal::Effect;
-use view::internal::Page;
-use view::msg::{Copied, DrawerMsg, Msg};
-use view::store::{Request, Store};
+use view::internal::{Effect, FindMsg, Page};
+use view::msg::Msg;
+use view::store::Store;
 use view::words::Language;
 
 fn open_greeting() -> Store {
@@ -33,7 +32,7 @@ fn view(store: &Store) -> FindView {
 /// The task that the threads of a search get.
 fn asked(effects: Vec<Effect>) -> Option<Option<Task>> {
     effects.into_iter().find_map(|effect| {
-        let Effect::Request(Request::Search(task)) = effect else { return None };
+        let Effect::Find(task) = effect else { return None };
         Some(task)
     })
 }
@@ -42,7 +41,7 @@ fn asked(effects: Vec<Effect>) -> Option<Option<Task>> {
 fn search(store: &mut Store, task: Task) -> FoundView {
     let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
     for _ in 0..200 {
-        store.dispatch(Msg::Drawer(DrawerMsg::Hear(finder.advance(), 100.0)));
+        store.dispatch(Msg::Find(FindMsg::Progress(finder.advance(), 100.0)));
         if let Some(found) = view(store).found {
             return found;
         }
@@ -54,20 +53,20 @@ fn search(store: &mut Store, task: Task) -> FoundView {
 fn a_rule_that_is_off_is_searched_for_and_the_run_opens_where_it_breaks() {
     let mut store = open_greeting();
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
-    let task = asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
+    let task = asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
     assert_eq!(view(&store).off.len(), 1);
     let found = search(&mut store, task);
     assert!(found.breaks.ends_with("is violated") && found.after.ends_with('s'), "{found:?}");
     let reached = view(&store).reached;
     let rules = reached.split(' ').find_map(|word| word.parse::<u32>().ok());
     assert!(rules.is_some_and(|rules| 20 < rules), "{reached}");
-    let stops = asked(store.dispatch(Msg::Drawer(DrawerMsg::OpenFound)));
+    let stops = asked(store.dispatch(Msg::Find(FindMsg::OpenFound)));
     assert_eq!(stops, Some(None), "the threads end");
     let frame = Page::of_one_run(&store);
     assert!(frame.run.why.violation.is_some() && !store.is_moving(), "it stands where it breaks");
     assert!(frame.chrome.header.raft.contains("commits"), "{}", frame.chrome.header.raft);
     // The search is still there, with its run.
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
+    store.dispatch(Msg::OpenTool(Tool::Find));
     assert_eq!(view(&store).found, Some(found));
 }
 
@@ -80,7 +79,7 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
         let mut store = open_greeting();
         let rule = Rule::ALL.iter().copied().find(|it| it.id() == rule);
         let task =
-            asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
+            asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
         let mut finder = Finder::new(&Task { seed: 1, ..task }).expect("it can be read");
         let mut news = (0..200).map(|_| finder.advance());
         let text = news.find_map(|news| news.found).expect("a run breaks");
@@ -99,19 +98,19 @@ fn a_found_run_is_read_as_it_was_written_and_its_notes_name_each_act() {
 #[test]
 fn a_search_ends_and_news_of_an_old_one_change_nothing() {
     let mut store = open_greeting();
-    store.dispatch(Msg::Drawer(DrawerMsg::Find(None)));
+    store.dispatch(Msg::Find(FindMsg::Start(None)));
     assert!(view(&store).off.is_empty(), "all rules are on: there is nothing to search for");
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "commits");
-    store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)));
+    store.dispatch(Msg::Find(FindMsg::Start(rule)));
     let run = "raft-scenario 1\nrules off commits\nat 1s crash S1\n".to_owned();
     let of_another = News { search: 7, worlds: 5, found: Some(run), ..News::default() };
-    store.dispatch(Msg::Drawer(DrawerMsg::Hear(of_another, 10.0)));
+    store.dispatch(Msg::Find(FindMsg::Progress(of_another, 10.0)));
     assert_eq!(view(&store).found, None);
     let late = News { search: 1, worlds: 5, ..News::default() };
-    let stops = asked(store.dispatch(Msg::Drawer(DrawerMsg::Hear(late.clone(), 31_000.0))));
+    let stops = asked(store.dispatch(Msg::Find(FindMsg::Progress(late.clone(), 31_000.0))));
     assert_eq!((stops, view(&store).is_running), (Some(None), false), "after half a minute");
     let before = view(&store);
-    store.dispatch(Msg::Drawer(DrawerMsg::Hear(late, 32_000.0)));
+    store.dispatch(Msg::Find(FindMsg::Progress(late, 32_000.0)));
     assert_eq!(view(&store), before);
 }
 
@@ -119,26 +118,25 @@ fn a_search_ends_and_news_of_an_old_one_change_nothing() {
 fn the_choices_of_a_search_begin_it_again_and_it_goes_on_from_the_shown_moment() {
     let mut store = open_greeting();
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log");
-    let first =
-        asked(store.dispatch(Msg::Drawer(DrawerMsg::Find(rule)))).flatten().expect("a task");
+    let first = asked(store.dispatch(Msg::Find(FindMsg::Start(rule)))).flatten().expect("a task");
     store.dispatch(Msg::Seek(Time::ms(500)));
     let mix = Mix::default().with(Fault::Crashes, Share::Never);
     let quest =
         SearchOptions { mix, property: Some(Property::LeaderCompleteness), is_from_now: true };
     let task =
-        asked(store.dispatch(Msg::Drawer(DrawerMsg::Quest(quest)))).flatten().expect("a task");
+        asked(store.dispatch(Msg::Find(FindMsg::SetOptions(quest)))).flatten().expect("a task");
     assert_eq!((first.search, task.search), (1, 2));
     let found = search(&mut store, task);
     assert!(found.breaks.starts_with("“Leader Completeness”"), "{found:?}");
     assert!(found.acts.iter().all(|(_, says)| !says.starts_with("crash")), "{found:?}");
     assert!(found.acts.iter().any(|(_, says)| says.contains("up-to-date-log")), "{found:?}");
-    let copied = store.dispatch(Msg::Drawer(DrawerMsg::Copy(Copied::Found)));
-    let link = copied.into_iter().find_map(|request| {
-        if let Effect::Request(Request::Copy(text)) = request { Some(text) } else { None }
-    });
+    let copied = store.dispatch(Msg::Find(FindMsg::CopyLink));
+    let link = copied
+        .into_iter()
+        .find_map(|request| if let Effect::Copy(text) = request { Some(text) } else { None });
     let link = link.expect("a link");
     let (_, fragment) = link.split_once('#').expect("a fragment");
     let mut shared = open_any(fragment);
-    shared.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Find)));
+    shared.dispatch(Msg::OpenTool(Tool::Find));
     assert!(Page::of_one_run(&shared).run.why.violation.is_some(), "it opens where it breaks");
 }

@@ -1,7 +1,6 @@
 //! Long logs fold, and keep their commands where they differ.
 
 use crate::support::{at_end, seek};
-use view::intent::Intent;
 use view::internal::{LogColumn, Page, Table};
 use view::msg::Msg;
 use view::store::Store;
@@ -26,7 +25,7 @@ fn the_first_conflict_keeps_its_commands_and_the_whole_suffix_is_marked() {
         let mut store = diverged(old, new);
         seek(&mut store, 1_390);
         for width in [280, 346, 600, 1_200] {
-            store.dispatch(Intent::SetLogWidth(width));
+            store.dispatch(Msg::SetLogWidth(width));
             let table = table(&mut store);
             let slot = table.columns.iter().position(|it| (it.first, it.last) == (42, 42)).unwrap();
             for (number, row) in (1..).zip(&table.logs.rows) {
@@ -57,7 +56,7 @@ fn stepping_through_a_repair_moves_no_column_and_a_seek_folds_again() {
 fn an_opened_index_has_a_column_until_it_is_closed() {
     let mut store = diverged(0, 0);
     let folded = table(&mut store);
-    store.dispatch(Intent::OpenStack(LogColumn { first: 17, last: 17 }));
+    store.dispatch(Msg::OpenStack(LogColumn { first: 17, last: 17 }));
     let ends: Vec<u64> = table(&mut store).columns.iter().map(|column| column.last).collect();
     assert_eq!(ends, [16, 17, 18, 19, 20, 21, 42]);
 

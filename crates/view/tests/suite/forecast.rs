@@ -25,8 +25,8 @@ fn is_called_healthy(store: &mut Store) -> bool {
 
 /// The outcome after a click on the first button, if there is one.
 fn after_first_button(store: &mut Store) -> Option<Truth> {
-    let (_, intent) = headline(store).repairs.into_iter().next()?;
-    store.dispatch(intent);
+    let (_, msg) = headline(store).repairs.into_iter().next()?;
+    store.dispatch(msg);
     Some(truth(store.timeline().world()))
 }
 
@@ -80,9 +80,9 @@ fn a_disruptive_server_is_named_and_both_remedies_work() {
 
     let labels: Vec<_> = shown.repairs.iter().map(|it| it.0.as_str()).collect();
     assert_eq!(labels, ["Heal the network", "Enable pre-vote"]);
-    for (_, intent) in shown.repairs {
+    for (_, msg) in shown.repairs {
         let mut store = cluster("deaf-follower");
-        store.dispatch(intent);
+        store.dispatch(msg);
         assert_eq!(truth(store.timeline().world()), Truth::Works);
     }
 }

@@ -392,7 +392,7 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
 
 /// The recent records, which Why lists where it has no algorithm to show.
 fn records(store: &mut Store) -> Vec<view::frame::Why> {
-    store.dispatch(view::intent::Intent::Story(view::internal::StoryMsg::ShowRecords(true)));
+    store.dispatch(view::msg::Msg::Story(view::internal::StoryMsg::ShowRecords(true)));
     Page::with_viewers(store, &view::internal::Viewers::default(), false).run.why.records.to_vec()
 }
 
@@ -532,7 +532,7 @@ fn lost_messages_do_not_push_decisions_out_of_why() {
         (whys.iter().filter(|it| it.headline.contains("lost")).count(), whys.len())
     };
     assert_eq!(lost(&mut store), (0, 12));
-    store.dispatch(view::intent::Intent::ShowLosses(true));
+    store.dispatch(view::msg::Msg::ShowLosses(true));
     assert!(0 < lost(&mut store).0);
 }
 

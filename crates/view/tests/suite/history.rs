@@ -7,10 +7,11 @@ use scenario::{Pin, Variable};
 use sim::internal::set_manual;
 use sim::{LinkAct, Script, ServerAct, Time};
 use view::choice::{Opening, Tool};
-use view::intent::Intent;
-use view::internal::{AlgorithmMsg, Edit, Effect, HistoryStep, Page, SearchMsg};
-use view::msg::{DrawerMsg, Msg};
-use view::store::{Request, Store};
+use view::internal::{
+    AlgorithmMsg, CompareMsg, Edit, Effect, HistoryStep, Page, ScenarioMsg, SearchMsg,
+};
+use view::msg::Msg;
+use view::store::Store;
 use view::visit::Visit;
 
 /// A browser's tab: the page and its history.
@@ -21,11 +22,10 @@ struct Tab {
 }
 
 impl Tab {
-    fn send(&mut self, intent: Intent) {
+    fn send(&mut self, msg: Msg) {
         let before = self.store.visit();
-        for effect in self.store.dispatch(intent) {
-            if matches!(effect, Effect::Request(Request::Step) | Effect::History(HistoryStep::Push))
-            {
+        for effect in self.store.dispatch(msg) {
+            if matches!(effect, Effect::History(HistoryStep::Push)) {
                 self.earlier.push(before.clone());
             } else if matches!(effect, Effect::History(HistoryStep::Back)) {
                 self.back();
@@ -35,7 +35,7 @@ impl Tab {
 
     fn back(&mut self) {
         if let Some(visit) = self.earlier.pop() {
-            self.send(Msg::Return(Box::new(visit)).into());
+            self.send(Msg::Return(Box::new(visit)));
         }
     }
 
@@ -62,55 +62,57 @@ impl Tab {
     }
 }
 
-/// Everything that a user can do in one go. Only the last intent of each changes the run or opens a view.
-fn gestures() -> Vec<Vec<Intent>> {
-    let drawer = |msg| Intent::from(Msg::Drawer(msg));
-    let write = |text: &str| drawer(DrawerMsg::Write(text.into()));
+/// Everything that a user can do in one go. Only the last message of each changes the run or opens a view.
+fn gestures() -> Vec<Vec<Msg>> {
+    let write = |text: &str| Msg::Scenario(ScenarioMsg::Write(text.into()));
     let single = [
-        Msg::Act(ServerAct::Crash(server(1)).into()).into(),
-        Msg::Act(ServerAct::Crash(server(2)).into()).into(),
-        Msg::Act(ServerAct::Restart(server(1)).into()).into(),
-        Msg::Act(LinkAct::Heal().into()).into(),
-        Msg::Act(set_manual(true).expect("a setting")).into(),
-        Msg::Seek(Time(300_000)).into(),
-        Msg::Seek(Time(1_200_000)).into(),
-        Msg::StepForward.into(),
-        Msg::Select(server(3)).into(),
-        Msg::Restart(5).into(),
-        Intent::Algorithm(AlgorithmMsg::Choose("append-entries.limit".into())),
-        Intent::Algorithm(AlgorithmMsg::Switch(raft::Rule::LearnsCommit)),
-        Msg::Undo.into(),
-        Intent::Redo,
-        Msg::Open(Opening::Share).into(),
-        Msg::Open(Opening::Branches).into(),
-        drawer(DrawerMsg::Shut),
-        Intent::TogglePin(Pin::Variable(Variable::ALL[0])),
-        Intent::EditTable(Edit::Open),
-        Intent::Search(SearchMsg::Open),
+        Msg::Act(ServerAct::Crash(server(1)).into()),
+        Msg::Act(ServerAct::Crash(server(2)).into()),
+        Msg::Act(ServerAct::Restart(server(1)).into()),
+        Msg::Act(LinkAct::Heal().into()),
+        Msg::Act(set_manual(true).expect("a setting")),
+        Msg::Seek(Time(300_000)),
+        Msg::Seek(Time(1_200_000)),
+        Msg::StepForward,
+        Msg::Select(server(3)),
+        Msg::Restart(5),
+        Msg::Algorithm(AlgorithmMsg::Choose("append-entries.limit".into())),
+        Msg::Algorithm(AlgorithmMsg::Switch(raft::Rule::LearnsCommit)),
+        Msg::Undo,
+        Msg::Redo,
+        Msg::Open(Opening::Share),
+        Msg::Open(Opening::Branches),
+        Msg::CloseDrawer,
+        Msg::TogglePin(Pin::Variable(Variable::ALL[0])),
+        Msg::EditTable(Edit::Open),
+        Msg::Search(SearchMsg::Open),
     ];
-    let tools = Tool::ALL.iter().map(|it| drawer(DrawerMsg::Open(*it)));
+    let tools = Tool::ALL.iter().map(|it| Msg::OpenTool(*it));
     let several = [
-        vec![Msg::Type("put x 1".into()).into(), Msg::Send.into()],
-        vec![Intent::BeginNote, Intent::TypeNote(Some("Look".into())), Intent::SaveNote],
-        vec![drawer(DrawerMsg::Open(Tool::Compare)), drawer(DrawerMsg::Compare)],
-        vec![write("raft-scenario 1\nservers 3\nat 500ms crash S2\n"), drawer(DrawerMsg::Run)],
+        vec![Msg::Type("put x 1".into()), Msg::Send],
+        vec![Msg::BeginNote, Msg::TypeNote(Some("Look".into())), Msg::SaveNote],
+        vec![Msg::OpenTool(Tool::Compare), Msg::Compare(CompareMsg::Start)],
+        vec![
+            write("raft-scenario 1\nservers 3\nat 500ms crash S2\n"),
+            Msg::Scenario(ScenarioMsg::Run),
+        ],
     ];
     single.into_iter().chain(tools).map(|it| vec![it]).chain(several).collect()
 }
 
 /// The gesture that is possible now: a dialog and the log editor cover the rest of the page.
-fn possible(tab: &mut Tab, chosen: Vec<Intent>) -> Vec<Intent> {
+fn possible(tab: &mut Tab, chosen: Vec<Msg>) -> Vec<Msg> {
     match tab.views() {
-        [true, ..] => vec![Msg::Close.into()],
-        [_, _, true] if chosen.len() == 1 => vec![Intent::EditTable(Edit::Close)],
-        [_, _, true] => vec![Intent::EditTable(Edit::Run)],
+        [true, ..] => vec![Msg::Close],
+        [_, _, true] if chosen.len() == 1 => vec![Msg::EditTable(Edit::Close)],
+        [_, _, true] => vec![Msg::EditTable(Edit::Run)],
         _ => chosen,
     }
 }
 
 fn check_reload(tab: &mut Tab) {
     let mut reloaded = Tab { store: open(""), earlier: Vec::new() };
-    reloaded.send(Msg::Reload(Box::new(tab.store.visit())).into());
+    reloaded.send(Msg::Reload(Box::new(tab.store.visit())));
     assert_eq!(reloaded.run(), tab.run(), "reload");
     assert_eq!((reloaded.moment(), reloaded.views()), (tab.moment(), tab.views()), "reload");
     let (new, old) = (reloaded.page(), tab.page());
@@ -132,23 +134,23 @@ proptest! {
     ) {
         let mut tab = Tab { store: open("servers=3&seed=7&at=1s"), earlier: Vec::new() };
         for gesture in chosen {
-            for intent in possible(&mut tab, gesture) {
+            for msg in possible(&mut tab, gesture) {
                 let mut before = tab.clone();
-                tab.send(intent.clone());
+                tab.send(msg.clone());
                 let opened = tab.views().into_iter().zip(before.views()).position(|(new, old)| new && !old);
                 let mut after = tab.clone();
-                if tab.run() != before.run() && intent != Msg::Undo.into() {
-                    after.send(Msg::Undo.into());
-                    assert_eq!((after.run(), after.moment()), (before.run(), before.moment()), "Undo after {intent:?}");
-                    after.send(Intent::Redo);
-                    assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Redo after {intent:?}");
-                } else if opened.is_some() && matches!(intent, Intent::Msg(Msg::Open(_) | Msg::Drawer(DrawerMsg::Open(_))) | Intent::EditTable(Edit::Open) | Intent::Search(_)) {
+                if tab.run() != before.run() && msg != Msg::Undo {
+                    after.send(Msg::Undo);
+                    assert_eq!((after.run(), after.moment()), (before.run(), before.moment()), "Undo after {msg:?}");
+                    after.send(Msg::Redo);
+                    assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Redo after {msg:?}");
+                } else if opened.is_some() && matches!(msg, Msg::Open(_) | Msg::OpenTool(_) | Msg::EditTable(Edit::Open) | Msg::Search(_)) {
                     after.back();
-                    assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Back after {intent:?}");
+                    assert_eq!((after.run(), after.moment()), (tab.run(), tab.moment()), "Back after {msg:?}");
                     // A view that the new one has replaced may stay closed.
                     let mut others = tab.views();
                     opened.into_iter().for_each(|it| others[it] = false);
-                    assert!([before.views(), others].contains(&after.views()), "Back after {intent:?}");
+                    assert!([before.views(), others].contains(&after.views()), "Back after {msg:?}");
                 }
                 check_reload(&mut tab);
             }
@@ -164,13 +166,13 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
         "raft-scenario 1\nservers 3\nat 500ms crash S2\n",
         "raft-scenario 1\nservers 3\nat 500ms crash S2\nat 2s restart S2\n",
     ] {
-        tab.send(Msg::Drawer(DrawerMsg::Write(text.into())).into());
-        tab.send(Intent::SeekToLine(4));
+        tab.send(Msg::Scenario(ScenarioMsg::Write(text.into())));
+        tab.send(Msg::Scenario(ScenarioMsg::SeekToLine(4)));
     }
     assert_eq!((tab.page().chrome.header.servers, tab.moment().1), (3, Time(2_000_000)));
-    tab.send(Intent::SeekToLine(3));
+    tab.send(Msg::Scenario(ScenarioMsg::SeekToLine(3)));
     assert_eq!(tab.moment().1, Time(500_000));
-    tab.send(Msg::Undo.into());
+    tab.send(Msg::Undo);
     assert_eq!(tab.run(), before);
 }
 
@@ -178,16 +180,16 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
 fn the_text_does_not_drop_an_action_that_came_after_it() {
     let mut tab = Tab { store: open("servers=5&at=1s"), earlier: Vec::new() };
     let text = "raft-scenario 1\nservers 5\nat 2s crsh S2\n";
-    tab.send(Msg::Drawer(DrawerMsg::Write(text.into())).into());
-    tab.send(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(1).unwrap()).into()).into());
+    tab.send(Msg::Scenario(ScenarioMsg::Write(text.into())));
+    tab.send(Msg::Act(sim::ServerAct::Crash(raft::NodeId::new(1).unwrap()).into()));
     let crashed = tab.run();
     let mut reloaded = Tab { store: open("lab"), earlier: Vec::new() };
-    reloaded.send(Msg::Reload(Box::new(tab.store.visit())).into());
+    reloaded.send(Msg::Reload(Box::new(tab.store.visit())));
     for mut tab in [tab, reloaded] {
-        tab.send(Msg::Drawer(DrawerMsg::Correct(0)).into());
-        tab.send(Intent::SeekToLine(3));
+        tab.send(Msg::Scenario(ScenarioMsg::Correct(0)));
+        tab.send(Msg::Scenario(ScenarioMsg::SeekToLine(3)));
         assert_eq!(tab.run(), crashed);
-        tab.send(Msg::Drawer(DrawerMsg::Run).into());
+        tab.send(Msg::Scenario(ScenarioMsg::Run));
         assert_ne!(tab.run(), crashed);
     }
 }

@@ -8,7 +8,6 @@ use raft::Body;
 use scenario::Language;
 use sim::Time;
 use view::geometry::Anchor;
-use view::intent::Intent;
 use view::internal::Page;
 use view::internal::drawing::{Form, LanesDrawing, ScreenSpeed, Shape};
 use view::msg::Msg;
@@ -193,7 +192,7 @@ fn no_text_overlaps_another_or_leaves_its_lane() {
     for seed in 0..scale::count(120).max(24) {
         let mut store = if seed < 12 { repair() } else { at_end(&random_cluster(seed)) };
         store.dispatch(Msg::Speak(Language::ALL[seed as usize % 3]));
-        store.dispatch(Intent::SetLogWidth([280, 350, 568, 900][seed as usize % 4]));
+        store.dispatch(Msg::SetLogWidth([280, 350, 568, 900][seed as usize % 4]));
         for ms in (300..1_600).step_by(7) {
             seek(&mut store, ms);
             let table = Page::of(&mut store, false).run.logs.table.clone();

@@ -6,11 +6,10 @@ use raft::NodeId;
 use sim::ServerAct;
 use view::choice::Opening;
 use view::frame::{Course, Dialog, LessonView};
-use view::internal::Effect;
-use view::internal::Page;
+use view::internal::{CourseMsg, Effect, Page, ScenarioMsg};
 use view::keys::{self, Situation};
-use view::msg::{DrawerMsg, LessonAsk, Msg};
-use view::store::{Request, Store};
+use view::msg::Msg;
+use view::store::Store;
 
 fn lesson(store: &Store) -> LessonView {
     Page::of_one_run(store).lesson.expect("a lesson is open").view.clone()
@@ -72,7 +71,7 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
             let here = store.clone();
             for place in 0..question.answers.len() {
                 store = here.clone();
-                store.dispatch(Msg::Lesson(LessonAsk::Answer(place)));
+                store.dispatch(Msg::Answer(place));
                 play(&mut store);
                 let after = lesson(&store);
                 assert_eq!(after.place, lesson(&here).place + 1, "{name}");
@@ -102,7 +101,7 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let places: Vec<_> = cluster.view.servers.iter().map(|server| server.answers).collect();
     assert_eq!(places, [None, Some(0), Some(1), Some(2), Some(3)]);
     let key = |key: &str| keys::message(key, &Situation::of(&store));
-    assert_eq!(key("5"), Some(Msg::Lesson(LessonAsk::Answer(3))));
+    assert_eq!(key("5"), Some(Msg::Answer(3)));
     assert_eq!(key("1"), None, "S1 is no answer");
     let mut passed = at_question();
     next(&mut passed);
@@ -112,7 +111,7 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let mut phrases = phrases;
     next(&mut phrases);
     let second = keys::message("2", &Situation::of(&phrases));
-    assert_eq!(second, Some(Msg::Lesson(LessonAsk::Answer(1))));
+    assert_eq!(second, Some(Msg::Answer(1)));
 }
 
 #[test]
@@ -139,7 +138,7 @@ fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
     let goal = lesson(&store).goal.unwrap();
     assert_eq!(goal.faults, 2);
     assert!(goal.reached.is_some_and(|reason| reason.starts_with("Three of five")));
-    store.dispatch(Msg::Lesson(LessonAsk::StartAgain));
+    store.dispatch(Msg::StartAgain);
     let again = lesson(&store);
     assert_eq!((again.place, again.goal.unwrap().faults), (last, 0));
     assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
@@ -162,7 +161,7 @@ fn the_course_knows_what_was_read_and_goes_on_there() {
     let next_lesson = course(&mut store).next.unwrap();
     assert_eq!((next_lesson.row.name, next_lesson.place), ("three-roles", 2));
     store.dispatch(Msg::Restart(7));
-    store.dispatch(Msg::Lesson(LessonAsk::GoOnWith("three-roles")));
+    store.dispatch(Msg::Course(CourseMsg::GoOnWith("three-roles")));
     assert_eq!(lesson(&store).place, 2);
     while lesson(&store).place < lesson(&store).of {
         next(&mut store);
@@ -178,27 +177,27 @@ const OWN: &str = "raft-scenario 1\ntitle Mine\nat 1s\nnote A.\nat 2s\nnote B.\n
 #[test]
 fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     let mut store = open_any("");
-    store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
+    store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
     assert!(Page::of_one_run(&store).drawer.is_some(), "the editor opens");
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(OWN.to_owned())));
-    let requests = store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(OWN.to_owned())));
+    let requests = store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     let kept = requests.into_iter().find_map(|effect| {
-        let Effect::Request(Request::Keep(learned)) = effect else { return None };
+        let Effect::Keep(learned) = effect else { return None };
         Some(learned)
     });
     // The browser gives it back at the next visit.
     let mut later = open_any("").with_learned(kept.expect("it is kept"));
     assert_eq!(course(&mut later).own, [("Mine".to_owned(), 0)]);
-    later.dispatch(Msg::Lesson(LessonAsk::OpenOwn(0)));
+    later.dispatch(Msg::Course(CourseMsg::OpenOwn(0)));
     assert_eq!(lesson(&later).note, "A.");
     later.dispatch(Msg::Open(Opening::Lessons));
-    later.dispatch(Msg::Lesson(LessonAsk::DropOwn(0)));
+    later.dispatch(Msg::Course(CourseMsg::DropOwn(0)));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(|it| it.view.clone())
     else {
         panic!("no dialog")
     };
     assert_eq!((course.own.len(), course.dropped.as_deref()), (0, Some("Mine")));
-    later.dispatch(Msg::Lesson(LessonAsk::PutBackOwn));
+    later.dispatch(Msg::Course(CourseMsg::PutBackOwn));
     let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(|it| it.view.clone())
     else {
         panic!("no dialog")
@@ -221,8 +220,8 @@ fn a_link_keeps_questions_and_goals_of_the_readers_own_lesson() {
 }
 
 fn copied_text(store: &mut Store) -> String {
-    let requests = store.dispatch(Msg::Drawer(DrawerMsg::Copy(view::msg::Copied::Text)));
-    let copied = |it| if let Effect::Request(Request::Copy(text)) = it { Some(text) } else { None };
+    let requests = store.dispatch(Msg::Scenario(ScenarioMsg::CopyText));
+    let copied = |it| if let Effect::Copy(text) = it { Some(text) } else { None };
     requests.into_iter().find_map(copied).expect("a text is copied")
 }
 
@@ -231,14 +230,13 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
     let typed = format!("{OWN}# To do: a question.\n");
     let mut store = open_any("");
     for draft in [format!("{typed}at noon"), typed.clone()] {
-        store.dispatch(Msg::Drawer(DrawerMsg::Write(draft.clone())));
+        store.dispatch(Msg::Scenario(ScenarioMsg::Write(draft.clone())));
         assert_eq!(copied_text(&mut store), draft);
     }
-    let requests = store.dispatch(Msg::Drawer(DrawerMsg::Run));
-    let kept =
-        |it| if let Effect::Request(Request::Keep(learned)) = it { Some(learned) } else { None };
+    let requests = store.dispatch(Msg::Scenario(ScenarioMsg::Run));
+    let kept = |it| if let Effect::Keep(learned) = it { Some(learned) } else { None };
     let mut later = open_any("").with_learned(requests.into_iter().find_map(kept).unwrap());
-    later.dispatch(Msg::Lesson(LessonAsk::OpenOwn(0)));
+    later.dispatch(Msg::Course(CourseMsg::OpenOwn(0)));
     assert_eq!(copied_text(&mut later), typed);
 }
 
@@ -246,8 +244,8 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
 fn a_scenario_with_its_own_server_is_refused_and_its_text_stays() {
     let text = format!("{OWN}program\nserver({{}})\n");
     let mut store = open_any("");
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.clone())));
-    store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.clone())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     assert_eq!(copied_text(&mut store), text);
     for store in [store, open_any(&text)] {
         let page = Page::of_one_run(&store);

@@ -2,13 +2,13 @@
 
 use crate::support::open_any;
 use sim::Property;
-use view::internal::Page;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{ImportMsg, Page};
+use view::msg::Msg;
 use view::store::Store;
 
 fn open_log(text: &str) -> Store {
     let mut store = open_any("");
-    store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), text.into())));
+    store.dispatch(Msg::Import(ImportMsg::Open("lab.log".to_owned(), text.into())));
     store
 }
 

@@ -5,7 +5,6 @@ use proptest::prelude::*;
 use sim::internal::set_manual;
 use sim::{MessageAct, ServerAct, Several, Span, Time};
 use view::frame::Motion;
-use view::intent::Intent;
 use view::internal::{Page, Pending};
 use view::msg::Msg;
 use view::store::Store;
@@ -72,8 +71,8 @@ fn a_step_outside_manual_mode_is_an_error_with_its_fix() {
 #[test]
 fn a_preview_shows_the_effect_and_changes_nothing() {
     let mut store = open(ELECTION);
-    store.dispatch(Intent::Screen(view::stage::Screen::Lab));
-    store.dispatch(Intent::TogglePin(scenario::Pin::Variable(scenario::Variable::VotedFor)));
+    store.dispatch(Msg::Screen(view::stage::Screen::Lab));
+    store.dispatch(Msg::TogglePin(scenario::Pin::Variable(scenario::Variable::VotedFor)));
     let digest = store.timeline().world().digest();
     press(&mut store, "ArrowDown");
     assert!(pending(&mut store).preview.unwrap().1.contains("S3"));
@@ -168,8 +167,8 @@ fn each_branch_keeps_its_own_notes() {
     store.dispatch(Msg::StepBack);
     act(&mut store, MessageAct::DropAll(Several::All));
     assert!(notes(&store).is_empty(), "S2 has not voted here");
-    for intent in [Intent::BeginNote, Intent::TypeNote(Some("Lost.".into())), Intent::SaveNote] {
-        store.dispatch(intent);
+    for msg in [Msg::BeginNote, Msg::TypeNote(Some("Lost.".into())), Msg::SaveNote] {
+        store.dispatch(msg);
     }
     store.dispatch(Msg::Reload(store.visit().into()));
     assert_eq!(notes(&store), ["Lost."]);
@@ -197,7 +196,7 @@ fn a_filter_for_a_server_that_has_not_joined_hides_no_message() {
     let mut store = open("servers=3&manual=on");
     act(&mut store, ServerAct::ElectionTimeout(server(1)));
     for (number, count) in [(2, 1), (4, 2)] {
-        store.dispatch(Intent::FilterPending(Some(server(number))));
+        store.dispatch(Msg::FilterPending(Some(server(number))));
         assert_eq!(pending(&mut store).messages.len(), count);
     }
 }

@@ -1,7 +1,6 @@
 //! The names of servers that join and leave, and the sites that are cut off.
 
-use crate::support::run_view;
-use crate::support::{at_end, headline, server};
+use crate::support::{at_end, headline, run_view, server};
 use playback::internal::{ServerState, removed_servers};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};

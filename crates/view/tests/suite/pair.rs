@@ -7,8 +7,8 @@ use scenario::Change;
 use sim::{Amount, ServerAct, Setting, Time};
 use view::choice::Tool;
 use view::frame::{CompareView, Content, PairView, RuleRow};
-use view::internal::Page;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{CompareMsg, Page, SettingsMsg};
+use view::msg::Msg;
 use view::store::Store;
 
 /// S5 is alone from 600 ms to 1 s.
@@ -56,7 +56,7 @@ fn pair(store: &Store) -> PairView {
     view(store).pair.expect("two runs")
 }
 
-const TURN: Msg = Msg::Drawer(DrawerMsg::Turn);
+const TURN: Msg = Msg::TurnPair;
 
 fn setting(name: &str) -> &'static Setting {
     Setting::ALL.iter().find(|setting| setting.name == name).unwrap()
@@ -70,9 +70,9 @@ fn pre_vote() -> Change {
 fn compared(ms: u64) -> Store {
     let mut store = open_paused(RUN);
     tell(&mut store, [Msg::Seek(Time::ms(300))]);
-    tell(&mut store, [pre_vote()].map(|change| Msg::Drawer(DrawerMsg::Differ(change))));
-    tell(&mut store, [Msg::Drawer(DrawerMsg::DifferFromStart(false))]);
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Compare), Msg::Seek(Time::ms(ms))]);
+    tell(&mut store, [pre_vote()].map(|change| Msg::Compare(CompareMsg::Differ(change))));
+    tell(&mut store, [Msg::Compare(CompareMsg::DifferFromStart(false))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Start), Msg::Seek(Time::ms(ms))]);
     store
 }
 
@@ -166,7 +166,7 @@ fn an_act_before_the_runs_differ_moves_that_moment() {
 fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     let mut store = open_paused(RUN);
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log").unwrap();
-    tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Drawer(DrawerMsg::ShowRule(rule))]);
+    tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Settings(SettingsMsg::ShowRule(rule))]);
     let row = |store: &Store| -> RuleRow {
         let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().view.content.clone()
         else {
@@ -180,29 +180,29 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
             .unwrap()
     };
     let (setting_of_rules, off) = row(&store).switch.unwrap();
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Differ(Change::Setting(setting_of_rules, off)))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Differ(Change::Setting(setting_of_rules, off)))]);
     assert_eq!(row(&store).choosing.unwrap().title, "Compare with up-to-date-log off");
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Compare)]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Start)]);
     assert_eq!(pair(&store).names.sides, ["on", "off"]);
 
-    tell(
-        &mut store,
-        [Msg::Drawer(DrawerMsg::EndComparison), Msg::Drawer(DrawerMsg::Open(Tool::Settings))],
-    );
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
+    tell(&mut store, [Msg::EndComparison, Msg::OpenTool(Tool::Settings)]);
+    tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
     let choices = view(&store).choices;
     let servers =
         choices.iter().flat_map(|(_, of)| of).find(|(_, says)| says == "Servers 7").unwrap();
     tell(
         &mut store,
-        [Msg::Drawer(DrawerMsg::Differ(servers.0)), Msg::Drawer(DrawerMsg::DifferBy("3".into()))],
+        [
+            Msg::Compare(CompareMsg::Differ(servers.0)),
+            Msg::Compare(CompareMsg::DifferBy("3".into())),
+        ],
     );
     let open = view(&store).choosing.unwrap();
     assert_eq!(
         (open.title.as_str(), open.from, open.is_possible),
         ("Compare with Servers 3", None, true)
     );
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Compare), Msg::Seek(Time::ms(1_500)), TURN]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Start), Msg::Seek(Time::ms(1_500)), TURN]);
     assert_eq!(Page::of_one_run(&store).run.cluster.view.servers.len(), 3);
     // Nobody can be cut off who is not there.
     let left_out = pair(&store).left_out;
@@ -213,15 +213,15 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
 fn a_value_that_cannot_be_is_said_and_the_same_value_is_no_difference() {
     let mut store = open_paused(RUN);
     let heartbeat = setting("heartbeat");
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
+    tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
     let own = heartbeat.get(store.timeline().world().settings());
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Differ(Change::Setting(heartbeat, own)))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::Differ(Change::Setting(heartbeat, own)))]);
     assert!(!view(&store).choosing.unwrap().is_possible);
-    tell(&mut store, [Msg::Drawer(DrawerMsg::DifferBy("soon".into()))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::DifferBy("soon".into()))]);
     let open = view(&store).choosing.unwrap();
     assert!(open.is_wrong && !open.is_possible);
     assert_eq!(open.value.unwrap().1, "soon");
-    tell(&mut store, [Msg::Drawer(DrawerMsg::DifferBy("80".into()))]);
+    tell(&mut store, [Msg::Compare(CompareMsg::DifferBy("80".into()))]);
     assert!(view(&store).choosing.unwrap().is_possible);
 }
 
@@ -231,7 +231,7 @@ fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
     let acts = store.timeline().branch().script().acts.len();
     tell(&mut store, [Msg::Seek(Time::ms(1_200)), Msg::Seek(Time::ms(300))]);
     let pre_vote = setting("raft pre-vote");
-    tell(&mut store, [Msg::Drawer(DrawerMsg::Set(pre_vote, Amount::Switch(true)))]);
+    tell(&mut store, [Msg::Settings(SettingsMsg::Set(pre_vote, Amount::Switch(true)))]);
     assert_eq!(store.timeline().branches().len(), 2);
     assert_eq!(store.timeline().branch().script().acts.len(), acts + 1);
     tell(&mut store, [Msg::Undo]);
@@ -279,7 +279,7 @@ fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
 fn choosing_another_rule_keeps_the_form_open() {
     let without = |rule| {
         let off = Amount::Rules(raft::RuleSet::NONE.with(rule));
-        Msg::Drawer(DrawerMsg::Differ(Change::Setting(setting("rules off"), off)))
+        Msg::Compare(CompareMsg::Differ(Change::Setting(setting("rules off"), off)))
     };
     let mut store = open_paused("servers=3&at=1s;compare");
     tell(&mut store, [without(raft::Rule::KeepsVote), without(raft::Rule::LogNotUpToDate)]);
@@ -292,7 +292,10 @@ fn choosing_another_rule_keeps_the_form_open() {
 fn a_comparison_begins_at_the_start() {
     let mut store = open_paused(RUN);
     tell(&mut store, [Msg::Seek(Time::ms(1_000))]);
-    tell(&mut store, [DrawerMsg::Differ(pre_vote()), DrawerMsg::Compare].map(Msg::Drawer));
+    tell(
+        &mut store,
+        [Msg::Compare(CompareMsg::Differ(pre_vote())), Msg::Compare(CompareMsg::Start)],
+    );
     let pair = view(&store).pair.unwrap();
     assert!(pair.first.is_some() && pair.since == "from the start");
 }
@@ -309,7 +312,7 @@ fn a_violation_of_one_run_is_listed() {
 fn a_system_is_offered_only_with_its_real_times() {
     for profile in ["hashicorp-1.7", "consul"] {
         let mut store = open_paused(&format!("raft-scenario 1\nprofile {profile}\n"));
-        tell(&mut store, [Msg::Drawer(DrawerMsg::Open(Tool::Compare))]);
+        tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
 
         let names = view(&store).choices.into_iter().flat_map(|(_, of)| of).map(|(_, name)| name);
         assert_eq!(names.filter(|name| name.contains("etcd")).collect::<Vec<_>>(), ["etcd 3.6"]);
@@ -320,7 +323,7 @@ fn a_system_is_offered_only_with_its_real_times() {
 fn compared_from_start(lines: &str, change: impl FnOnce(&mut Store) -> Change) -> Store {
     let mut store = crate::support::at_end(lines);
     let change = change(&mut store);
-    tell(&mut store, [DrawerMsg::Differ(change), DrawerMsg::Compare].map(Msg::Drawer));
+    tell(&mut store, [Msg::Compare(CompareMsg::Differ(change)), Msg::Compare(CompareMsg::Start)]);
     store
 }
 
@@ -347,7 +350,7 @@ fn a_setting_that_the_run_changes_differs_throughout_and_the_names_say_so() {
 fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
     let lines = "seed 7; at 300ms set rules off keeps-vote; at 500ms set rules off keeps-vote commits; end 1s";
     let store = compared_from_start(lines, |store| {
-        store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+        store.dispatch(Msg::OpenTool(Tool::Rules));
         let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().view.content.clone()
         else {
             panic!()
@@ -371,7 +374,7 @@ fn changing_the_compared_setting_ends_the_comparison_in_the_shown_run() {
 
     tell(
         &mut store,
-        [Msg::Drawer(DrawerMsg::Set(setting("raft pre-vote"), Amount::Switch(false)))],
+        [Msg::Settings(SettingsMsg::Set(setting("raft pre-vote"), Amount::Switch(false)))],
     );
     assert!(Page::of_one_run(&store).run.pair.is_none());
     assert!(store.timeline().current() >= shown);

@@ -1,18 +1,16 @@
 //! A shared link shows its author's evidence: the screen, the pins and the notes.
 
-use crate::support::sharing;
-use crate::support::{act, open, server};
+use crate::support::{act, open, server, sharing};
 use scenario::{Pin, Variable};
 use sim::{ServerAct, Time};
 use view::choice::{Opening, Tool};
 use view::frame::Dialog;
-use view::intent::Intent;
-use view::internal::Page;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{Page, ScenarioMsg, ShareMsg};
+use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Store;
 
-fn shared(store: &mut Store, choices: &[Intent]) -> Store {
+fn shared(store: &mut Store, choices: &[Msg]) -> Store {
     store.dispatch(Msg::Open(Opening::Share));
     choices.iter().for_each(|it| drop(store.dispatch(it.clone())));
     let Some(Dialog::Share { said, .. }) = Page::of_one_run(store).dialog.map(|it| it.view.clone())
@@ -24,9 +22,9 @@ fn shared(store: &mut Store, choices: &[Intent]) -> Store {
 }
 
 fn note(store: &mut Store, text: &str) {
-    store.dispatch(Intent::BeginNote);
-    store.dispatch(Intent::TypeNote(Some(text.into())));
-    store.dispatch(Intent::SaveNote);
+    store.dispatch(Msg::BeginNote);
+    store.dispatch(Msg::TypeNote(Some(text.into())));
+    store.dispatch(Msg::SaveNote);
 }
 
 fn reloaded(store: &Store) -> Store {
@@ -44,12 +42,13 @@ fn a_link_opens_on_the_authors_screen_unless_the_author_chooses_the_other() {
         ("lesson/majorities;lab", Screen::Lab, Screen::Stage),
     ] {
         for from_start in [true, false] {
-            let (mut store, start) = (open(run), Intent::ShareFromStart(from_start));
-            store.dispatch(Intent::TogglePin(VOTE));
+            let (mut store, start) = (open(run), Msg::Share(ShareMsg::FromStart(from_start)));
+            store.dispatch(Msg::TogglePin(VOTE));
             let same = shared(&mut store, std::slice::from_ref(&start));
             assert_eq!((same.screen(), same.playback().pins()), (screen, vec![VOTE]));
             assert_eq!(
-                shared(&mut store, &[start, Intent::ShareInLab(other == Screen::Lab)]).screen(),
+                shared(&mut store, &[start, Msg::Share(ShareMsg::InLab(other == Screen::Lab))])
+                    .screen(),
                 other
             );
         }
@@ -59,11 +58,11 @@ fn a_link_opens_on_the_authors_screen_unless_the_author_chooses_the_other() {
 #[test]
 fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
     let mut store = open("servers=3&seed=7&at=500ms");
-    store.dispatch(Intent::TogglePin(VOTE));
+    store.dispatch(Msg::TogglePin(VOTE));
     note(&mut store, "All voted\nfor S1; see #2.");
     act(&mut store, ServerAct::Crash(server(1)));
     store.dispatch(Msg::Seek(Time::ms(1_200)));
-    store.dispatch(Intent::TogglePin(VOTE));
+    store.dispatch(Msg::TogglePin(VOTE));
     note(&mut store, "Later.");
     act(&mut store, ServerAct::Restart(server(1)));
     for mut other in [shared(&mut store, &[]), reloaded(&store)] {
@@ -73,7 +72,7 @@ fn a_note_keeps_the_pins_and_later_acts_and_can_be_edited_and_removed() {
         other.dispatch(Msg::Seek(Time::ms(1_200)));
         assert_eq!(other.playback().pins(), []);
     }
-    store.dispatch(Intent::BeginNote);
+    store.dispatch(Msg::BeginNote);
     assert_eq!(Page::of(&mut store, false).chrome.note.unwrap().0, "Later.");
     note(&mut store, &"x".repeat(2_001));
     assert!(
@@ -126,18 +125,18 @@ fn a_pinned_message_keeps_its_fields_after_delivery() {
 fn share_warns_only_about_text_that_the_run_lacks() {
     let mut store = open("servers=3");
     let text = "raft-scenario 1\nat 1s crash S1";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.into())));
     assert!(sharing(&store).has_draft);
 
-    store.dispatch(Intent::SeekToLine(2));
+    store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(2)));
     assert!(!sharing(&store).has_draft);
 }
 
 #[test]
 fn drafts_survive_a_reload() {
     let mut store = open("servers=3");
-    store.dispatch(Msg::Drawer(DrawerMsg::Write("raft-scenario 1\nat 1s cra".into())));
-    store.dispatch(Intent::TypeNote(Some("Half a".into())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write("raft-scenario 1\nat 1s cra".into())));
+    store.dispatch(Msg::TypeNote(Some("Half a".into())));
     let mut other = reloaded(&store);
     let page = Page::of(&mut other, false);
     assert!(
@@ -154,7 +153,7 @@ fn drafts_survive_a_reload() {
 fn every_lesson_can_be_presented() {
     for lesson in scenario::lessons::ALL {
         let mut store = open(&format!("lesson/{}", lesson.name));
-        store.dispatch(Intent::Screen(Screen::Present));
+        store.dispatch(Msg::Screen(Screen::Present));
         let page = Page::of(&mut store, false);
         assert!(
             page.lesson.as_ref().unwrap().is_presented != (page.chrome.screen == Screen::Present),
@@ -168,7 +167,7 @@ fn every_lesson_can_be_presented() {
 fn a_pinned_next_index_says_that_it_advances_on_sending() {
     let mut store = open("servers=3&manual=on");
     for (variable, is_explained) in [(Variable::MatchIndex, false), (Variable::NextIndex, true)] {
-        store.dispatch(Intent::TogglePin(Pin::Variable(variable)));
+        store.dispatch(Msg::TogglePin(Pin::Variable(variable)));
         let footnote = Page::of(&mut store, false).run.pinned.expect("a pin").footnote;
         assert_eq!(footnote.is_some_and(|it| it.contains("advances on sending")), is_explained);
     }

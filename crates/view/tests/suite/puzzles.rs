@@ -6,11 +6,10 @@ use proptest::test_runner::{RngAlgorithm, TestRng};
 use scenario::Language;
 use scenario::internal::{MAX_MOVES, Proof};
 use view::choice::Theme;
-use view::internal::Page;
 use view::internal::puzzle::{
     Address, Advice, LEVELS, Phase, PuzzleMsg, PuzzleView, Rescue, Session,
 };
-use view::internal::{State, puzzle_fragment};
+use view::internal::{Page, State, puzzle_fragment};
 
 /// A link to each level's solution, its struck line, and the digest of its run. Links promise these for good.
 const SOLVED: [(&str, &str, &str); 10] = [

@@ -7,9 +7,9 @@ use explore::internal::Goal;
 use scenario::Language;
 use sim::{BranchId, Time};
 use view::choice::Theme;
-use view::intent::Intent;
-use view::internal::{Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView};
-use view::internal::{ToolSet, Toolbox};
+use view::internal::{
+    Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView, ToolSet, Toolbox,
+};
 use view::msg::Msg;
 use view::store::Store;
 
@@ -19,13 +19,13 @@ fn task(effects: Vec<Effect>) -> Option<Option<Box<SearchTask>>> {
     effects.into_iter().find_map(|it| if let Effect::Search(task) = it { Some(task) } else { None })
 }
 
-/// Sends the intent and does the thread's work, in which each message takes `ms` milliseconds.
+/// Sends the message and does the thread's work, in which each message takes `ms` milliseconds.
 fn search(store: &mut Store, msg: SearchMsg, ms: f64) {
-    let work = task(store.dispatch(Intent::Search(msg))).flatten().expect("a search");
+    let work = task(store.dispatch(Msg::Search(msg))).flatten().expect("a search");
     let mut clock = (1..).map(|count| ms * f64::from(count));
     work.run(&mut |news| {
         let hear = SearchMsg::Progress(Box::new(news), clock.next().expect("endless"));
-        task(store.dispatch(Intent::Search(hear))).is_none()
+        task(store.dispatch(Msg::Search(hear))).is_none()
     });
 }
 
@@ -55,7 +55,7 @@ fn a_counterexample_plays_and_its_link_shows_the_same_violation() {
     assert_eq!((word(&view), view.offer), ("Yes.", Some(Offer::Play)));
     assert!(view.verdict.is_some_and(|it| it.1.contains("” can be violated.")));
     assert!(view.steps.iter().any(|it| it.contains("has-entries")) && view.steps.len() <= 6);
-    store.dispatch(Intent::Search(SearchMsg::Play(ANY)));
+    store.dispatch(Msg::Search(SearchMsg::Play(ANY)));
     assert_eq!(store.timeline().now(), Time::ms(400));
     assert!(store.timeline().world().broken().is_empty());
     (0..9).for_each(|_| _ = store.dispatch(Msg::NextNote));
@@ -84,7 +84,7 @@ fn no_comes_with_its_bounds_and_holds_for_one_moment() {
     assert!(store.shared_link().expect("a link").ends_with(";search"));
     search(&mut store, SearchMsg::Start(ANY), 2_500.0);
     assert_ne!(safety(&mut store).verdict, first.verdict);
-    store.dispatch(Intent::Search(SearchMsg::Start(ANY)));
+    store.dispatch(Msg::Search(SearchMsg::Start(ANY)));
     assert_eq!(task(store.dispatch(Msg::Seek(Time::ms(500)))), Some(None));
     assert_eq!(safety(&mut store).verdict, None);
 }
@@ -123,7 +123,7 @@ fn a_random_run_answers_each_question_and_is_not_called_the_shortest() {
     for (entry, place) in [((1, 2), 0), ((3, 1), 1), ((1, 2), 1)] {
         let mut store = open(&format!("raft-scenario 1\n{lines}"));
         store.dispatch(Msg::Seek(Time::ms(280)));
-        store.dispatch(Intent::EditTable(Edit::Select(server(entry.0), entry.1)));
+        store.dispatch(Msg::EditTable(Edit::Select(server(entry.0), entry.1)));
         let goal = views(&mut store)
             .into_iter()
             .map(|it| it.goal)
@@ -135,7 +135,7 @@ fn a_random_run_answers_each_question_and_is_not_called_the_shortest() {
             word(&view) == "Yes." && view.details[0].ends_with("A shorter run may exist."),
             "{view:?}"
         );
-        store.dispatch(Intent::Search(SearchMsg::Play(goal)));
+        store.dispatch(Msg::Search(SearchMsg::Play(goal)));
         let notes = store.scenario().notes;
         assert!(!notes[0].text.read(Language::ENGLISH).contains("shortest"));
         store.dispatch(Msg::Seek(notes[notes.len() - 1].moment.at));
@@ -162,7 +162,7 @@ fn no_search_restarts_a_server_that_stays_down() {
             let lines =
                 "servers 3\nmanual on\nrules off up-to-date-log\nlog S1 2\nlog S2 2\nlog S3 1";
             let mut store = open(&format!("raft-scenario 1\n{setting}\n{lines}\n{down}"));
-            store.dispatch(Intent::EditTable(Edit::Select(server(3), 1)));
+            store.dispatch(Msg::EditTable(Edit::Select(server(3), 1)));
             search(&mut store, SearchMsg::Start(Goal::Election(server(3))), 200.0);
             views(&mut store).iter().any(|it| word(it) == "Yes.")
         };
@@ -180,9 +180,9 @@ fn the_editor_hands_an_open_question_to_the_searches() {
     );
     [Edit::OpenInitial, Edit::Select(server(2), 2)]
         .into_iter()
-        .for_each(|it| _ = store.dispatch(Intent::EditTable(it)));
+        .for_each(|it| _ = store.dispatch(Msg::EditTable(it)));
     assert!(Page::of(&mut store, false).editor.expect("the editor").answers.is_open);
-    assert!(task(store.dispatch(Intent::EditTable(Edit::Search))).flatten().is_some());
+    assert!(task(store.dispatch(Msg::EditTable(Edit::Search))).flatten().is_some());
     assert!(store.shared_link().expect("a link").ends_with(";entry.S2.2;search.loss"));
 }
 
@@ -226,7 +226,7 @@ fn the_search_answers_what_the_logs_leave_open() {
     let mut store = open(
         "raft-scenario 1\nservers 3\nmanual on\nrules off up-to-date-log\nlog S1 1 3\nlog S2 1 3\nlog S3 1 2\n",
     );
-    store.dispatch(Intent::EditTable(Edit::Select(server(3), 1)));
+    store.dispatch(Msg::EditTable(Edit::Select(server(3), 1)));
     let [loss, election, _] = views(&mut store).try_into().expect("three questions");
     search(&mut store, SearchMsg::Start(election.goal), 1.0);
     search(&mut store, SearchMsg::Start(loss.goal), 2_500.0);
@@ -239,7 +239,7 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let lesson = || Store::open("", "lesson/old-entry", Language::ENGLISH, Theme::default());
     let mut store = lesson();
     assert!(Page::of(&mut store, false).lesson.unwrap().asks_figure_8);
-    store.dispatch(Intent::Search(SearchMsg::Figure8(false)));
+    store.dispatch(Msg::Search(SearchMsg::Figure8(false)));
     let fate = Page::of(&mut store, false)
         .drawer
         .and_then(|it| it.answers.clone())
@@ -255,7 +255,7 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     let link = store.shared_link().expect("a link");
     let mut reloaded = lesson();
     for effects in [
-        open(&link).dispatch(view::intent::Intent::SetLogWidth(600)),
+        open(&link).dispatch(view::msg::Msg::SetLogWidth(600)),
         reloaded.dispatch(Msg::Reload(Box::new(store.visit()))),
     ] {
         assert!(task(effects).flatten().is_some() && link.ends_with(";search.loss"), "{link}");
@@ -270,7 +270,7 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
         "raft-scenario 1\nservers 3\nmanual on\nlog S1 1\nlog S2 1\nlog S3 1\n{steps}"
     ));
     store.dispatch(Msg::Seek(Time::ms(7)));
-    store.dispatch(Intent::EditTable(Edit::Select(server(1), 1)));
+    store.dispatch(Msg::EditTable(Edit::Select(server(1), 1)));
     let answers =
         Page::of(&mut store, false).drawer.and_then(|it| it.answers.clone()).expect("the panel");
     assert!(
@@ -314,7 +314,7 @@ fn a_counterexample_is_a_branch_whose_notes_stay_on_it() {
         });
         let own_title = title(&mut store);
         search(&mut store, SearchMsg::Start(ANY), 1.0);
-        store.dispatch(Intent::Search(SearchMsg::Play(ANY)));
+        store.dispatch(Msg::Search(SearchMsg::Play(ANY)));
         assert_eq!(
             (store.timeline().branches().len(), store.timeline().current()),
             (2, BranchId(1))
@@ -384,7 +384,7 @@ fn undo_returns_from_a_counterexample_to_its_question() {
     let moment = |it: &Store| (it.timeline().record(), it.timeline().now(), it.scenario());
     let before = moment(&store);
     search(&mut store, SearchMsg::Start(ANY), 1.0);
-    store.dispatch(Intent::Search(SearchMsg::Play(ANY)));
+    store.dispatch(Msg::Search(SearchMsg::Play(ANY)));
     store.dispatch(Msg::NextNote);
     (0..200).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
     store.dispatch(crash(3));
@@ -411,7 +411,7 @@ fn a_violation_without_a_step_is_not_counted_in_steps() {
     search(&mut store, SearchMsg::Start(ANY), 1.0);
     let (word, rest) = safety(&mut store).verdict.expect("an answer");
     assert!(word == "Yes." && rest.contains("happens once"), "{word} {rest}");
-    store.dispatch(Intent::Search(SearchMsg::Play(ANY)));
+    store.dispatch(Msg::Search(SearchMsg::Play(ANY)));
     (0..200).for_each(|_| _ = store.dispatch(Msg::Tick(100.0)));
     assert!(!store.timeline().world().broken().is_empty());
 }
@@ -436,10 +436,7 @@ fn q_asks_about_a_server_whose_log_is_empty() {
     let mut store = open("raft-scenario 1\nservers 5\nlog S1 1\nlog S2 1\n");
     store.dispatch(Msg::Select(server(3)));
     let effects = crate::support::press(&mut store, "q");
-    assert!(
-        effects
-            .contains(&Effect::Request(view::store::Request::Focus(view::choice::Place::Drawer)))
-    );
+    assert!(effects.contains(&view::store::Effect::Focus(view::choice::Place::Drawer)));
     let answers =
         Page::of(&mut store, false).drawer.and_then(|it| it.answers.clone()).expect("the tool");
     assert!(answers.election.as_ref().is_some_and(|it| it.0.starts_with("S3 can be elected")));

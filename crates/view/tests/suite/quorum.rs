@@ -2,15 +2,14 @@
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use crate::support::run_view;
-use crate::support::seek;
+use crate::support::{run_view, seek};
 use raft::NodeId;
 use scenario::{Aim, Language};
 use sim::RoleKind;
 use view::choice::{Theme, Tool};
 use view::frame::Content;
 use view::internal::Page;
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::stage::Stage;
 use view::store::Store;
 
@@ -28,7 +27,7 @@ fn open_at(lines: &str, ms: u64) -> Store {
 /// A line of the status of S1.
 fn status(mut store: Store, name: &str) -> String {
     store.dispatch(Msg::Select(NodeId::new(1).unwrap()));
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
+    store.dispatch(Msg::OpenTool(Tool::Status));
     let content = Page::of_one_run(&store).drawer.unwrap().view.content.clone();
     let Content::Status(Some(status)) = content else { panic!("{content:?}") };
     status.facts.into_iter().find(|(fact, _)| *fact == name).unwrap().1

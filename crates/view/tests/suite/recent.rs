@@ -1,9 +1,8 @@
 //! The recent runs: one for each text, and none lost to another.
 
 use crate::support::{open, server};
-use view::intent::Intent;
-use view::internal::{RecentRun, RunKeeper};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{RecentRun, RunKeeper, ScenarioMsg};
+use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
 
@@ -20,18 +19,18 @@ impl Tab {
         tab
     }
 
-    fn send(&mut self, intent: impl Into<Intent>) {
-        let intent = intent.into();
-        let is_undo = matches!(intent, Intent::Msg(Msg::Undo));
-        self.store.dispatch(intent);
+    fn send(&mut self, msg: Msg) {
+        let msg = msg.into();
+        let is_undo = matches!(msg, Msg::Undo);
+        self.store.dispatch(msg);
         let now = self.runs.iter().map(|run| run.changed_at).max().unwrap_or(0) + 1;
         self.keeper.follow(&self.store, is_undo, &mut self.runs, now);
     }
 
     fn write(&mut self, lines: &str) {
         let text = format!("raft-scenario 1\n{lines}\n");
-        self.send(Msg::Drawer(DrawerMsg::Write(text)));
-        self.send(Intent::SeekToLine(2));
+        self.send(Msg::Scenario(ScenarioMsg::Write(text)));
+        self.send(Msg::Scenario(ScenarioMsg::SeekToLine(2)));
     }
 
     fn crash(&mut self) {
@@ -40,7 +39,7 @@ impl Tab {
 
     fn run(&mut self, lines: &str) {
         self.write(lines);
-        self.send(Msg::Drawer(DrawerMsg::Run));
+        self.send(Msg::Scenario(ScenarioMsg::Run));
     }
 }
 
@@ -73,7 +72,7 @@ fn editing_one_text_keeps_one_run() {
     tab.send(Msg::Undo);
     tab.send(Msg::Undo);
     assert_eq!(seeds(&tab.runs), [1]);
-    tab.send(Intent::Redo);
+    tab.send(Msg::Redo);
     assert_eq!(seeds(&tab.runs), [2]);
 }
 
@@ -115,14 +114,14 @@ fn only_runs_that_consist_of_clicks_make_room() {
             1 => tab.run("seed 1\nat 100ms crash S1"),
             2 => tab.run("seed 2\n# Only a comment"),
             3 => tab.write("at 1s crush"),
-            4 => tab.send(Intent::TypeNote(Some("Half a note".into()))),
+            4 => tab.send(Msg::TypeNote(Some("Half a note".into()))),
             5 => {
-                tab.send(Intent::TypeNote(Some("A note".into())));
-                tab.send(Intent::SaveNote);
+                tab.send(Msg::TypeNote(Some("A note".into())));
+                tab.send(Msg::SaveNote);
             }
             6 => {
                 tab.write("a replaced draft");
-                tab.send(Msg::Drawer(DrawerMsg::Reread));
+                tab.send(Msg::Scenario(ScenarioMsg::Reread));
                 tab.crash();
             }
             7 => {

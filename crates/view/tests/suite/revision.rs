@@ -4,7 +4,8 @@
 use crate::support::open;
 use scenario::link::{self, Reading, ShareLink};
 use sim::{Run, Settings};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{ScenarioMsg, SettingsMsg};
+use view::msg::Msg;
 use view::store::Store;
 
 /// The link that the last release made at a note of a lesson.
@@ -48,8 +49,8 @@ fn a_new_run_from_the_settings_of_an_old_one_has_the_newest_revision() {
     let mut store = open("raft-scenario 1\nrevision 0\nat 1s crash S1");
     assert_eq!(revision(&store), 0);
 
-    store.dispatch(Msg::Drawer(DrawerMsg::Seed(9)));
-    store.dispatch(Msg::Drawer(DrawerMsg::Start));
+    store.dispatch(Msg::Settings(SettingsMsg::Seed(9)));
+    store.dispatch(Msg::Settings(SettingsMsg::Start));
     assert_eq!(store.timeline().branch().script().seed, 9);
     assert_eq!(revision(&store), Settings::REVISION);
 }
@@ -62,7 +63,7 @@ fn a_stored_run_shows_its_text_as_it_was_typed_with_its_revision() {
 
     let mut store = open("");
     assert!(store.return_to(&visit));
-    let saved = format!("{:?}", store.dispatch(Msg::Drawer(DrawerMsg::Save)));
+    let saved = format!("{:?}", store.dispatch(Msg::Scenario(ScenarioMsg::Save)));
     assert!(saved.contains(r"1\nrevision 0\nprofile paper # mine\nat 0.4s crash S1"), "{saved}");
 
     visit.draft = Some(typed.to_owned());

@@ -1,10 +1,10 @@
 //! The role diagram draws each transition on its arrow, with its cause.
 
-use crate::support::run_view;
-use crate::support::{act, at_end, open, seek, server};
+use crate::support::{act, at_end, open, run_view, seek, server};
 use view::geometry::Size;
-use view::intent::Intent;
+use view::internal::ImportMsg;
 use view::internal::drawing::{ArrowDrawing, RolesDrawing};
+use view::msg::Msg;
 use view::store::Store;
 
 const QUORUM: &str =
@@ -73,7 +73,7 @@ fn a_leader_steps_down_for_three_different_causes() {
         ("at 0us timeout S1; at 200ms transfer S2", "finds higher term ×1"),
     ] {
         let mut store = at_end(lines);
-        store.dispatch(Intent::SeekArrow(arrow(&store, "Leader → Follower").pair));
+        store.dispatch(Msg::SeekArrow(arrow(&store, "Leader → Follower").pair));
         assert!(lit(&store).starts_with(expected), "{}", lit(&store));
     }
 }
@@ -100,7 +100,7 @@ fn an_imported_log_gets_no_cause_and_no_intermediate_step() {
     let log = "t=1 node=S1 role=follower term=1\nt=2 node=S1 role=leader term=2\n\
         t=3 node=S2 role=follower term=2\n";
     let mut store = open("");
-    store.dispatch(Intent::OpenLogs(vec![("a.log".into(), log.into())]));
+    store.dispatch(Msg::Import(ImportMsg::Open("a.log".into(), log.into())));
     store.dispatch(view::msg::Msg::ToEnd);
     assert!(lit(&store).starts_with("×1 (Follower → Leader). S1 went"), "{}", lit(&store));
     assert_eq!(drawing(&store).arrows.iter().filter(|arrow| arrow.is_taken).count(), 1);

@@ -5,14 +5,14 @@ use crate::support::{act, open, put, seek, server, sharing};
 use sim::{BranchId, ServerAct, Target, Time, TimedAction};
 use view::choice::Opening;
 use view::embed::Embed;
-use view::intent::Intent;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{ScenarioMsg, ShareMsg};
+use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
 
 fn add_note(store: &mut Store, text: &str) {
-    store.dispatch(Intent::TypeNote(Some(text.to_owned())));
-    store.dispatch(Intent::SaveNote);
+    store.dispatch(Msg::TypeNote(Some(text.to_owned())));
+    store.dispatch(Msg::SaveNote);
 }
 
 fn notes(store: &Store) -> Vec<String> {
@@ -158,7 +158,7 @@ fn a_branch_inherits_only_the_notes_from_before_it_began() {
     assert_eq!(notes(&received(&store)[0]), ["Early."]);
 
     store.dispatch(Msg::Open(Opening::Share));
-    store.dispatch(Intent::ShareFromStart(true));
+    store.dispatch(Msg::Share(ShareMsg::FromStart(true)));
     for other in received(&store) {
         assert_eq!(other.timeline().now(), Time::ms(300));
         assert_eq!(other.timeline().branch().script(), store.timeline().branch().script());
@@ -178,14 +178,14 @@ fn a_lesson_of_the_course_is_shared_with_the_readers_actions() {
 fn the_shown_run_of_a_comparison_is_shared() {
     let mut store = open("raft-scenario 1\ncompare raft pre-vote on\nat 400ms isolate S2\n");
     seek(&mut store, 1_500);
-    store.dispatch(Msg::Drawer(DrawerMsg::Turn));
+    store.dispatch(Msg::TurnPair);
     assert!(received(&store).iter().all(|other| digest(other) == digest(&store)));
 }
 
 #[test]
 fn share_includes_a_note_that_is_typed_but_not_saved() {
     let mut store = open("servers=3&at=1s");
-    store.dispatch(Intent::TypeNote(Some("Typed.".to_owned())));
+    store.dispatch(Msg::TypeNote(Some("Typed.".to_owned())));
     assert!(received(&store).iter().all(|other| notes(other) == ["Typed."]));
 }
 
@@ -193,12 +193,12 @@ fn share_includes_a_note_that_is_typed_but_not_saved() {
 fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
     let mut store = open("");
     let text = "raft-scenario 1\n# Mine\nservers 3\nat 600ms crash S3\n";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.to_owned())));
-    store.dispatch(Intent::SeekToLine(4));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(4)));
     seek(&mut store, 700);
     act(&mut store, ServerAct::Crash(server(2)));
 
-    let effects = store.dispatch(Msg::Drawer(DrawerMsg::Save));
+    let effects = store.dispatch(Msg::Scenario(ScenarioMsg::Save));
     let saved = format!("{effects:?}");
     assert!(saved.contains("# Mine") && saved.contains("crash S2"), "{saved}");
     assert!(!sharing(&store).has_draft);

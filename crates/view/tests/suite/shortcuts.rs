@@ -55,7 +55,7 @@ fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
     use view::internal::Page;
 
     let mut store = crate::support::open("servers=3&seed=7&at=1s");
-    store.dispatch(view::intent::Intent::ToggleClusterMenu);
+    store.dispatch(view::msg::Msg::ToggleClusterMenu);
     let menu = Page::of_one_run(&store).run.card.menu.expect("the menu");
     let mut items = menu.sections.iter().flat_map(|it| &it.rows).flat_map(|it| &it.items);
     store.dispatch(
@@ -70,17 +70,17 @@ fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
 
 #[test]
 fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
-    use view::intent::Intent;
     use view::internal::Keystroke;
+    use view::msg::Msg;
     use view::stage::Screen;
     let mut store = open("lesson/cut-off-leader");
-    store.dispatch(Intent::Screen(Screen::Stage));
-    let intent = |store: &view::store::Store, key, is_embedded| {
-        Keystroke { key, store, is_embedded }.intent(Page::of_one_run(store).run.card.menu.as_ref())
+    store.dispatch(Msg::Screen(Screen::Stage));
+    let msg = |store: &view::store::Store, key, is_embedded| {
+        Keystroke { key, store, is_embedded }.msg(Page::of_one_run(store).run.card.menu.as_ref())
     };
-    assert_eq!(intent(&store, "PageDown", false), Some(Intent::Advance));
-    assert_eq!(intent(&store, "w", false), Some(Intent::Screen(Screen::Present)));
-    assert_eq!(intent(&store, "w", true), None);
-    store.dispatch(Intent::Screen(Screen::Lab));
-    assert!(matches!(intent(&store, "PageDown", false), Some(Intent::Msg(Msg::Leap(_)))));
+    assert_eq!(msg(&store, "PageDown", false), Some(Msg::Advance));
+    assert_eq!(msg(&store, "w", false), Some(Msg::Screen(Screen::Present)));
+    assert_eq!(msg(&store, "w", true), None);
+    store.dispatch(Msg::Screen(Screen::Lab));
+    assert!(matches!(msg(&store, "PageDown", false), Some(Msg::Leap(_))));
 }

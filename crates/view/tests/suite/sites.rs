@@ -2,10 +2,10 @@
 
 use crate::support::{at_end, headline};
 use view::choice::Tool;
+use view::internal::SettingsMsg;
 
-use view::intent::Intent;
 use view::internal::{Page, SiteField, SitesMsg};
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::store::Store;
 
 const RUN: &str = "profile etcd-3.6; site virginia S1 S2; site ohio S3 S4; site oregon S5; \
@@ -30,7 +30,7 @@ fn a_site_fails_with_one_click_one_row_one_marker_and_one_undo() {
     ] {
         let mut store = at_end(RUN);
         let before = Page::of(&mut store, false);
-        store.dispatch(Intent::SelectSite(0));
+        store.dispatch(Msg::SelectSite(0));
         press(&mut store, label);
         assert!(text(&store).contains(line), "{}", text(&store));
 
@@ -69,7 +69,7 @@ fn the_sentence_names_the_failed_site_and_the_one_for_which_writes_wait() {
 #[test]
 fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
     let mut store = at_end("seed 7; end 1s");
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Settings)));
+    store.dispatch(Msg::OpenTool(Tool::Settings));
     let typed = |field, text: &str| SitesMsg::Type(field, text.to_owned());
     for msg in [
         SitesMsg::Layout(1),
@@ -79,7 +79,7 @@ fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
         typed(SiteField::RoundTrip(1, 2), "1.5 ms"),
         typed(SiteField::RoundTrip(0, 2), "35"),
     ] {
-        store.dispatch(Intent::Sites(msg));
+        store.dispatch(Msg::Sites(msg));
     }
 
     for (field, wrong) in [
@@ -89,7 +89,7 @@ fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
         (SiteField::Size(1), "23"),
         (SiteField::RoundTrip(0, 1), "far"),
     ] {
-        store.dispatch(Intent::Sites(typed(field, wrong)));
+        store.dispatch(Msg::Sites(typed(field, wrong)));
         let view = Page::of(&mut store, false)
             .drawer
             .and_then(|it| it.sites.clone())
@@ -102,23 +102,23 @@ fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
     }
 
     // A run with a name that the user did not choose must not start.
-    store.dispatch(Msg::Drawer(DrawerMsg::Start));
+    store.dispatch(Msg::Settings(SettingsMsg::Start));
     assert!(!text(&store).contains("site"));
     for (field, right) in [
         (SiteField::Name(1), "backup"),
         (SiteField::Size(1), "2"),
         (SiteField::RoundTrip(0, 1), "20"),
     ] {
-        store.dispatch(Intent::Sites(typed(field, right)));
+        store.dispatch(Msg::Sites(typed(field, right)));
     }
 
-    store.dispatch(Msg::Drawer(DrawerMsg::Start));
+    store.dispatch(Msg::Settings(SettingsMsg::Start));
     let lines = "site 서울 S1 S2\nsite backup S3 S4\nsite site-3 S5\n\
         rtt 서울 backup 20ms\nrtt 서울 site-3 35ms\nrtt backup site-3 1.5ms\n";
     assert!(text(&store).contains(lines) && !text(&store).contains("latency"), "{}", text(&store));
 
-    store.dispatch(Intent::Sites(SitesMsg::Layout(0)));
-    store.dispatch(Msg::Drawer(DrawerMsg::Start));
+    store.dispatch(Msg::Sites(SitesMsg::Layout(0)));
+    store.dispatch(Msg::Settings(SettingsMsg::Start));
     assert_eq!(store.timeline().world().settings().link, sim::Link::default());
 }
 

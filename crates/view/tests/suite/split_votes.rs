@@ -2,8 +2,8 @@
 
 use crate::support::at_end;
 use sim::RoleKind;
-use view::intent::Intent;
 use view::internal::{Page, StoryMsg, StoryRow};
+use view::msg::Msg;
 use view::store::Store;
 
 const RIVALS: &str = "at 1ms timeout S1; at 1ms timeout S2";
@@ -19,9 +19,9 @@ fn go_there_shows_the_candidates_of_a_split_vote() {
     let row = lost_elections(store);
     assert!(row.sentence.contains("split vote"), "{row:?}");
 
-    store.dispatch(Intent::Story(StoryMsg::Open(Some(row.position))));
+    store.dispatch(Msg::Story(StoryMsg::Open(Some(row.position))));
     let reason = lost_elections(store).reason.unwrap();
-    store.dispatch(Intent::Story(StoryMsg::Go(reason.record)));
+    store.dispatch(Msg::Story(StoryMsg::Go(reason.record)));
     let servers = &store.timeline().world().servers()[..3];
     assert!(servers.iter().all(|it| it.node().current_term().0 == 1));
     assert!(servers[..2].iter().all(|it| it.standing() == RoleKind::Candidate));

@@ -7,9 +7,8 @@ use scenario::{Language, Marked, lessons};
 use sim::Time;
 use view::choice::Tool;
 use view::embed::Embed;
-use view::intent::Intent;
 use view::internal::{Arrow, Page, StageMark, marks};
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::stage::{Lane, Narration, Press, Ring, Screen};
 use view::store::Store;
 
@@ -34,7 +33,7 @@ fn after(name: &str, steps: usize) -> Store {
 }
 
 fn press(store: &mut Store, number: u8) {
-    store.dispatch(Intent::Press(Press::Server(NodeId::new(number).unwrap())));
+    store.dispatch(Msg::Press(Press::Server(NodeId::new(number).unwrap())));
 }
 
 #[test]
@@ -94,7 +93,7 @@ fn a_goal_is_reached_with_three_presses_in_the_picture() {
     press(&mut store, 2);
     play(&mut store);
     assert_eq!(told(&store).scene.button.unwrap().text, "Send x = 2");
-    store.dispatch(Intent::Press(Press::Button));
+    store.dispatch(Msg::Press(Press::Button));
     play(&mut store);
     assert_eq!(told(&store).large, "✓ Done.");
 }
@@ -103,7 +102,7 @@ fn a_goal_is_reached_with_three_presses_in_the_picture() {
 fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() {
     let mut store = after("cut-off-leader", 2);
     let (link, on_stage) = (store.link(), store.visit());
-    store.dispatch(Intent::Screen(Screen::Lab));
+    store.dispatch(Msg::Screen(Screen::Lab));
     assert_eq!(store.link(), link);
     assert_eq!(open_any(&store.shared_link().unwrap()).screen(), Screen::Lab);
     for (visit, screen) in [(on_stage, Screen::Stage), (store.visit(), Screen::Lab)] {
@@ -117,7 +116,7 @@ fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() 
 fn a_tool_opens_the_lab() {
     assert_eq!(open_any("lesson/snapshots;rules").screen(), Screen::Lab);
     let mut store = open_any("lesson/snapshots");
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+    store.dispatch(Msg::OpenTool(Tool::Rules));
     assert_eq!(store.screen(), Screen::Lab);
 }
 
@@ -125,7 +124,7 @@ fn a_tool_opens_the_lab() {
 fn a_remote_passes_an_open_question_at_its_second_press() {
     let mut store = after("up-to-date-log", 1);
     for moves in [false, true] {
-        store.dispatch(Intent::Advance);
+        store.dispatch(Msg::Advance);
         assert_eq!(store.is_moving(), moves);
     }
 }
@@ -170,7 +169,7 @@ fn terms_and_stores_are_shown_where_the_text_speaks_of_them() {
 fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
     let mut store = after("conflicting-logs", 1);
     let (index, place) = told(&store).scene.answers[1];
-    store.dispatch(Intent::Press(Press::Answer(place)));
+    store.dispatch(Msg::Press(Press::Answer(place)));
     play(&mut store);
     let Narration { scene, large, .. } = told(&store);
     assert_eq!(large, format!("Up to index {}.", index.0));

@@ -5,9 +5,8 @@ use crate::support::open_any;
 use raft::Index;
 use scenario::{Language, lessons};
 use view::choice::Tool;
-use view::intent::Intent;
-use view::internal::{Claim, Edit, Keystroke, Page, StageDetails, StageMark, marks};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{Claim, Edit, Keystroke, Page, ScenarioMsg, StageDetails, StageMark, marks};
+use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Store;
 
@@ -44,10 +43,10 @@ fn cards(name: &str, step: usize) -> Vec<String> {
 }
 
 fn press(store: &mut Store, key: &str) {
-    let intent = Keystroke { key, store, is_embedded: false }
-        .intent(Page::of_one_run(store).run.card.menu.as_ref())
+    let msg = Keystroke { key, store, is_embedded: false }
+        .msg(Page::of_one_run(store).run.card.menu.as_ref())
         .unwrap();
-    store.dispatch(intent);
+    store.dispatch(msg);
 }
 
 #[test]
@@ -89,7 +88,7 @@ fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the
         play(&mut store);
         for _ in 0..2 {
             assert_eq!(stage_details(&mut store).clients.unwrap().cards.len(), expected);
-            store.dispatch(Msg::Drawer(DrawerMsg::Turn));
+            store.dispatch(Msg::TurnPair);
         }
     }
 }
@@ -127,7 +126,7 @@ fn a_link_and_a_visit_keep_the_shown_run_and_an_older_link_keeps_the_first() {
     store.dispatch(Msg::OpenLesson("snapshots"));
     store.return_to(&visit);
     assert!(is_second_run(&mut store));
-    store.dispatch(Intent::Screen(Screen::Lab));
+    store.dispatch(Msg::Screen(Screen::Lab));
     assert_eq!(store.timeline().world().digest(), digest);
     let in_lab = open_any(&store.shared_link().unwrap());
     assert_eq!((in_lab.screen(), in_lab.timeline().world().digest()), (Screen::Lab, digest));
@@ -151,11 +150,11 @@ fn the_second_run_returns_after_the_reader_has_left_the_lesson() {
 fn replay_plays_the_second_run_from_the_first_difference() {
     let mut store = at("power-cut", 5);
     let end = store.timeline().world().digest();
-    store.dispatch(Intent::Replay);
+    store.dispatch(Msg::Replay);
     assert!(is_second_run(&mut store) && store.timeline().now() < sim::Time::ms(500));
     play(&mut store);
     assert_eq!(store.timeline().world().digest(), end);
-    store.dispatch(Msg::Drawer(DrawerMsg::Turn));
+    store.dispatch(Msg::TurnPair);
     assert!(!is_second_run(&mut store));
 }
 
@@ -189,8 +188,8 @@ fn a_card_merges_only_requests_that_overlap() {
 #[test]
 fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
     let mut store = open_any("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
-    store.dispatch(Intent::EditTable(Edit::OpenInitial));
-    store.dispatch(Intent::EditTable(Edit::Show(Claim::Occurs)));
+    store.dispatch(Msg::EditTable(Edit::OpenInitial));
+    store.dispatch(Msg::EditTable(Edit::Show(Claim::Occurs)));
     assert!(store.screen() == Screen::Stage && store.is_moving());
     let notes = &store.playback().lesson().unwrap().scenario.notes;
     let note = notes[2].text.read(Language::ENGLISH);
@@ -278,7 +277,7 @@ fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
         press(&mut store, "ArrowLeft");
         assert_eq!(place(&store), 3);
     }
-    store.dispatch(Intent::Screen(Screen::Lab));
+    store.dispatch(Msg::Screen(Screen::Lab));
     let record = store.timeline().record();
     press(&mut store, "ArrowRight");
     assert!(place(&store) == 3 && record < store.timeline().record(), "in the lab it steps");
@@ -287,13 +286,13 @@ fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
 #[test]
 fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
     let mut store = open_any("raft-scenario 1\nservers 3\nat 50ms\nnote Look.");
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
-    store.dispatch(Intent::PresentDraft);
+    store.dispatch(Msg::OpenTool(Tool::Text));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Present));
     assert_eq!(store.screen(), Screen::Present);
     press(&mut store, "Escape");
     assert!(Page::of(&mut store, false).drawer.and_then(|it| it.draft.clone()).is_some());
 
-    store.dispatch(Intent::Screen(Screen::Present));
+    store.dispatch(Msg::Screen(Screen::Present));
     press(&mut store, "Escape");
     assert_eq!(store.screen(), Screen::Stage);
 }
@@ -450,7 +449,7 @@ fn no_entry_is_crossed_out_just_before_a_question() {
 
 #[test]
 fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
-    use view::msg::{DrawerMsg, Msg};
+    use view::msg::Msg;
     for (servers, note) in [("3", Some("Mine.")), ("many", None)] {
         let mut store = Store::open(
             "",
@@ -460,7 +459,7 @@ fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
         );
         store.dispatch(Msg::Open(view::choice::Opening::Lessons));
         let file = format!("raft-scenario 1\nservers {servers}\nat 1s\nnote Mine.");
-        store.dispatch(Msg::Drawer(DrawerMsg::File(file.into_bytes())));
+        store.dispatch(Msg::Scenario(ScenarioMsg::File(file.into_bytes())));
         assert_eq!(Page::of(&mut store, false).stage.map(|it| it.narration.large).as_deref(), note);
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::support::clusters::random_cluster;
 use crate::support::{at_end, open};
-use view::intent::Intent;
 use view::internal::{Page, StoryMsg};
+use view::msg::Msg;
 use view::stage::{EntryView, Lane, Stage};
 
 /// Equal writes on both sides of a partition of servers that are no neighbours.
@@ -16,7 +16,7 @@ fn pages(lines: &str) -> Vec<(String, Page)> {
     let mut store = open(&at_end(lines).link().expect("a link"));
     let mut pages = Vec::new();
     loop {
-        store.dispatch(Intent::Story(StoryMsg::ResumeWatching(pages.len())));
+        store.dispatch(Msg::Story(StoryMsg::ResumeWatching(pages.len())));
         let page = Page::of(&mut store, false);
         let lesson = page.lesson.as_ref().map(|it| it.view.clone()).expect("a step");
         pages.push((lesson.note, page));

@@ -3,10 +3,10 @@
 use crate::support::{act, open, server};
 use playback::internal::Narrator;
 use sim::{Act, ServerAct, Time, Timeline};
+use view::internal::ImportMsg;
 
-use view::intent::Intent;
 use view::internal::{Page, StoryMsg, StoryView};
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Store;
 use view::words::Language;
@@ -151,7 +151,7 @@ fn manual_mode_shows_the_records_until_the_story_is_chosen() {
     let mut store = open("servers=3&manual=on");
     act(&mut store, ServerAct::ElectionTimeout(server(2)));
     assert_eq!(StoryView::of(&store), None);
-    store.dispatch(Intent::Story(StoryMsg::ShowRecords(false)));
+    store.dispatch(Msg::Story(StoryMsg::ShowRecords(false)));
     assert_eq!(sentences(&store), ["S2 started an election for term 1."]);
 }
 
@@ -164,7 +164,7 @@ fn an_imported_log_gets_the_rows_that_its_lines_prove() {
 {"time":5,"node":"elm","role":"leader","term":2,"commit":1,"log":[{"term":2,"command":"put x 2"}]}
 "#;
     let mut store = open("");
-    store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".into(), log.into())));
+    store.dispatch(Msg::Import(ImportMsg::Open("a.log".into(), log.into())));
     store.dispatch(Msg::ToEnd);
     let expected = [
         "oak won term 1.",
@@ -215,7 +215,7 @@ fn a_link_shows_the_note_of_its_moment_and_the_state_after_it() {
     assert_eq!(stage.large, "Second.");
     assert!(stage.status.starts_with("No quorum"), "{}", stage.status);
 
-    reader.dispatch(Intent::Screen(Screen::Lab));
+    reader.dispatch(Msg::Screen(Screen::Lab));
     assert_eq!(Page::of(&mut reader, false).headline.expect("the state").sentence, stage.status);
     reader.dispatch(Msg::OpenLesson("cut-off-leader"));
     assert_eq!(reader.screen(), Screen::Stage);
@@ -245,7 +245,7 @@ fn only_a_run_that_the_user_has_changed_is_kept_for_the_next_visit() {
         [Msg::OpenLesson("cut-off-leader"), Msg::Restart(5), Msg::Fragment("servers=7".into())];
     for other in others {
         assert!(!store.has_work());
-        store.dispatch(Intent::Screen(Screen::Lab));
+        store.dispatch(Msg::Screen(Screen::Lab));
         act(&mut store, ServerAct::Crash(server(2)));
         assert!(store.has_work());
         store.dispatch(other);

@@ -40,9 +40,9 @@ pub(crate) fn server(number: u8) -> NodeId {
 }
 
 pub(crate) fn press(store: &mut Store, key: &str) -> Vec<Effect> {
-    let intent = Keystroke { key, store, is_embedded: false }
-        .intent(Page::of_one_run(store).run.card.menu.as_ref());
-    store.dispatch(intent.expect("a key with a meaning"))
+    let msg = Keystroke { key, store, is_embedded: false }
+        .msg(Page::of_one_run(store).run.card.menu.as_ref());
+    store.dispatch(msg.expect("a key with a meaning"))
 }
 
 pub(crate) fn play(world: &mut World, ms: u64) {

@@ -3,13 +3,12 @@
 use crate::support::{open, server};
 use sim::Time;
 
-use view::intent::Intent;
 use view::internal::{Claim, Edit, EditorView, PRESETS, Page, RowEdit};
 use view::msg::Msg;
 use view::store::Store;
 
 fn edit(store: &mut Store, edit: Edit) {
-    store.dispatch(Intent::EditTable(edit));
+    store.dispatch(Msg::EditTable(edit));
 }
 
 fn editor(store: &mut Store) -> EditorView {
@@ -144,7 +143,7 @@ fn escape_keeps_a_table_that_a_reload_has_restored() {
 #[test]
 fn figure_7_is_shown_from_its_first_entry_if_exactly_its_entries_fit() {
     let mut store = open("lesson/figure-7");
-    store.dispatch(Intent::SetLogWidth(330));
+    store.dispatch(Msg::SetLogWidth(330));
     let page = Page::of(&mut store, false);
     assert!(page.run.logs.table.widths.is_compact && page.run.logs.table.columns.len() >= 12);
     assert!(page.run.logs.table.columns.iter().all(|column| !column.is_stack()));

@@ -1,9 +1,10 @@
 //! A store that gets its tools later, as in the page, ends up like one that has them all.
 
 use view::choice::{Opening, Theme, Tool};
-use view::intent::Intent;
-use view::internal::{Edit, Page, SearchMsg, ToolGroup, ToolSet, Toolbox, Viewers};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{
+    Edit, ImportMsg, Page, ScenarioMsg, SearchMsg, ToolGroup, ToolSet, Toolbox, Viewers,
+};
+use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
 
@@ -20,64 +21,60 @@ fn install(store: &mut Store, group: ToolGroup) -> Viewers {
         ToolGroup::Tools => ToolSet::tools(),
         ToolGroup::Import => ToolSet::import(),
     };
-    for intent in store.install(tools.toolbox) {
-        store.dispatch(intent);
+    for msg in store.install(tools.toolbox) {
+        store.dispatch(msg);
     }
     tools.viewers
 }
 
 #[test]
 fn a_tool_that_arrives_late_shows_the_same_page() {
-    let drawer = |msg| Some(Intent::from(Msg::Drawer(msg)));
-    let log = DrawerMsg::OpenLog("a.log".into(), "S1 became leader in term 1\n".into());
-    let mut cases: Vec<(&str, Option<Intent>, ToolGroup)> = vec![
+    let log = Msg::Import(ImportMsg::Open("a.log".into(), "S1 became leader in term 1\n".into()));
+    let mut cases: Vec<(&str, Option<Msg>, ToolGroup)> = vec![
         (";S2", None, ToolGroup::Card),
-        ("", Some(Intent::ToggleClusterMenu), ToolGroup::Card),
+        ("", Some(Msg::ToggleClusterMenu), ToolGroup::Card),
         (";edit.S2.1", None, ToolGroup::Tools),
         (";entry.S1.1", None, ToolGroup::Tools),
         (";search", None, ToolGroup::Tools),
         (";search.nothing", None, ToolGroup::Tools),
         (";log", None, ToolGroup::Import),
-        ("", drawer(log), ToolGroup::Import),
-        ("", drawer(DrawerMsg::NewLesson), ToolGroup::Tools),
-        ("", Some(Msg::Open(Opening::Share).into()), ToolGroup::Tools),
-        ("", Some(Msg::Open(Opening::Lessons).into()), ToolGroup::Tools),
-        ("", Some(Intent::EditTable(Edit::Open)), ToolGroup::Tools),
-        ("", Some(Intent::Search(SearchMsg::Open)), ToolGroup::Tools),
+        ("", Some(log), ToolGroup::Import),
+        ("", Some(Msg::Scenario(ScenarioMsg::NewLesson)), ToolGroup::Tools),
+        ("", Some(Msg::Open(Opening::Share)), ToolGroup::Tools),
+        ("", Some(Msg::Open(Opening::Lessons)), ToolGroup::Tools),
+        ("", Some(Msg::EditTable(Edit::Open)), ToolGroup::Tools),
+        ("", Some(Msg::Search(SearchMsg::Open)), ToolGroup::Tools),
     ];
-    cases.extend(Tool::ALL.iter().map(|it| ("", drawer(DrawerMsg::Open(*it)), ToolGroup::Tools)));
-    for (words, intent, group) in cases {
+    cases.extend(Tool::ALL.iter().map(|it| ("", Some(Msg::OpenTool(*it)), ToolGroup::Tools)));
+    for (words, msg, group) in cases {
         let run = format!("servers=3&at=1s{words}");
         let [mut late, mut whole] =
             [Toolbox::default(), ToolSet::all().toolbox].map(|it| open_with_tools(&run, it));
-        intent.iter().for_each(|it| _ = (late.dispatch(it.clone()), whole.dispatch(it.clone())));
+        msg.iter().for_each(|it| _ = (late.dispatch(it.clone()), whole.dispatch(it.clone())));
         assert_eq!(
             (late.missing_tools(), whole.missing_tools()),
             (Some(group), None),
-            "{run} {intent:?}"
+            "{run} {msg:?}"
         );
         let page = Page::of(&mut whole, false);
-        assert!(
-            Page::with_viewers(&mut late, &Viewers::default(), false) != page,
-            "{run} {intent:?}"
-        );
+        assert!(Page::with_viewers(&mut late, &Viewers::default(), false) != page, "{run} {msg:?}");
         let mut viewers = install(&mut late, group);
         viewers.extend(install(&mut late, ToolGroup::Card));
-        assert!(Page::with_viewers(&mut late, &viewers, false) == page, "{run} {intent:?}");
+        assert!(Page::with_viewers(&mut late, &viewers, false) == page, "{run} {msg:?}");
         assert_eq!((late.missing_tools(), late.visit()), (None, whole.visit()));
     }
 }
 
 #[test]
 fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
-    let draft = Msg::Drawer(DrawerMsg::Write("half a".into()));
-    for (words, intent) in [
+    let draft = Msg::Scenario(ScenarioMsg::Write("half a".into()));
+    for (words, msg) in [
         ("", draft.into()),
-        (";edit", Intent::EditTable(Edit::Key("1".into()))),
-        (";search", Msg::Fit.into()),
+        (";edit", Msg::EditTable(Edit::Key("1".into()))),
+        (";search", Msg::Fit),
     ] {
         let mut whole = open_with_tools(&format!("servers=3&at=1s{words}"), ToolSet::all().toolbox);
-        whole.dispatch(intent);
+        whole.dispatch(msg);
         let mut bare = open_with_tools("", Toolbox::default());
         bare.dispatch(Msg::Reload(Box::new(whole.visit())));
         assert_eq!(
@@ -92,7 +89,7 @@ fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
 fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
     for cancel in [|it: &mut Store| _ = it.dispatch(Msg::Restart(1)), Store::cancel_missing_tools] {
         let mut store = open_with_tools("servers=3", Toolbox::default());
-        store.dispatch(Intent::EditTable(Edit::Open));
+        store.dispatch(Msg::EditTable(Edit::Open));
         cancel(&mut store);
         assert_eq!(
             (store.missing_tools(), store.install(ToolSet::all().toolbox)),
@@ -104,15 +101,15 @@ fn a_message_about_a_replaced_run_or_a_cancelled_one_is_dropped() {
 #[test]
 fn cancelling_the_download_keeps_an_edited_table_until_it_is_asked_for() {
     let mut whole = open_with_tools("servers=3&at=1s;edit", ToolSet::all().toolbox);
-    whole.dispatch(Intent::EditTable(Edit::Key("1".into())));
+    whole.dispatch(Msg::EditTable(Edit::Key("1".into())));
     let mut bare = open_with_tools("", Toolbox::default());
     bare.dispatch(Msg::Reload(Box::new(whole.visit())));
     bare.cancel_missing_tools();
     assert_eq!((bare.missing_tools(), bare.visit()), (None, whole.visit()));
-    bare.dispatch(Intent::EditTable(Edit::Open));
+    bare.dispatch(Msg::EditTable(Edit::Open));
     assert_eq!(bare.missing_tools(), Some(ToolGroup::Tools));
-    for intent in bare.install(ToolSet::all().toolbox) {
-        bare.dispatch(intent);
+    for msg in bare.install(ToolSet::all().toolbox) {
+        bare.dispatch(msg);
     }
     assert_eq!(bare.visit(), whole.visit());
 }

@@ -1,12 +1,11 @@
 //! The comparison over many runs, with the page's workers played by the test.
 
 use crate::support::open_any;
-use view::intent::Intent;
 use view::internal::drawing::PlotPoint;
 use view::internal::failover::Measure;
-use view::internal::{Effect, Page, StudyView, TrialsMsg};
-use view::msg::{DrawerMsg, Msg};
-use view::store::{Request, Store};
+use view::internal::{Effect, Page, ScenarioMsg, StudyView, TrialsMsg};
+use view::msg::Msg;
+use view::store::Store;
 
 const RUN: &str = "servers=3&seed=7&at=700ms;compare;seeds.8;with.2.300000.600000";
 
@@ -17,9 +16,9 @@ fn open_and_tick(fragment: &str) -> Store {
 }
 
 /// Sends a message, and plays the trials that it starts: on three workers, whose batches arrive in reverse.
-fn send(store: &mut Store, intent: impl Into<Intent>) -> usize {
+fn send(store: &mut Store, msg: Msg) -> usize {
     let mut batches = Vec::new();
-    for effect in store.dispatch(intent) {
+    for effect in store.dispatch(msg) {
         let Effect::Trials(Some(task)) = effect else { continue };
         for worker in 0..3 {
             assert!(task.share(worker, 3).run(&mut |batch| {
@@ -31,7 +30,7 @@ fn send(store: &mut Store, intent: impl Into<Intent>) -> usize {
 
     let count = batches.len();
     for batch in batches.into_iter().rev() {
-        store.dispatch(TrialsMsg::Played(batch));
+        store.dispatch(Msg::Trials(TrialsMsg::Played(batch)));
     }
     count
 }
@@ -54,10 +53,14 @@ fn bracket(store: &mut Store) -> Option<String> {
 fn each_point_opens_a_run_that_ends_its_plotted_time() {
     let mut store = open_and_tick(RUN);
     for measure in [Measure::Failover, Measure::LatencyBefore, Measure::LatencyAfter] {
-        assert_eq!(send(&mut store, TrialsMsg::Plot(measure)), 0, "the trials are kept");
+        assert_eq!(
+            send(&mut store, Msg::Trials(TrialsMsg::Plot(measure))),
+            0,
+            "the trials are kept"
+        );
         for point in [PlotPoint { curve: 0, rank: 0 }, PlotPoint { curve: 1, rank: 7 }] {
             let before = study(&mut store);
-            assert_eq!(send(&mut store, before.open(point)), 0);
+            assert_eq!(send(&mut store, Msg::Trials(before.open(point))), 0);
             let after = study(&mut store);
             assert_eq!((&after.report, after.open_point), (&before.report, Some(point)));
 
@@ -79,21 +82,21 @@ fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
     let mut store = open_and_tick(RUN);
     send(&mut store, Msg::Seek(sim::Time::ms(500)));
     assert!(send(&mut store, Msg::Act(sim::ServerAct::Pause(sim::LEADER).into())) > 0);
-    for intent in [Intent::BeginNote, Intent::TypeNote(Some("Mine".into())), Intent::SaveNote] {
-        send(&mut store, intent);
+    for msg in [Msg::BeginNote, Msg::TypeNote(Some("Mine".into())), Msg::SaveNote] {
+        send(&mut store, msg);
     }
     let own = store.visit();
     let before = study(&mut store);
     assert!(before.report.answer.starts_with("The longest outage follows “pause"));
 
-    send(&mut store, before.open(PlotPoint { curve: 1, rank: 3 }));
+    send(&mut store, Msg::Trials(before.open(PlotPoint { curve: 1, rank: 3 })));
     assert!(!store.has_work(), "a trial would push the user's runs out of the recent ones");
     let mut reloaded = open_and_tick("lab");
     send(&mut reloaded, Msg::Reload(store.visit().into()));
     assert_eq!(study(&mut reloaded), study(&mut store));
 
-    let ways: [Intent; 3] =
-        [TrialsMsg::Return.into(), Msg::Undo.into(), Msg::Return(own.clone().into()).into()];
+    let ways: [Msg; 3] =
+        [Msg::Trials(TrialsMsg::Return), Msg::Undo, Msg::Return(own.clone().into())];
     for way in ways {
         for mut store in [store.clone(), reloaded.clone()] {
             send(&mut store, way.clone());
@@ -107,8 +110,8 @@ fn the_users_run_returns_whole_by_button_undo_and_back_also_after_a_reload() {
 fn both_links_reproduce_the_plot_although_the_run_has_played_on() {
     let mut store = open_and_tick(&RUN.replace("seeds.8", "seeds.130"));
     assert_eq!(send(&mut store, Msg::Seek(sim::Time::ms(3_000))), 0);
-    let copied = store.dispatch(TrialsMsg::CopyLink);
-    let [Effect::Request(Request::Copy(copied))] = &copied[..] else { panic!("{copied:?}") };
+    let copied = store.dispatch(Msg::Trials(TrialsMsg::CopyLink));
+    let [Effect::Copy(copied)] = &copied[..] else { panic!("{copied:?}") };
 
     assert_eq!(study(&mut store).progress, None);
     for link in [copied, &store.shared_link().unwrap()] {
@@ -118,9 +121,9 @@ fn both_links_reproduce_the_plot_although_the_run_has_played_on() {
 
 #[test]
 fn the_workers_stop_with_cancel_and_with_the_drawer() {
-    for stop in [TrialsMsg::Cancel.into(), Intent::from(Msg::Drawer(DrawerMsg::Shut))] {
+    for stop in [Msg::Trials(TrialsMsg::Cancel), Msg::CloseDrawer] {
         let mut store = open_and_tick("servers=3;compare");
-        let started = store.dispatch(TrialsMsg::Show(true));
+        let started = store.dispatch(Msg::Trials(TrialsMsg::Show(true)));
         assert!(started.iter().any(|it| matches!(it, Effect::Trials(Some(_)))));
         assert!(store.dispatch(stop).contains(&Effect::Trials(None)));
         assert_eq!(send(&mut store, Msg::Tick(16.0)), 0);
@@ -159,7 +162,7 @@ fn each_row_opens_a_run_that_shows_its_number() {
     for (example, cell) in
         steps.chain([1, 2].map(|it| (variant.examples[it].unwrap(), &variant.cells[it])))
     {
-        send(&mut store, TrialsMsg::Open(example, Measure::Failover));
+        send(&mut store, Msg::Trials(TrialsMsg::Open(example, Measure::Failover)));
         let (period, _) =
             Page::of(&mut store, false).run.timeline.measured.clone().expect("a bracket");
         assert_eq!(&view::internal::failover::rounded_time(period.length().0), cell);
@@ -173,20 +176,20 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
         at 0us timeout S1\nat 5s crash S1\n";
     for has_click in [false, true] {
         let mut store = open_and_tick("");
-        send(&mut store, Msg::Drawer(DrawerMsg::Write(text.to_owned())));
-        send(&mut store, Intent::SeekToLine(6));
+        send(&mut store, Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
+        send(&mut store, Msg::Scenario(ScenarioMsg::SeekToLine(6)));
         if has_click {
             crate::support::seek(&mut store, 6_000);
             crate::support::act(&mut store, sim::ServerAct::Restart(crate::support::server(1)));
         }
         let acts = store.timeline().branch().script().acts.clone();
 
-        assert_eq!(send(&mut store, TrialsMsg::Show(true)), 0);
+        assert_eq!(send(&mut store, Msg::Trials(TrialsMsg::Show(true))), 0);
         let trials = Page::of(&mut store, false).drawer.unwrap().trials.clone().unwrap();
         assert!(trials.study.is_none() && trials.obstacle.clone().unwrap().contains("are scaled"));
         assert_eq!(trials.correction.as_deref(), Some("Use profile consul-1.20"));
 
-        store.dispatch(TrialsMsg::UseRealProfile);
+        store.dispatch(Msg::Trials(TrialsMsg::UseRealProfile));
         assert!(Page::of(&mut store, false).chrome.notice.is_none());
         let names: Vec<String> =
             study(&mut store).report.variants.iter().map(|it| it.name.clone()).collect();

@@ -6,7 +6,6 @@ use raft::Rule;
 use scenario::corpus;
 use sim::{Property, Time};
 use view::frame::StepKind;
-use view::intent::Intent;
 use view::internal::{AlgorithmMsg, Page, Purpose, StoryMsg, ViolationMsg, ViolationView};
 use view::msg::Msg;
 use view::store::Store;
@@ -68,7 +67,7 @@ fn the_story_has_the_commit_the_wrong_votes_and_the_win() {
         ]
     );
 
-    store.dispatch(Intent::Violation(ViolationMsg::ShowChain(true)));
+    store.dispatch(Msg::Violation(ViolationMsg::ShowChain(true)));
     assert_eq!(explanation(&mut store).rows.len(), 12);
 }
 
@@ -109,7 +108,7 @@ fn a_replay_is_a_branch_that_stops_at_the_first_difference() {
     let mut store = behind();
     let original = store.timeline().branch().script().clone();
 
-    store.dispatch(Msg::PlayAgain);
+    store.dispatch(Msg::Violation(ViolationMsg::Replay));
     assert!(!store.is_moving());
     let branches = store.timeline().branches();
     assert_eq!((branches.len(), branches[0].script()), (2, &original));
@@ -128,7 +127,7 @@ fn a_replay_is_a_branch_that_stops_at_the_first_difference() {
 fn the_replay_of_every_example_names_a_difference_before_the_violation() {
     for (rule, _, mut store) in examples() {
         let violated_at = store.timeline().now();
-        store.dispatch(Msg::PlayAgain);
+        store.dispatch(Msg::Violation(ViolationMsg::Replay));
         let text = Page::of_one_run(&store).chrome.notice.unwrap().text;
         let halves = text.split_once("Now: ").and_then(|it| it.1.split_once(" Before: "));
         let (now, before) = halves.unwrap_or_else(|| panic!("{}: {text}", rule.id()));
@@ -160,7 +159,7 @@ fn random_runs_without_some_rules_have_a_story_and_a_replay() {
         assert!(rows.len() <= 8 && rows[0].record == record, "{lines}");
         assert!(rows.iter().all(|row| !row.headline.is_empty()), "{lines}");
 
-        store.dispatch(Msg::PlayAgain);
+        store.dispatch(Msg::Violation(ViolationMsg::Replay));
         assert_eq!(store.timeline().branches().len(), 2, "{lines}");
         explained += 1;
     }
@@ -172,9 +171,9 @@ fn a_line_leads_back_to_the_last_time_that_it_ran() {
     let mut store = open_any("#AQ7cNw7V_1QVfbP1Za4xEDi9lGWVpWqjbq86VR8meNpoLDxe79ggwpG_mYQu");
     let mut go_back = || {
         let line = "append-entries.truncate".to_owned();
-        store.dispatch(Intent::Algorithm(AlgorithmMsg::Find(line, Purpose::BackTo)));
+        store.dispatch(Msg::Algorithm(AlgorithmMsg::Find(line, Purpose::BackTo)));
         while store.is_searching_line() {
-            store.dispatch(Intent::Algorithm(AlgorithmMsg::Continue));
+            store.dispatch(Msg::Algorithm(AlgorithmMsg::Continue));
         }
         let record = store.timeline().world().record();
         let deletes = record.followed.rules.iter().any(|it| it.rule() == Rule::DeletesConflict);
@@ -196,13 +195,13 @@ fn a_step_within_a_row_leads_to_its_own_handler() {
         story.rows.iter().find(|row| row.sentence.contains("won")).unwrap().clone()
     };
     let position = open_row(&mut store).position;
-    store.dispatch(Intent::Story(StoryMsg::Open(Some(position))));
+    store.dispatch(Msg::Story(StoryMsg::Open(Some(position))));
 
     let reason = open_row(&mut store).reason.unwrap();
     assert_eq!(open_row(&mut store).handler, Some(reason.record));
 
     let denial = reason.steps.iter().find(|step| step.sentence.contains("denied")).unwrap();
-    store.dispatch(Intent::Story(StoryMsg::Go(denial.record)));
+    store.dispatch(Msg::Story(StoryMsg::Go(denial.record)));
     assert_eq!(open_row(&mut store).handler, Some(denial.record));
 }
 
@@ -237,7 +236,7 @@ fn a_win_by_a_repeated_vote_is_no_removal() {
 #[test]
 fn a_strike_just_before_a_win_forecasts_no_interruption() {
     let mut store = at_end("servers 3; seed 7; end 190932us");
-    store.dispatch(Intent::Algorithm(AlgorithmMsg::Switch(Rule::CountsVote)));
+    store.dispatch(Msg::Algorithm(AlgorithmMsg::Switch(Rule::CountsVote)));
     assert_eq!(crate::support::headline(&mut store).other, "Writes can commit.");
 }
 
@@ -251,7 +250,7 @@ fn a_manual_run_from_initial_logs_has_a_story_and_a_replay() {
     let story = sentences(&mut store);
     assert_eq!(story, ["S1 became leader in term 3.", "S2 voted for S1 in term 3."]);
 
-    store.dispatch(Msg::PlayAgain);
+    store.dispatch(Msg::Violation(ViolationMsg::Replay));
     let text = Page::of_one_run(&store).chrome.notice.unwrap().text;
     assert!(text.contains("Now: S2 denied its vote"), "{text}");
     assert!(store.timeline().world().broken().is_empty());

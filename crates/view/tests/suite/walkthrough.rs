@@ -1,11 +1,9 @@
 //! Watch what happened, and the ways back in a story.
 
-use crate::support::open;
-use crate::support::sharing;
+use crate::support::{open, sharing};
 use raft::NodeId;
 use sim::{LinkAct, Time};
 use view::choice::Opening;
-use view::intent::Intent;
 use view::internal::{Page, StoryMsg};
 use view::msg::Msg;
 use view::store::Store;
@@ -38,7 +36,7 @@ fn digest(store: &Store) -> impl PartialEq + std::fmt::Debug + use<> {
 
 /// The texts that a reader sees who presses nothing but Watch.
 fn watch(store: &mut Store) -> Vec<String> {
-    store.dispatch(Intent::Story(StoryMsg::Watch(true)));
+    store.dispatch(Msg::Story(StoryMsg::Watch(true)));
     let mut notes = vec![note(store)];
     for _ in 0..1_000 {
         if !store.needs_time() {
@@ -128,7 +126,7 @@ fn only_an_untouched_run_with_actions_and_without_notes_offers_it() {
 #[test]
 fn a_reload_and_another_language_keep_the_step() {
     let mut store = recipient(LOST_WRITE, 1_600);
-    store.dispatch(Intent::Story(StoryMsg::Watch(false)));
+    store.dispatch(Msg::Story(StoryMsg::Watch(false)));
     for _ in 0..4 {
         store.dispatch(Msg::NextNote);
     }
@@ -156,7 +154,7 @@ fn the_sender_previews_the_same_steps_and_turns_them_into_notes() {
 
     store.dispatch(Msg::CloseLesson);
     assert!(sharing(&store).has_walkthrough);
-    store.dispatch(Intent::Story(StoryMsg::TurnIntoNotes));
+    store.dispatch(Msg::Story(StoryMsg::TurnIntoNotes));
     let shared = open(&store.link().unwrap());
     let notes = shared.scenario().notes;
     assert_eq!(notes.iter().map(|it| it.text.read(Language::ENGLISH)).collect::<Vec<_>>(), steps);
@@ -183,7 +181,7 @@ fn going_back_dims_the_later_rows_until_the_reader_acts() {
     let mut store = recipient(LOST_WRITE, 1_600);
     let before = rows(&mut store);
     let mut earlier = sender(LOST_WRITE, 600);
-    store.dispatch(Intent::Story(StoryMsg::Go(earlier.timeline().record())));
+    store.dispatch(Msg::Story(StoryMsg::Go(earlier.timeline().record())));
 
     let (later, past): (Vec<_>, Vec<_>) = rows(&mut store).into_iter().partition(|it| it.1);
     assert_eq!(past, rows(&mut earlier));
@@ -209,7 +207,7 @@ fn a_lost_write_heads_its_step_and_returns_in_the_outcome() {
 fn no_later_row_answers_a_question() {
     let mut store = open("lesson/back-from-isolation;lab");
     store.dispatch(Msg::ToEnd);
-    store.dispatch(Intent::Story(StoryMsg::Go(20)));
+    store.dispatch(Msg::Story(StoryMsg::Go(20)));
     assert!(rows(&mut store).iter().all(|it| !it.1));
 }
 
@@ -230,7 +228,7 @@ fn a_click_that_is_200_ms_late_catches_its_message() {
         let Some(id) = store.timeline().world().messages().next().map(|it| it.id) else { continue };
         store.dispatch(Msg::PlayOrPause);
         store.dispatch(Msg::Tick(200.0));
-        store.dispatch(Intent::ClickLink(id.from, id.to));
+        store.dispatch(Msg::ClickLink(id.from, id.to));
         assert_eq!(store.selected_message(), Some(id), "at {ms} ms");
         caught += 1;
     }
@@ -238,7 +236,7 @@ fn a_click_that_is_200_ms_late_catches_its_message() {
 
     let mut store = sender("seed 7", 400);
     store.dispatch(Msg::PlayOrPause);
-    store.dispatch(Intent::ClickLink(NodeId::new(3).unwrap(), NodeId::new(4).unwrap()));
+    store.dispatch(Msg::ClickLink(NodeId::new(3).unwrap(), NodeId::new(4).unwrap()));
     assert_eq!(page(&mut store).run.card.view.unwrap().title, "S3 – S4");
     assert_eq!(store.timeline().now(), Time::ms(400));
 }

@@ -1,7 +1,6 @@
 //! Write sends a fresh value, and Play is offered when only time is needed.
 
 use crate::support::{at_end, headline, open, server};
-use view::intent::Intent;
 use view::internal::Page;
 use view::msg::Msg;
 use view::store::Store;
@@ -21,7 +20,7 @@ fn offers(store: &mut Store) -> [String; 2] {
 #[test]
 fn write_and_send_count_on_from_the_highest_value_also_after_undo_and_reload() {
     let mut store = at_end("at 400ms put x 7; at 410ms put x blue; at 420ms put y 99");
-    store.dispatch(Intent::Write(None));
+    store.dispatch(Msg::Write(None));
     assert!(store.is_moving() && last_action(&store) == "put x 8");
     store.dispatch(Msg::Send);
     assert_eq!(offers(&mut store), ["x=10", "put x 10"]);
@@ -32,7 +31,7 @@ fn write_and_send_count_on_from_the_highest_value_also_after_undo_and_reload() {
     assert_eq!(offers(&mut reloaded), ["x=9", "put x 9"]);
 
     reloaded.dispatch(Msg::Type("get y".into()));
-    reloaded.dispatch(Intent::Write(None));
+    reloaded.dispatch(Msg::Write(None));
     assert_eq!(offers(&mut reloaded), ["x=10", "get y"]);
 }
 
@@ -49,7 +48,7 @@ fn write_names_its_server_only_while_two_lead() {
     // The selection does not redirect the button that names the newest leader.
     store.dispatch(Msg::Select(server(1)));
     for target in [None, Some(server(1))] {
-        store.dispatch(Intent::Write(target));
+        store.dispatch(Msg::Write(target));
         let sent_to = Page::of(&mut store, false).run.client.view.requests[0].server;
         assert_eq!(Some(sent_to), target.or(next.named_leader()));
     }
@@ -72,7 +71,7 @@ fn a_command_of_another_store_gets_one_suggestion() {
 fn play_is_the_first_offer_only_if_time_alone_brings_a_leader() {
     for (crashed, is_offered) in [("S1", true), ("S2", false), ("S1 S2 S3", false)] {
         let mut store = at_end(&format!("at 0us timeout S1; at 200ms crash {crashed}; end 210ms"));
-        let first = headline(&mut store).repairs.first().map(|(_, intent)| intent.clone());
-        assert_eq!(first == Some(Msg::PlayOrPause.into()), is_offered, "{crashed}");
+        let first = headline(&mut store).repairs.first().map(|(_, msg)| msg.clone());
+        assert_eq!(first == Some(Msg::PlayOrPause), is_offered, "{crashed}");
     }
 }

@@ -4,10 +4,8 @@ use crate::support::{act, open_any, seek, server};
 use sim::{ServerAct, Time};
 use view::choice::{Opening, Tool};
 use view::frame::{Content, Dialog};
-use view::intent::Intent;
-use view::internal::Edit;
-use view::internal::Page;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{Edit, Page, ScenarioMsg, SettingsMsg};
+use view::msg::Msg;
 use view::store::Store;
 
 /// The text in the editor.
@@ -21,9 +19,9 @@ fn text(store: &Store) -> String {
 fn comments_survive_an_action_undo_a_reload_and_share() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
     let mut store = open_any("");
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(own.to_owned())));
-    store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::OpenTool(Tool::Text));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(own.to_owned())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     assert_eq!(text(&store), own);
     store.dispatch(Msg::Seek(Time::ms(3_000)));
     assert_eq!(text(&store), own, "also beyond its end");
@@ -52,14 +50,14 @@ fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
     act(&mut store, ServerAct::Crash(server(2)));
 
     let commented = text(&store) + "# mine\n";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented.clone())));
-    for follow in [Intent::SeekToLine(6), Msg::Drawer(DrawerMsg::Run).into()] {
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(commented.clone())));
+    for follow in [Msg::Scenario(ScenarioMsg::SeekToLine(6)), Msg::Scenario(ScenarioMsg::Run)] {
         store.dispatch(follow);
         assert_eq!((store.timeline().branches().len(), text(&store)), (2, commented.clone()));
     }
 
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(commented + "at 2s crash S3\n")));
-    store.dispatch(Intent::SeekToLine(7));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(commented + "at 2s crash S3\n")));
+    store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(7)));
     assert!(
         Page::of_one_run(&store).chrome.notice.is_some_and(|notice| notice.text.contains("Undo"))
     );
@@ -70,12 +68,12 @@ fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
 #[test]
 fn a_value_that_cannot_be_used_gets_a_message() {
     for messages in [
-        vec![DrawerMsg::TypeSeed("abc".into()), DrawerMsg::Start],
-        vec![DrawerMsg::TroubleEvery("abc".into())],
+        vec![Msg::Settings(SettingsMsg::TypeSeed("abc".into())), Msg::Settings(SettingsMsg::Start)],
+        vec![Msg::Settings(SettingsMsg::TroubleEvery("abc".into()))],
     ] {
         let mut store = open_any("servers=3&at=1s");
         for msg in messages {
-            store.dispatch(Msg::Drawer(msg));
+            store.dispatch(msg);
         }
         assert!(
             Page::of_one_run(&store)
@@ -92,7 +90,7 @@ fn digits_in_the_log_editor_are_a_term_or_a_log_or_get_a_message() {
     let typed = |keys: &str| {
         let mut store = open_any("servers=3&at=0s;edit");
         for key in keys.chars() {
-            store.dispatch(Intent::EditTable(Edit::Key(key.to_string())));
+            store.dispatch(Msg::EditTable(Edit::Key(key.to_string())));
         }
         let log = store.scenario().script.settings.start.log(server(1)).to_vec();
         (log, Page::of_one_run(&store).chrome.notice.map(|notice| notice.text))

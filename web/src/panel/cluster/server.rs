@@ -9,7 +9,7 @@ use view::choice::{Composed, MenuOf};
 use view::frame::ServerView;
 use view::geometry::{Round, translate};
 use view::internal::drawing::ServerDrawing;
-use view::msg::{LessonAsk, Msg};
+use view::msg::Msg;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -43,7 +43,7 @@ impl Drawing for Server {
         let msg = if composed.is_some() {
             Msg::SwitchSide(id)
         } else {
-            server.answers.map_or(menu.clone(), |answer| Msg::Lesson(LessonAsk::Answer(answer)))
+            server.answers.map_or(menu.clone(), |answer| Msg::Answer(answer))
         };
         let click_msg =
             if msg == menu && !server.is_selected { Msg::Select(id) } else { msg.clone() };

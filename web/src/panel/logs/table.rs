@@ -7,11 +7,11 @@ use crate::panel::{pins, role_class, shape, term_class};
 use raft::NodeId;
 use scenario::say;
 use view::geometry::Round;
-use view::intent::Intent;
 use view::internal::drawing::{
     COMMAND_PADDING, CellDrawing, CellMark, Font, GAP, LANE_HEIGHT, LaneDrawing, LogColumn,
     LogsDrawing, Mark, Pointer, RowDrawing, RowSize, SideColumn, SideValue,
 };
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -131,8 +131,8 @@ fn index_heading(drawing: &LogsDrawing, column: LogColumn, dispatch: &Dispatch) 
                 tabindex="0"
                 aria-label={label.clone()}
                 title={label}
-                onclick={on_click(dispatch, Intent::OpenStack(column))}
-                onkeydown={on_key_press(dispatch, Intent::OpenStack(column))}
+                onclick={on_click(dispatch, Msg::OpenStack(column))}
+                onkeydown={on_key_press(dispatch, Msg::OpenStack(column))}
             >
                 { text }
             </span>

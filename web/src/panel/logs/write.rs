@@ -4,8 +4,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::NodeId;
 use scenario::say;
-use view::intent::Intent;
 use view::internal::NextWrite;
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub(crate) fn newest_leader(next: &NextWrite, language: Language, dispatch: &Dis
             class="write"
             disabled={next.leader.is_none()}
             title={reason}
-            onclick={on_click(dispatch, Intent::Write(None))}
+            onclick={on_click(dispatch, Msg::Write(None))}
         >
             <span key={label.clone()}>{ label }</span>
         </button>
@@ -52,7 +52,7 @@ pub(crate) fn selected_leader(
 fn to_server(server: NodeId, class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
     let label = say!(language, "logs-write-short", server = server);
     html! {
-        <button {class} onclick={on_click(dispatch, Intent::Write(Some(server)))}>
+        <button {class} onclick={on_click(dispatch, Msg::Write(Some(server)))}>
             <span key={label.clone()}>{ label }</span>
         </button>
     }

@@ -8,7 +8,7 @@ use scenario::say;
 use view::frame::{MarkerKind, MarkerView, TimelineView};
 use view::geometry::{Round, Tracks};
 use view::internal::drawing::{Shape, TimelineDrawing};
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -98,7 +98,7 @@ impl Drawing for Marker {
     fn draw(&self) -> Html {
         let Self { marker, shape, dispatch } = self;
         let msg = if marker.kind == MarkerKind::Difference {
-            Msg::Drawer(DrawerMsg::ToDifference)
+            Msg::ToDifference
         } else {
             marker.record.map_or(Msg::Seek(marker.time), Msg::SeekRecord)
         };

@@ -9,9 +9,10 @@ use crate::panel::listing::{facts, line_class, line_text};
 use crate::panel::reason::paragraph;
 use scenario::say;
 use view::frame::Reason;
-use view::intent::Intent;
-use view::internal::{AlgorithmMsg, AlgorithmView, Handler, LineView, ListingView, Purpose, State};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{
+    AlgorithmMsg, AlgorithmView, Handler, LineView, ListingView, Purpose, SettingsMsg, State,
+};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -52,7 +53,7 @@ impl Listings<'_> {
     /// A title that opens the list of all handlers.
     fn menu(self, title: &str, browsed: Option<Handler>) -> Html {
         let onchange = self.dispatch.reform(|event: Event| {
-            Intent::Algorithm(AlgorithmMsg::Choose(
+            Msg::Algorithm(AlgorithmMsg::Choose(
                 event.target_unchecked_into::<HtmlSelectElement>().value(),
             ))
         });
@@ -118,11 +119,11 @@ impl Listings<'_> {
                     class="handler-line"
                     translate="no"
                     aria-expanded={is_chosen.to_string()}
-                    onclick={on_click(dispatch, Intent::Algorithm(AlgorithmMsg::Choose(choice)))}
-                    onpointerenter={dispatch.reform(move |_| Intent::Algorithm(AlgorithmMsg::Point(pointed)))}
-                    onpointerleave={dispatch.reform(|_| Intent::Algorithm(AlgorithmMsg::Point(None)))}
-                    onfocus={dispatch.reform(move |_| Intent::Algorithm(AlgorithmMsg::Point(pointed)))}
-                    onblur={dispatch.reform(|_| Intent::Algorithm(AlgorithmMsg::Point(None)))}
+                    onclick={on_click(dispatch, Msg::Algorithm(AlgorithmMsg::Choose(choice)))}
+                    onpointerenter={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(pointed)))}
+                    onpointerleave={dispatch.reform(|_| Msg::Algorithm(AlgorithmMsg::Point(None)))}
+                    onfocus={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(pointed)))}
+                    onblur={dispatch.reform(|_| Msg::Algorithm(AlgorithmMsg::Point(None)))}
                 >
                     { line_text(line, has_values, language) }
                 </button>
@@ -147,16 +148,16 @@ impl Listings<'_> {
             (say!(language, "algorithm-run"), AlgorithmMsg::Find(name.clone(), Purpose::RunTo))
         };
         let back = AlgorithmMsg::Find(name.clone(), Purpose::BackTo);
-        let counterexample = Msg::Drawer(DrawerMsg::RunWithout(line.line.rule));
+        let counterexample = Msg::Settings(SettingsMsg::RunWithout(line.line.rule));
 
         html! {
             <div class="handler-actions">
                 if view.can_run && line.state != State::Struck {
-                    { button("small", run, Intent::Algorithm(msg), dispatch) }
-                    { button("small", say!(language, "algorithm-back"), Intent::Algorithm(back), dispatch) }
+                    { button("small", run, Msg::Algorithm(msg), dispatch) }
+                    { button("small", say!(language, "algorithm-back"), Msg::Algorithm(back), dispatch) }
                 }
                 if view.can_strike && (is_off || line.line.can_be_struck) {
-                    { button("small", switch, Intent::Algorithm(AlgorithmMsg::Switch(line.line.rule)), dispatch) }
+                    { button("small", switch, Msg::Algorithm(AlgorithmMsg::Switch(line.line.rule)), dispatch) }
                 }
                 if view.offers_counterexamples && is_off {
                     { button("small", say!(language, "run-without"), counterexample, dispatch) }

@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::say;
-use view::intent::Intent;
 use view::internal::{CardEdit, Editing};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ pub(super) fn form(editing: &Editing, language: Language, dispatch: &Dispatch) -
 
     let oninput = dispatch.reform(|event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        Intent::CardEdit(CardEdit::Type(input.value()))
+        Msg::CardEdit(CardEdit::Type(input.value()))
     });
     let keys = dispatch.clone();
     let onkeydown = move |event: KeyboardEvent| {
@@ -25,8 +25,8 @@ pub(super) fn form(editing: &Editing, language: Language, dispatch: &Dispatch) -
         event.stop_propagation();
         let is_in_input = event.target_dyn_into::<HtmlInputElement>().is_some();
         match event.key().as_str() {
-            "Enter" if is_in_input => keys.emit(Intent::CardEdit(CardEdit::Apply)),
-            "Escape" => keys.emit(Intent::CardEdit(CardEdit::Cancel)),
+            "Enter" if is_in_input => keys.emit(Msg::CardEdit(CardEdit::Apply)),
+            "Escape" => keys.emit(Msg::CardEdit(CardEdit::Cancel)),
             _ => {}
         }
     };
@@ -52,11 +52,11 @@ pub(super) fn form(editing: &Editing, language: Language, dispatch: &Dispatch) -
                 <button
                     class="primary small"
                     disabled={is_refused}
-                    onclick={on_click(dispatch, Intent::CardEdit(CardEdit::Apply))}
+                    onclick={on_click(dispatch, Msg::CardEdit(CardEdit::Apply))}
                 >
                     { say!(language, "edit-apply") }
                 </button>
-                { button("small", say!(language, "download-cancel"), Intent::CardEdit(CardEdit::Cancel), dispatch) }
+                { button("small", say!(language, "download-cancel"), Msg::CardEdit(CardEdit::Cancel), dispatch) }
                 <small>{ say!(language, "edit-marks") }</small>
             </div>
         </div>

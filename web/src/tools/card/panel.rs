@@ -12,9 +12,7 @@ use crate::panel::word::{Reach, definition};
 use crate::panel::{MENU, term_class};
 use scenario::{Word, say};
 use std::rc::Rc;
-use view::intent::Intent;
-use view::internal::CardEdit;
-use view::internal::{CardSection, CardView, Subject, TrialsMsg};
+use view::internal::{CardEdit, CardSection, CardView, Subject, TrialsMsg};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -101,14 +99,14 @@ impl CardPanel {
                 <div class="card-sections">
                     { self.legend.clone() }
                     if card.subject == Subject::Message {
-                        { button("plain", say!(language, "pin"), Intent::TogglePinOfSelected, dispatch) }
+                        { button("plain", say!(language, "pin"), Msg::TogglePinOfSelected, dispatch) }
                     }
                     if card.offers_failover {
-                        { button("plain", say!(language, "trials-site-question"), TrialsMsg::FailSelectedSite, dispatch) }
+                        { button("plain", say!(language, "trials-site-question"), Msg::Trials(TrialsMsg::FailSelectedSite), dispatch) }
                     }
                     { for card.sections.iter().map(|(section, label)| self.section(*section, label)) }
                     if card.shows_values.is_some() {
-                        { self.toggle("plain card-values", say!(language, "card-values"), !is_folded && !has_rows, Intent::ToggleCardValues) }
+                        { self.toggle("plain card-values", say!(language, "card-values"), !is_folded && !has_rows, Msg::ToggleCardValues) }
                     }
                 </div>
             </>
@@ -126,7 +124,7 @@ impl CardPanel {
             <button
                 class={classes!("editable", editable.old.is_some().then_some("is-edited"))}
                 aria-label={say!(self.language, "edit-field", field = name, value = text)}
-                onclick={on_click(&self.dispatch, Intent::CardEdit(CardEdit::Begin(editable.field)))}
+                onclick={on_click(&self.dispatch, Msg::CardEdit(CardEdit::Begin(editable.field)))}
             >
                 { &text }
             </button>
@@ -156,13 +154,13 @@ impl CardPanel {
 
     fn section(&self, section: CardSection, label: &str) -> Html {
         let is_open = self.card.open == Some(section);
-        self.toggle("plain", label, is_open, Intent::ToggleCardSection(section))
+        self.toggle("plain", label, is_open, Msg::ToggleCardSection(section))
     }
 
     /// A button that opens or closes a part of the card.
-    fn toggle(&self, class: &'static str, label: &str, is_open: bool, intent: Intent) -> Html {
+    fn toggle(&self, class: &'static str, label: &str, is_open: bool, msg: Msg) -> Html {
         html! {
-            <button {class} aria-expanded={is_open.to_string()} onclick={on_click(&self.dispatch, intent)}>
+            <button {class} aria-expanded={is_open.to_string()} onclick={on_click(&self.dispatch, msg)}>
                 <span key={label.to_owned()}>{ label }</span>
             </button>
         }

@@ -4,7 +4,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use scenario::{Change, say};
 use view::frame::{ChoosingView, CompareView, FirstView, PairView};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{CompareMsg, SettingsMsg};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -17,7 +18,7 @@ pub(crate) fn differ(
     dispatch: &Dispatch,
 ) -> Html {
     let says = say!(language, "compare-with");
-    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(change)));
+    let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Differ(change)));
     let button_class = classes!("plain", "icon", "differ", is_open.then_some("is-open"));
     html! {
         <button
@@ -34,13 +35,14 @@ pub(crate) fn differ(
 
 /// The open choice: the other value, and from when on.
 pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispatch) -> Html {
-    let send = |ask: DrawerMsg| Msg::Drawer(ask);
     let onchange = dispatch.reform(|event: Event| {
-        Msg::Drawer(DrawerMsg::DifferBy(event.target_unchecked_into::<HtmlInputElement>().value()))
+        Msg::Compare(CompareMsg::DifferBy(
+            event.target_unchecked_into::<HtmlInputElement>().value(),
+        ))
     });
     let other_value_class = classes!("other-value", view.is_wrong.then_some("is-wrong"));
-    let from_now = send(DrawerMsg::DifferFromStart(false));
-    let from_start = send(DrawerMsg::DifferFromStart(true));
+    let from_now = Msg::Compare(CompareMsg::DifferFromStart(false));
+    let from_start = Msg::Compare(CompareMsg::DifferFromStart(true));
     html! {
         <div class="choosing" role="group" aria-label={view.title.clone()}>
             <p key={view.title.clone()} class="headline">{ &view.title }</p>
@@ -76,7 +78,7 @@ pub(crate) fn choosing(view: &ChoosingView, language: Language, dispatch: &Dispa
                 <button
                     class="primary"
                     disabled={!view.is_possible}
-                    onclick={on_click(dispatch, send(DrawerMsg::Compare))}
+                    onclick={on_click(dispatch, Msg::Compare(CompareMsg::Start))}
                 >
                     { say!(language, "compare-begin") }
                 </button>
@@ -97,7 +99,7 @@ pub(super) fn one_run(view: &CompareView, language: Language, dispatch: &Dispatc
 pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
     let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
         let one = |(change, says): &(Change, String)| {
-            let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Differ(*change)));
+            let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Differ(*change)));
             html! { <button key={says.clone()} class="small" {onclick}>{ "≠ " }{ says }</button> }
         };
         html! {
@@ -137,7 +139,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
                 <button
                     class="small"
                     title={say!(language, "compare-end")}
-                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::EndComparison))}
+                    onclick={on_click(dispatch, Msg::EndComparison)}
                 >
                     { say!(language, "compare-stop") }
                 </button>
@@ -181,7 +183,7 @@ fn difference(pair: &PairView, first: &FirstView, language: Language, dispatch: 
                 <button
                     key={first.at.clone()}
                     class="link"
-                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ToDifference))}
+                    onclick={on_click(dispatch, Msg::ToDifference)}
                 >
                     { &first.at }
                 </button>
@@ -191,7 +193,7 @@ fn difference(pair: &PairView, first: &FirstView, language: Language, dispatch: 
             if let Some(rule) = first.rule {
                 <button
                     class="section link"
-                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ShowRule(rule)))}
+                    onclick={on_click(dispatch, Msg::Settings(SettingsMsg::ShowRule(rule)))}
                 >
                     { rule.section() }
                 </button>

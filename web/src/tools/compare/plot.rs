@@ -8,7 +8,7 @@ use scenario::say;
 use view::geometry::{Point, Round, Size};
 use view::internal::drawing::{PlotDrawing, PlotPoint};
 use view::internal::{StudyView, TrialsMsg};
-use view::msg::{self, DrawerMsg};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub(super) struct Props {
     pub(super) dispatch: Dispatch,
 }
 
-pub(super) enum Msg {
+pub(super) enum PlotMsg {
     Resized(f64),
     Point(MouseEvent),
     Click(MouseEvent),
@@ -41,7 +41,7 @@ pub(super) struct Plot {
 }
 
 impl Component for Plot {
-    type Message = Msg;
+    type Message = PlotMsg;
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
@@ -54,28 +54,28 @@ impl Component for Plot {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: PlotMsg) -> bool {
         let Props { study, dispatch, .. } = ctx.props();
         let before = (self.size, self.selected);
         match msg {
-            Msg::Resized(width) => self.size.width = width,
-            Msg::Point(event) => self.selected = self.point_at(&event, study),
-            Msg::Click(event) => {
+            PlotMsg::Resized(width) => self.size.width = width,
+            PlotMsg::Point(event) => self.selected = self.point_at(&event, study),
+            PlotMsg::Click(event) => {
                 self.selected = self.point_at(&event, study);
                 if let Some(point) = self.selected {
-                    dispatch.emit(study.open(point));
+                    dispatch.emit(Msg::Trials(study.open(point)));
                 }
             }
-            Msg::Key(event) => {
+            PlotMsg::Key(event) => {
                 let Some(point) = self.current(study) else { return false };
                 if presses(&event) {
-                    dispatch.emit(study.open(point));
+                    dispatch.emit(Msg::Trials(study.open(point)));
                 } else {
                     self.selected = point.after_key(&event.key(), &study.report.plot);
                 }
             }
-            Msg::Focus => self.selected = self.current(study),
-            Msg::Leave => self.selected = None,
+            PlotMsg::Focus => self.selected = self.current(study),
+            PlotMsg::Leave => self.selected = None,
         }
         before != (self.size, self.selected)
     }
@@ -86,7 +86,7 @@ impl Component for Plot {
         {
             let link = ctx.link().clone();
             let resized =
-                move |_: &Element, size: Size| link.send_message(Msg::Resized(size.width));
+                move |_: &Element, size: Size| link.send_message(PlotMsg::Resized(size.width));
             self.observer = Some(SizeObserver::new(&[element], resized));
         }
     }
@@ -117,11 +117,11 @@ impl Component for Plot {
                     aria-valuemax={count.to_string()}
                     aria-valuenow={current.map_or(0, |point| point.rank + 1).to_string()}
                     aria-valuetext={spoken}
-                    onmousemove={ctx.link().callback(Msg::Point)}
-                    onclick={ctx.link().callback(Msg::Click)}
-                    onmouseleave={ctx.link().callback(|_| Msg::Leave)}
-                    onfocus={ctx.link().callback(|_| Msg::Focus)}
-                    onblur={ctx.link().callback(|_| Msg::Leave)}
+                    onmousemove={ctx.link().callback(PlotMsg::Point)}
+                    onclick={ctx.link().callback(PlotMsg::Click)}
+                    onmouseleave={ctx.link().callback(|_| PlotMsg::Leave)}
+                    onfocus={ctx.link().callback(|_| PlotMsg::Focus)}
+                    onblur={ctx.link().callback(|_| PlotMsg::Leave)}
                     onkeydown={on_key(ctx)}
                 >
                     { shape::draw(&drawing.shape()) }
@@ -188,8 +188,8 @@ impl Plot {
 pub(super) fn trial_buttons(language: Language, dispatch: &Dispatch) -> Html {
     html! {
         <span class="trial-buttons">
-            { button("link", say!(language, "trials-show"), msg::Msg::Drawer(DrawerMsg::Shut), dispatch) }
-            { button("link", say!(language, "trials-return"), TrialsMsg::Return, dispatch) }
+            { button("link", say!(language, "trials-show"), Msg::CloseDrawer, dispatch) }
+            { button("link", say!(language, "trials-return"), Msg::Trials(TrialsMsg::Return), dispatch) }
         </span>
     }
 }
@@ -203,6 +203,6 @@ fn on_key(ctx: &Context<Plot>) -> Callback<KeyboardEvent> {
             return None;
         }
         event.prevent_default();
-        Some(Msg::Key(event))
+        Some(PlotMsg::Key(event))
     })
 }

@@ -13,6 +13,7 @@ use view::frame::CompareView;
 use view::internal::drawing::PlotDrawing;
 use view::internal::failover::{Example, Measure, Note, Row, StepRow, measure_name, step_columns};
 use view::internal::{Deployment, StudyView, TrialProgress, TrialsMsg, TrialsView};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -32,8 +33,8 @@ pub(super) fn compare(
             <div class="trials-bar">
                 <div class="seek">
                     <div role="group">
-                        { choice("", say!(language, "trials-one"), !trials.is_on, TrialsMsg::Show(false), dispatch) }
-                        { choice("", trials.label.clone(), trials.is_on, TrialsMsg::Show(true), dispatch) }
+                        { choice("", say!(language, "trials-one"), !trials.is_on, Msg::Trials(TrialsMsg::Show(false)), dispatch) }
+                        { choice("", trials.label.clone(), trials.is_on, Msg::Trials(TrialsMsg::Show(true)), dispatch) }
                     </div>
                 </div>
                 if let Some(panel) = &panel { { panel.controls() } }
@@ -50,7 +51,7 @@ pub(super) fn compare(
             } else if trials.is_on {
                 <p class="trials-answer" role="status">{ trials.obstacle.clone().unwrap_or_default() }</p>
                 if let Some(label) = &trials.correction {
-                    <button class="primary" onclick={on_click(dispatch, TrialsMsg::UseRealProfile)}>
+                    <button class="primary" onclick={on_click(dispatch, Msg::Trials(TrialsMsg::UseRealProfile))}>
                         { label.clone() }
                     </button>
                 }
@@ -98,12 +99,12 @@ impl StudyPanel<'_> {
 
         html! {
             <>
-                { select(say!(language, "trials-measure"), &measures, study.report.plot.measure, TrialsMsg::Plot, dispatch) }
+                { select(say!(language, "trials-measure"), &measures, study.report.plot.measure, |measure| Msg::Trials(TrialsMsg::Plot(measure)), dispatch) }
                 <button
                     class="link trials-add"
                     disabled={!study.can_add}
                     aria-expanded={study.shows_choices.to_string()}
-                    onclick={on_click(dispatch, TrialsMsg::ToggleChoices)}
+                    onclick={on_click(dispatch, Msg::Trials(TrialsMsg::ToggleChoices))}
                 >
                     <span aria-hidden="true">{ "≠ " }</span>
                     { say!(language, "trials-add") }
@@ -111,9 +112,9 @@ impl StudyPanel<'_> {
                 <details class="trials-export">
                     <summary>{ say!(language, "trials-export") }</summary>
                     <div onclick={close_menu}>
-                        { button("plain", say!(language, "trials-copy"), TrialsMsg::CopyLink, dispatch) }
+                        { button("plain", say!(language, "trials-copy"), Msg::Trials(TrialsMsg::CopyLink), dispatch) }
                         <button class="plain" onclick={save_svg}>{ say!(language, "trials-svg") }</button>
-                        { button("plain", say!(language, "trials-csv"), TrialsMsg::SaveCsv, dispatch) }
+                        { button("plain", say!(language, "trials-csv"), Msg::Trials(TrialsMsg::SaveCsv), dispatch) }
                     </div>
                 </details>
             </>
@@ -159,7 +160,7 @@ impl StudyPanel<'_> {
             <p class="trials-progress">
                 <progress aria-hidden="true" max={progress.all.to_string()} value={progress.played.to_string()} />
                 <span>{ &progress.text }</span>
-                { button("small", label, msg, self.dispatch) }
+                { button("small", label, Msg::Trials(msg), self.dispatch) }
             </p>
         }
     }
@@ -199,7 +200,7 @@ impl StudyPanel<'_> {
                 { &row.name }
                 { " " }
                 if let Some(change) = position.checked_sub(1) {
-                    { sign_button("plain", say!(language, "trials-remove"), "×", TrialsMsg::Remove(change), dispatch) }
+                    { sign_button("plain", say!(language, "trials-remove"), "×", Msg::Trials(TrialsMsg::Remove(change)), dispatch) }
                 } else if study.report.variants.len() > 1 {
                     <small>{ say!(language, "trials-yours") }</small>
                 }
@@ -212,7 +213,7 @@ impl StudyPanel<'_> {
     fn site(&self, row: &Row) -> Html {
         let is_plotted = self.study.site == row.site;
         let msg = TrialsMsg::FailSite(if is_plotted { None } else { row.site });
-        self.row(choice("link", row.name.clone(), is_plotted, msg, self.dispatch), row)
+        self.row(choice("link", row.name.clone(), is_plotted, Msg::Trials(msg), self.dispatch), row)
     }
 
     fn row(&self, name: Html, row: &Row) -> Html {
@@ -239,7 +240,8 @@ impl StudyPanel<'_> {
 
     /// A button that opens a trial.
     fn opener(&self, label: &str, example: Example) -> Html {
-        let onclick = on_click(self.dispatch, TrialsMsg::Open(example, Measure::Failover));
+        let onclick =
+            on_click(self.dispatch, Msg::Trials(TrialsMsg::Open(example, Measure::Failover)));
         html! { <button class="link" {onclick}>{ label.to_owned() }</button> }
     }
 

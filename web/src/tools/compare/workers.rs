@@ -4,6 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::workers::{self, Pool, WorkerEvent};
 use std::rc::Rc;
 use view::internal::{TrialTask, TrialsMsg};
+use view::msg::Msg;
 use wasm_bindgen::JsValue;
 
 /// Starts the workers, which end when the pool is dropped.
@@ -14,7 +15,7 @@ pub(super) fn start(task: &TrialTask, dispatch: &Dispatch) -> Pool {
             WorkerEvent::Message(batch) => serde_wasm_bindgen::from_value(batch).ok(),
             WorkerEvent::Silent | WorkerEvent::Failed => None,
         };
-        dispatch.emit(batch.map_or(TrialsMsg::Failed, TrialsMsg::Played));
+        dispatch.emit(Msg::Trials(batch.map_or(TrialsMsg::Failed, TrialsMsg::Played)));
     });
 
     let mut pool = Pool::new();

@@ -6,7 +6,8 @@ use crate::ports;
 use crate::tools::scenario::editor::open_file;
 use scenario::say;
 use view::frame::{ChapterRows, Course, LessonRow, NextLesson};
-use view::msg::{DrawerMsg, LessonAsk, Msg};
+use view::internal::{CourseMsg, ScenarioMsg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -71,7 +72,7 @@ fn go_on(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
                 key={label}
                 class="primary"
                 autofocus=true
-                onclick={on_click(dispatch, Msg::Lesson(LessonAsk::GoOnWith(name)))}
+                onclick={on_click(dispatch, Msg::Course(CourseMsg::GoOnWith(name)))}
             >
                 { label }
             </button>
@@ -140,7 +141,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
             <li key={format!("{place} {title}")}>
                 <button
                     class="choice"
-                    onclick={on_click(dispatch, Msg::Lesson(LessonAsk::OpenOwn(place)))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::OpenOwn(place)))}
                 >
                     <span class="number" />
                     <span>{ title }</span>
@@ -152,7 +153,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
                     class="plain icon small"
                     aria-label={forget.clone()}
                     title={forget}
-                    onclick={on_click(dispatch, Msg::Lesson(LessonAsk::DropOwn(place)))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::DropOwn(place)))}
                 >
                     { "×" }
                 </button>
@@ -173,7 +174,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
             if let Some(title) = &course.dropped {
                 <button
                     key={title.clone()}
-                    onclick={on_click(dispatch, Msg::Lesson(LessonAsk::PutBackOwn))}
+                    onclick={on_click(dispatch, Msg::Course(CourseMsg::PutBackOwn))}
                 >
                     { say!(language, "course-undo", title = title) }
                 </button>
@@ -181,7 +182,7 @@ fn own(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
             <div
                 class="text-tools"
             >
-                { button("", say!(language, "new-lesson"), Msg::Drawer(DrawerMsg::NewLesson), dispatch) }
+                { button("", say!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson), dispatch) }
                 { open_file(language, dispatch) }
             </div>
         </section>

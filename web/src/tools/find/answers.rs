@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use scenario::say;
-use view::intent::Intent;
 use view::internal::{Answers, Claim, Edit, Offer, SearchMsg, SearchView};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
                     { text }
                     { " " }
                     if *has_run {
-                        { button("small", say!(language, "table-play"), Intent::EditTable(Edit::Show(claim)), dispatch) }
+                        { button("small", say!(language, "table-play"), Msg::EditTable(Edit::Show(claim)), dispatch) }
                     }
                 </p>
             }
@@ -60,7 +60,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
             { answer(&answers.fate, Claim::Lost) }
             if answers.is_open && answers.searches.is_empty() {
                 <p>
-                    { button("small", say!(language, "table-search"), Intent::EditTable(Edit::Search), dispatch) }
+                    { button("small", say!(language, "table-search"), Msg::EditTable(Edit::Search), dispatch) }
                 </p>
             }
             { searches(true) }
@@ -76,8 +76,8 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
 /// A question for the searches, with its answer so far.
 fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
     let offer = |offer: Offer| {
-        let ask = Intent::Search;
-        let (class, name, intent) = match offer {
+        let ask = Msg::Search;
+        let (class, name, msg) = match offer {
             Offer::Start => {
                 ("small", say!(language, "search-start"), ask(SearchMsg::Start(view.goal)))
             }
@@ -89,7 +89,7 @@ fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
                 ("small primary", say!(language, "table-play"), ask(SearchMsg::Play(view.goal)))
             }
         };
-        button(class, name, intent, dispatch)
+        button(class, name, msg, dispatch)
     };
     let is_found = view.offer == Some(Offer::Play);
     let is_over = view.verdict.is_some() && view.offer != Some(Offer::Stop);

@@ -12,7 +12,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use view::frame::Content;
 use view::internal::Effect;
-use view::store::Request;
 use view::store::Store;
 use view::words::Language;
 use workers::Search;
@@ -32,7 +31,7 @@ impl Tool for Find {
     }
 
     fn perform(&self, effect: &Effect, _: &Store, dispatch: &Dispatch) {
-        if let Effect::Request(Request::Search(task)) = effect {
+        if let Effect::Find(task) = effect {
             self.search.take();
             self.search.replace(task.clone().map(|task| Search::start(task, dispatch)));
         } else if let Effect::Search(task) = effect {

@@ -9,8 +9,8 @@ use scenario::say;
 use sim::Property;
 use view::finder::{Fault, SearchOptions, Share};
 use view::frame::{FindView, FoundView, StepsView};
-use view::internal::Answers;
-use view::msg::{Copied, DrawerMsg, Msg};
+use view::internal::{Answers, FindMsg};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -28,7 +28,7 @@ pub(crate) fn find(
         // The first place asks for a choice.
         let place = usize::try_from(place).unwrap_or(0).checked_sub(1);
         let rule = place.and_then(|place| rules.get(place)).map(|(rule, _)| *rule);
-        Msg::Drawer(rule.map_or(DrawerMsg::StopFinding, |rule| DrawerMsg::Find(Some(rule))))
+        rule.map_or(Msg::Find(FindMsg::Stop), |rule| Msg::Find(FindMsg::Start(Some(rule))))
     });
     let option = |(rule, keeps): &(raft::Rule, &'static str)| {
         html! {
@@ -79,7 +79,7 @@ pub(crate) fn find(
                 <footer>
                     <p key={view.progress.clone()} role="status">{ &view.progress }</p>
                     if view.is_running {
-                        { button("", say!(language, "find-stop"), Msg::Drawer(DrawerMsg::StopFinding), dispatch) }
+                        { button("", say!(language, "find-stop"), Msg::Find(FindMsg::Stop), dispatch) }
                     } else {
                         { start(view, language, dispatch) }
                     }
@@ -98,7 +98,7 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     let off = view.off.first().map(|(id, _)| *id);
     let rule = view.choices.iter().map(|(rule, _)| *rule).find(|rule| Some(rule.id()) == off);
     let only_rule = if view.off.len() == 1 { rule } else { None };
-    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Find(only_rule)));
+    let onclick = on_click(dispatch, Msg::Find(FindMsg::Start(only_rule)));
     html! { <button key={says} class="primary" {onclick}>{ says }</button> }
 }
 
@@ -119,8 +119,8 @@ fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
             </p>
             if let Some(shown) = &run.steps { { steps(shown, language) } }
             <p class="deeds">
-                { button("primary", say!(language, "find-open"), Msg::Drawer(DrawerMsg::OpenFound), dispatch) }
-                { button("", say!(language, "copy-link"), Msg::Drawer(DrawerMsg::Copy(Copied::Found)), dispatch) }
+                { button("primary", say!(language, "find-open"), Msg::Find(FindMsg::OpenFound), dispatch) }
+                { button("", say!(language, "copy-link"), Msg::Find(FindMsg::CopyLink), dispatch) }
             </p>
             if run.acts.is_empty() { <p>{ say!(language, "find-no-acts") }</p> }
             <ol>{ for run.acts.iter().enumerate().map(act) }</ol>
@@ -148,7 +148,7 @@ fn steps(steps: &StepsView, language: Language) -> Html {
 
 /// The choices for a search: what may go wrong and how often, which property, and from where.
 fn quest(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
-    let (quest, asks) = (view.quest, |quest| Msg::Drawer(DrawerMsg::Quest(quest)));
+    let (quest, asks) = (view.quest, |quest| Msg::Find(FindMsg::SetOptions(quest)));
     let shares = Share::ALL.map(|one| (one, language.part("find-share", one.id(), 0).into()));
     let share = |fault: Fault| {
         let choose =

@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::workers::{Pool, WorkerEvent};
 use std::rc::Rc;
-use view::intent::Intent;
 use view::internal::{SearchMsg, SearchTask};
+use view::msg::Msg;
 use wasm_bindgen::JsValue;
 
 /// Starts a search, which ends when the pool is dropped.
@@ -18,9 +18,8 @@ pub(super) fn start(task: &SearchTask, dispatch: &Dispatch) -> Pool {
             WorkerEvent::Silent | WorkerEvent::Failed => None,
         };
         let ms = js_sys::Date::now() - start_ms;
-        dispatch.emit(Intent::Search(
-            progress.map_or(SearchMsg::Stop, |it| SearchMsg::Progress(it, ms)),
-        ));
+        dispatch
+            .emit(Msg::Search(progress.map_or(SearchMsg::Stop, |it| SearchMsg::Progress(it, ms))));
     };
     pool.start(serde_wasm_bindgen::to_value(task).unwrap_or_default(), None, Rc::new(on_event));
     pool

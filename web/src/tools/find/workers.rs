@@ -5,7 +5,8 @@ use crate::workers::{self, Pool};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use view::finder::{Finder, Task};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::FindMsg;
+use view::msg::Msg;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 
@@ -60,7 +61,7 @@ impl Search {
             workers::WorkerEvent::Message(message) => {
                 if let Ok(progress) = serde_wasm_bindgen::from_value(message) {
                     let ms = js_sys::Date::now() - self.start_ms;
-                    self.dispatch.emit(Msg::Drawer(DrawerMsg::Hear(progress, ms)));
+                    self.dispatch.emit(Msg::Find(FindMsg::Progress(progress, ms)));
                 }
             }
             // A worker can fail while the pool is starting it.

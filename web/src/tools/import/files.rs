@@ -9,8 +9,8 @@ use js_sys::{Array, Object, Reflect};
 use playback::internal::Chunk;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use view::intent::Intent;
-use view::internal::{Limit, Load, Note, Skipped};
+use view::internal::{ImportMsg, Limit, Load, Note, Skipped};
+use view::msg::Msg;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -82,7 +82,9 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
             Err(Failure::Unreadable) => {
                 skipped.push(Note { path: source.path.clone(), why: Skipped::Unreadable })
             }
-            Err(Failure::TooLong) => return dispatch.emit(Intent::LoadLog(Load::TooLong)),
+            Err(Failure::TooLong) => {
+                return dispatch.emit(Msg::Import(ImportMsg::Load(Load::TooLong)));
+            }
         }
     }
     // Following starts from the beginning, because a last line that was taken as complete may not have been.
@@ -90,7 +92,11 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
     let files =
         Files { sources: sources.into_iter().map(Source::rewound).collect(), skipped: listed };
     FILES.set(Rc::new(Cell::new(Some(files))));
-    dispatch.emit(Intent::LoadLog(Load::Open(chunks, skipped, can.then_some(follows))));
+    dispatch.emit(Msg::Import(ImportMsg::Load(Load::Open(
+        chunks,
+        skipped,
+        can.then_some(follows),
+    ))));
 }
 
 /// Reads the new lines of the log's files, until it is dropped.
@@ -130,7 +136,7 @@ async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
             if (core::mem::take(&mut is_first) || !is_idle)
                 && FILES.with_borrow(|it| Rc::ptr_eq(it, &shared))
             {
-                dispatch.emit(Intent::LoadLog(load));
+                dispatch.emit(Msg::Import(ImportMsg::Load(load)));
             }
         }
         // A long log leaves time for everything else.

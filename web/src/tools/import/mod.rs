@@ -12,11 +12,9 @@ use crate::screen::DroppedFile;
 use crate::single_file;
 use files::Follower;
 use std::cell::RefCell;
-use view::frame::Content;
-use view::frame::PageFile;
+use view::frame::{Content, PageFile};
 use view::internal::Effect;
 use view::msg::Msg;
-use view::store::Request;
 use view::store::Store;
 use view::words::Language;
 use yew::Html;
@@ -38,7 +36,7 @@ impl Tool for Import {
             Effect::FollowLog(does) => {
                 _ = self.follower.replace(does.then(|| Follower::new(dispatch)))
             }
-            Effect::Request(Request::SaveLog) => {
+            Effect::SaveLog => {
                 let (Some(file), dispatch) = (PageFile::of_log(store), dispatch.clone()) else {
                     return;
                 };

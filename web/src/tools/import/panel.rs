@@ -6,9 +6,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::say;
 use view::frame::{ClusterRow, LeftOutView, LogFile, LogView};
-use view::intent::Intent;
-use view::internal::ImportView;
-use view::msg::{DateOrder, DrawerMsg, Msg, Unit};
+use view::internal::{DateOrder, ImportMsg, ImportView, Unit};
+use view::msg::Msg;
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
@@ -20,7 +19,7 @@ pub(crate) fn own_log(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let show_first = Msg::Drawer(DrawerMsg::ShowBroken(0));
+    let show_first = Msg::ShowBroken(0);
     html! {
         <>
             <div class="drawer-body trace">
@@ -38,7 +37,7 @@ pub(crate) fn own_log(
             if let Some(file) = &view.file {
                 <footer>
                     <p key={file.broken.clone()} role="status"><b>{ &file.broken }</b></p>
-                    { button("", say!(language, "log-close"), Msg::Drawer(DrawerMsg::CloseLog), dispatch) }
+                    { button("", say!(language, "log-close"), Msg::CloseLog, dispatch) }
                     if file.is_broken {
                         { button("primary", say!(language, "log-show-first"), show_first, dispatch) }
                     }
@@ -49,8 +48,11 @@ pub(crate) fn own_log(
 }
 
 fn example(language: Language, dispatch: &Dispatch) -> Html {
-    let open = DrawerMsg::OpenLog("example.log".to_owned(), include_bytes!("example.txt").to_vec());
-    button("small", say!(language, "log-example"), Msg::Drawer(open), dispatch)
+    let open = Msg::Import(ImportMsg::Open(
+        "example.log".to_owned(),
+        include_bytes!("example.txt").to_vec(),
+    ));
+    button("small", say!(language, "log-example"), open, dispatch)
 }
 
 fn chooser(
@@ -92,7 +94,7 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
     let hint = say!(language, "log-follow-hint");
     match follows {
         Some(is_on) => {
-            let onclick = on_click(dispatch, Intent::Follow(!is_on));
+            let onclick = on_click(dispatch, Msg::Import(ImportMsg::Follow(!is_on)));
             html! {
                 <button
                     key="follow"
@@ -121,7 +123,7 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
 /// The clusters of a file that tells of several, with what happened in each.
 fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html {
     let row = |(place, it): (usize, &ClusterRow)| {
-        let onclick = on_click(dispatch, Intent::ShowCluster(place));
+        let onclick = on_click(dispatch, Msg::Import(ImportMsg::ShowCluster(place)));
         html! {
             <li key={format!("{place} {} {:?} {}", it.told, it.broken, it.is_shown)}>
                 <button class="choice" aria-current={it.is_shown.then_some("true")} {onclick}>
@@ -150,8 +152,7 @@ fn lines(language: Language, dispatch: &Dispatch) -> Html {
         let form: Element = event.target_unchecked_into();
         let area = form.query_selector("textarea").ok().flatten();
         if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
-            dispatch
-                .emit(Msg::Drawer(DrawerMsg::OpenLog(String::new(), area.value().into_bytes())));
+            dispatch.emit(Msg::Import(ImportMsg::Open(String::new(), area.value().into_bytes())));
         }
     };
     html! {
@@ -175,7 +176,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
     let note = |note: &String| html! { <p key={note.clone()} class="hint">{ note }</p> };
     let oninput = dispatch.reform(|event: InputEvent| {
         let area: HtmlTextAreaElement = event.target_unchecked_into();
-        Msg::Drawer(DrawerMsg::Patterns(area.value()))
+        Msg::Import(ImportMsg::Patterns(area.value()))
     });
     let has_prints = !file.left_out.is_empty() || !file.patterns.is_empty();
     html! {
@@ -209,14 +210,14 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
                     <p key={wrong.clone()} class="error" role="alert">{ wrong }</p>
                 }
                 <button
-                    onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ReadAgain))}
+                    onclick={on_click(dispatch, Msg::Import(ImportMsg::ReadAgain))}
                 >
                     { say!(language, "log-read-again") }
                 </button>
             }
             <h3>{ say!(language, "share") }</h3>
             <p class="hint">{ say!(language, "log-save") }</p>
-            <button onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::SaveLog))}>
+            <button onclick={on_click(dispatch, Msg::Import(ImportMsg::Save))}>
                 { say!(language, "page-save") }
             </button>
         </>
@@ -228,7 +229,7 @@ fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         let unit = usize::try_from(place).ok().and_then(|place| Unit::ALL.get(place));
-        Msg::Drawer(DrawerMsg::LogUnit(unit.copied().unwrap_or(Unit::Milliseconds)))
+        Msg::Import(ImportMsg::Unit(unit.copied().unwrap_or(Unit::Milliseconds)))
     });
     let option = |unit: &Unit| html! { <option selected={*unit == chosen}>{ unit.id() }</option> };
     html! {
@@ -243,7 +244,7 @@ fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
 fn date_orders(chosen: DateOrder, language: Language, dispatch: &Dispatch) -> Html {
     let onchange = dispatch.reform(move |event: Event| {
         let name = event.target_unchecked_into::<HtmlSelectElement>().value();
-        Msg::Drawer(DrawerMsg::LogDateOrder(DateOrder::named(&name).unwrap_or(chosen)))
+        Msg::Import(ImportMsg::DateOrder(DateOrder::named(&name).unwrap_or(chosen)))
     });
     let option = |order: &DateOrder| {
         let name = language.part("date-order", order.id(), 0);

@@ -8,9 +8,8 @@ use crate::ports;
 use scenario::say;
 use view::choice::Opening;
 use view::frame::{State, TextView, VerdictView};
-use view::intent::Intent;
-use view::internal::DraftView;
-use view::msg::{Copied, DrawerMsg, Msg};
+use view::internal::{DraftView, ScenarioMsg};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::{DragEvent, HtmlInputElement};
 use yew::prelude::*;
@@ -39,12 +38,12 @@ pub(super) fn Editor(props: &Props) -> Html {
         }
     };
     // While the text has an error, Run and Present go there.
-    let unless_wrong = |intent: Intent| match view.mistakes.first() {
+    let unless_wrong = |msg: Msg| match view.mistakes.first() {
         Some(it) => reveal(&handle, it.line, it.column),
-        None => on_click(dispatch, intent),
+        None => on_click(dispatch, msg),
     };
     let problems = problems(view, draft);
-    let tool = |label, msg| button("plain", label, Msg::Drawer(msg), dispatch);
+    let tool = |label, msg| button("plain", label, msg, dispatch);
     let items =
         problems.iter().zip(0..).map(|(it, index)| problem(it, index, &handle, language, dispatch));
     let hint = if draft.is_outdated {
@@ -61,17 +60,17 @@ pub(super) fn Editor(props: &Props) -> Html {
                     <details class="dropdown file-menu">
                         <summary>{ say!(language, "file-menu") }</summary>
                         <div onclick={|_| _ = ports::close_dropdown(None)}>
-                            { tool(say!(language, "new-lesson"), DrawerMsg::NewLesson) }
+                            { tool(say!(language, "new-lesson"), Msg::Scenario(ScenarioMsg::NewLesson)) }
                             { button("plain", say!(language, "course-own"), Msg::Open(Opening::Lessons), dispatch) }
                             { open_file(language, dispatch) }
-                            { tool(say!(language, "save-file"), DrawerMsg::Save) }
-                            { tool(say!(language, "copy-link"), DrawerMsg::Copy(Copied::Link)) }
-                            { tool(say!(language, "copy-text"), DrawerMsg::Copy(Copied::Text)) }
-                            { tool(say!(language, "copy-trace"), DrawerMsg::Copy(Copied::Trace)) }
+                            { tool(say!(language, "save-file"), Msg::Scenario(ScenarioMsg::Save)) }
+                            { tool(say!(language, "copy-link"), Msg::CopyLink) }
+                            { tool(say!(language, "copy-text"), Msg::Scenario(ScenarioMsg::CopyText)) }
+                            { tool(say!(language, "copy-trace"), Msg::Scenario(ScenarioMsg::CopyTrace)) }
                         </div>
                     </details>
                     if draft.has_old_draft {
-                        { button("small", say!(language, "draft-restore"), Intent::RestoreDraft, dispatch) }
+                        { button("small", say!(language, "draft-restore"), Msg::Scenario(ScenarioMsg::RestoreDraft), dispatch) }
                     }
                 </div>
                 <Field
@@ -96,17 +95,17 @@ pub(super) fn Editor(props: &Props) -> Html {
             <footer>
                 <p class="hint" role="status">{ hint }</p>
                 if view.is_draft {
-                    { button("", say!(language, "reread"), Msg::Drawer(DrawerMsg::Reread), dispatch) }
+                    { button("", say!(language, "reread"), Msg::Scenario(ScenarioMsg::Reread), dispatch) }
                 }
                 if draft.is_lesson {
-                    <button onclick={unless_wrong(Intent::PresentDraft)}>
+                    <button onclick={unless_wrong(Msg::Scenario(ScenarioMsg::Present))}>
                         { say!(language, "stage-present") }
                     </button>
                 }
                 if view.is_draft {
                     <button
                         class="primary"
-                        onclick={unless_wrong(Msg::Drawer(DrawerMsg::Run).into())}
+                        onclick={unless_wrong(Msg::Scenario(ScenarioMsg::Run))}
                     >
                         { say!(language, "run") }
                     </button>
@@ -120,17 +119,17 @@ pub(super) fn Editor(props: &Props) -> Html {
 fn input(dispatch: &Dispatch) -> Callback<Input> {
     let send = dispatch.clone();
     Callback::from(move |input| match input {
-        Input::Write(text) => send.emit(Msg::Drawer(DrawerMsg::Write(text))),
-        Input::Follow(line) => send.emit(Intent::SeekToLine(line)),
+        Input::Write(text) => send.emit(Msg::Scenario(ScenarioMsg::Write(text))),
+        Input::Follow(line) => send.emit(Msg::Scenario(ScenarioMsg::SeekToLine(line))),
         Input::Fix(index, line) => {
-            send.emit(Msg::Drawer(DrawerMsg::Correct(index)));
-            send.emit(Intent::SeekToLine(line));
+            send.emit(Msg::Scenario(ScenarioMsg::Correct(index)));
+            send.emit(Msg::Scenario(ScenarioMsg::SeekToLine(line)));
         }
-        Input::Run => send.emit(Msg::Drawer(DrawerMsg::Run)),
+        Input::Run => send.emit(Msg::Scenario(ScenarioMsg::Run)),
     })
 }
 
-/// The errors, at the indexes that `DrawerMsg::Correct` expects, and then the warnings.
+/// The errors, at the indexes that `Msg::Scenario(ScenarioMsg::Correct)` expects, and then the warnings.
 fn problems(view: &TextView, draft: &DraftView) -> Vec<Problem> {
     let errors = view.mistakes.iter().map(|it| Problem {
         line: it.line,
@@ -234,5 +233,5 @@ pub(crate) fn open_file(language: Language, dispatch: &Dispatch) -> Html {
 /// Reads a file into the editor.
 fn read(file: &web_sys::File, dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
-    ports::read(file, move |bytes| dispatch.emit(Msg::Drawer(DrawerMsg::File(bytes))));
+    ports::read(file, move |bytes| dispatch.emit(Msg::Scenario(ScenarioMsg::File(bytes))));
 }

@@ -8,8 +8,8 @@ use crate::tools::compare::panel::{choosing, differ};
 use scenario::say;
 use sim::{Amount, Setting};
 use view::frame::{GroupView, RowView, SettingsView};
-use view::internal::SitesView;
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{SettingsMsg, SitesView};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub(crate) fn settings(
                 <p class="changed">
                     <span key={changed.clone()}>{ changed }</span>
                     { " · " }
-                    { action("link", say!(language, "put-back"), DrawerMsg::PutBack, view.changed.is_some(), dispatch) }
+                    { action("link", say!(language, "put-back"), Msg::Settings(SettingsMsg::PutBack), view.changed.is_some(), dispatch) }
                 </p>
                 if view.has_profiles() {
                     { super::profiles::profiles(view.profile, language, dispatch) }
@@ -47,8 +47,8 @@ pub(crate) fn settings(
                 <p role="status">
                     { for view.waits.iter().map(|it| html! { <span key={it.clone()}>{ it }</span> }) }
                 </p>
-                { action("", say!(language, "discard"), DrawerMsg::Discard, needs_new_run, dispatch) }
-                { action("primary", say!(language, "start-run"), DrawerMsg::Start, needs_new_run, dispatch) }
+                { action("", say!(language, "discard"), Msg::Settings(SettingsMsg::Discard), needs_new_run, dispatch) }
+                { action("primary", say!(language, "start-run"), Msg::Settings(SettingsMsg::Start), needs_new_run, dispatch) }
             </footer>
         </>
     }
@@ -58,12 +58,12 @@ pub(crate) fn settings(
 fn action(
     class: &'static str,
     label: &'static str,
-    msg: DrawerMsg,
+    msg: Msg,
     is_enabled: bool,
     dispatch: &Dispatch,
 ) -> Html {
     html! {
-        <button {class} disabled={!is_enabled} onclick={on_click(dispatch, Msg::Drawer(msg))}>{ label }</button>
+        <button {class} disabled={!is_enabled} onclick={on_click(dispatch, msg)}>{ label }</button>
     }
 }
 
@@ -122,7 +122,7 @@ fn bounds_or_reset(row: &RowView, dispatch: &Dispatch) -> Html {
     let (Some(setting), Some((amount, label))) = (row.setting, row.was.clone()) else {
         return html! { <code key="bounds" translate="no">{ &row.bounds }</code> };
     };
-    let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, amount)));
+    let onclick = on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, amount)));
     html! { <button key={label.clone()} class="link" {onclick}>{ label }{ " ↺" }</button> }
 }
 
@@ -131,7 +131,7 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
     match (row.setting, row.amount) {
         (Some(setting), Amount::Switch(on)) => {
             let onclick =
-                on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, Amount::Switch(!on))));
+                on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, Amount::Switch(!on))));
             switch(on, row.name, language, onclick)
         }
         (Some(setting), Amount::Number(number)) => html! {
@@ -143,7 +143,7 @@ fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
         },
         (None, _) => {
             let fresh =
-                dispatch.reform(|_: MouseEvent| Msg::Drawer(DrawerMsg::Seed(ports::seed())));
+                dispatch.reform(|_: MouseEvent| Msg::Settings(SettingsMsg::Seed(ports::seed())));
             let label = say!(language, "fresh-seed");
             html! {
                 <>
@@ -169,7 +169,7 @@ fn step(
     dispatch: &Dispatch,
 ) -> Html {
     let to = to.map(Amount::Number).filter(|amount| setting.check(*amount).is_ok());
-    let onclick = to.map(|to| on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, to))));
+    let onclick = to.map(|to| on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, to))));
     html! {
         <button class="icon" aria-label={label} title={label} disabled={to.is_none()} {onclick}>
             { sign }
@@ -183,8 +183,8 @@ fn field(row: &RowView, dispatch: &Dispatch) -> Html {
     let onchange = dispatch.reform(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         match setting {
-            Some(setting) => Msg::Drawer(DrawerMsg::Type(setting, typed)),
-            None => Msg::Drawer(DrawerMsg::TypeSeed(typed)),
+            Some(setting) => Msg::Settings(SettingsMsg::Type(setting, typed)),
+            None => Msg::Settings(SettingsMsg::TypeSeed(typed)),
         }
     });
     html! {

@@ -7,8 +7,9 @@ use crate::panel::shape;
 use scenario::{say, say_amount};
 use sim::{Amount, LinkAct};
 use view::frame::{DialView, Mark, NetworkView, TroubleView, WayCell, WayView};
+use view::internal::SettingsMsg;
 use view::internal::drawing::icons;
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -70,7 +71,7 @@ fn trouble(view: &TroubleView, language: Language, dispatch: &Dispatch) -> Html 
     };
     let onchange = dispatch.reform(|event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Drawer(DrawerMsg::TroubleEvery(typed))
+        Msg::Settings(SettingsMsg::TroubleEvery(typed))
     });
     let name = language.part("act", "trouble", 0);
     html! {
@@ -115,7 +116,7 @@ fn cell(cell: Option<&WayCell>, dispatch: &Dispatch) -> Html {
         <td>
             <button {class} aria-label={cell.name.clone()} title={cell.name.clone()}
                 aria-pressed={cell.is_chosen.to_string()} tabindex={if cell.is_chosen { "0" } else { "-1" }}
-                onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Way(from, to)))}>
+                onclick={on_click(dispatch, Msg::Settings(SettingsMsg::Way(from, to)))}>
                 if let Some(mark) = mark {
                     <svg key={mark.id()} viewBox="-17 -12 34 24" aria-hidden="true">
                         { shape::draw(&icons::fault(mark)) }
@@ -158,13 +159,13 @@ fn dial(view: &DialView, language: Language, dispatch: &Dispatch) -> Html {
     );
     let control = if let Amount::Switch(on) = view.amount {
         let onclick = dispatch.reform(move |_: MouseEvent| {
-            Msg::Drawer(DrawerMsg::Dial(ways, dial, say_amount(Amount::Switch(!on))))
+            Msg::Settings(SettingsMsg::Dial(ways, dial, say_amount(Amount::Switch(!on))))
         });
         switch(on, view.name, language, onclick)
     } else {
         let onchange = dispatch.reform(move |event: Event| {
             let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-            Msg::Drawer(DrawerMsg::Dial(ways, dial, typed))
+            Msg::Settings(SettingsMsg::Dial(ways, dial, typed))
         });
         html! {
             <input

@@ -5,7 +5,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::internal::etcd_differences;
 use scenario::{Figure, Profile, say};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::SettingsMsg;
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -48,7 +49,7 @@ pub(super) fn profiles(
 }
 
 fn choose(profile: &'static Profile, dispatch: &Dispatch) -> Callback<MouseEvent> {
-    on_click(dispatch, Msg::Drawer(DrawerMsg::Profile(profile)))
+    on_click(dispatch, Msg::Settings(SettingsMsg::Profile(profile)))
 }
 
 /// The switch between a system's scaled and real times.

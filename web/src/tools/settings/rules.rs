@@ -11,7 +11,8 @@ use scenario::internal::typography::colon;
 use scenario::say;
 use view::choice::Listed;
 use view::frame::{ChapterView, RuleRow, RulesView, Runs};
-use view::msg::{DrawerMsg, Msg};
+use view::internal::{FindMsg, SettingsMsg};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -20,12 +21,12 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
     let explained = view.explained(language);
     let oninput = dispatch.reform(|event: InputEvent| {
         let words = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Drawer(DrawerMsg::Words(words))
+        Msg::Settings(SettingsMsg::Words(words))
     });
     let kind = |(listed, id): &(Listed, &'static str)| {
         let (listed, is_on) = (*listed, *listed == view.listed);
         html! {
-            { choice("", language.part("list", id, 0), is_on, Msg::Drawer(DrawerMsg::List(listed)), dispatch) }
+            { choice("", language.part("list", id, 0), is_on, Msg::Settings(SettingsMsg::List(listed)), dispatch) }
         }
     };
     let words = say!(language, "rules-words");
@@ -85,7 +86,7 @@ fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
     let run = |(name, title): &(&'static str, &'static str)| {
         let name = *name;
         let title = *title;
-        let onclick = on_click(dispatch, Msg::Drawer(DrawerMsg::RunNamed(name)));
+        let onclick = on_click(dispatch, Msg::Settings(SettingsMsg::RunNamed(name)));
         html! { <li key={title}><button class="small" {onclick}>{ "▶ " }{ title }</button></li> }
     };
     html! {
@@ -102,12 +103,12 @@ fn reset_settings(
     none: sim::Amount,
     dispatch: &Dispatch,
 ) -> Callback<MouseEvent> {
-    on_click(dispatch, Msg::Drawer(DrawerMsg::Set(setting, none)))
+    on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, none)))
 }
 
 fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html {
     let section = view.section;
-    let fold = on_click(dispatch, Msg::Drawer(DrawerMsg::Fold(section)));
+    let fold = on_click(dispatch, Msg::Settings(SettingsMsg::Fold(section)));
     html! {
         <section class="chapter" key={section}>
             <h3>
@@ -134,7 +135,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
             </button>
         }
     };
-    let run = on_click(dispatch, Msg::Drawer(DrawerMsg::RunWithout(rule)));
+    let run = on_click(dispatch, Msg::Settings(SettingsMsg::RunWithout(rule)));
     let is_quoted = rule.sentence().starts_with('“');
     let source = match cited(rule.section(), language) {
         section if is_quoted => section,
@@ -179,7 +180,7 @@ fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
                 if row.is_off {
                     <button
                         class="small"
-                        onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::Find(Some(rule))))}
+                        onclick={on_click(dispatch, Msg::Find(FindMsg::Start(Some(rule))))}
                     >
                         { say!(language, "find-run") }
                     </button>

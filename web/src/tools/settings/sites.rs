@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use scenario::say;
-use view::intent::Intent;
 use view::internal::{LAYOUTS, SiteInput, SitesMsg, SitesView};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ pub(super) fn sites(view: &SitesView, language: Language, dispatch: &Dispatch) -
             <button
                 class={is_on.then_some("is-on")}
                 aria-pressed={is_on.to_string()}
-                onclick={on_click(dispatch, Intent::Sites(SitesMsg::Layout(position)))}
+                onclick={on_click(dispatch, Msg::Sites(SitesMsg::Layout(position)))}
             >
                 { language.say(layout.label) }
             </button>
@@ -37,7 +37,7 @@ pub(super) fn sites(view: &SitesView, language: Language, dispatch: &Dispatch) -
 
 fn fields(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
     let site = |(position, [name, size]): (usize, &[SiteInput; 2])| {
-        let remove = Intent::Sites(SitesMsg::Remove(position));
+        let remove = Msg::Sites(SitesMsg::Remove(position));
         html! {
             <div class="setting">
                 <div class="setting-head">
@@ -69,7 +69,7 @@ fn fields(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
         <>
             { for view.sites.iter().enumerate().map(site) }
             if view.can_add {
-                { button("link", say!(language, "site-add"), Intent::Sites(SitesMsg::Add), dispatch) }
+                { button("link", say!(language, "site-add"), Msg::Sites(SitesMsg::Add), dispatch) }
             }
             <h4>{ say!(language, "site-round-trips") }</h4>
             { for view.round_trips.iter().map(round_trip) }
@@ -84,7 +84,7 @@ fn input(input: &SiteInput, class: &'static str, dispatch: &Dispatch) -> Html {
     let field = input.field;
     let onchange = dispatch.reform(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        Intent::Sites(SitesMsg::Type(field, typed))
+        Msg::Sites(SitesMsg::Type(field, typed))
     });
     html! {
         <input

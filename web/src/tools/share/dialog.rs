@@ -13,8 +13,7 @@ use scenario::say;
 use std::rc::Rc;
 use view::choice::Shared;
 use view::frame::FilmView;
-use view::intent::Intent;
-use view::internal::{Exports, Sharing, StoryMsg};
+use view::internal::{Exports, ShareMsg, Sharing, StoryMsg};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -117,14 +116,14 @@ fn link(props: &Props, form: &UseStateHandle<LinkForm>) -> Html {
                 </p>
                 if let Some(begins) = props.begins {
                     <div class="forms" role="group" aria-label={say!(language, "share-from")}>
-                        { choice("", say!(language, "share-begin"), begins, Intent::ShareFromStart(true), dispatch) }
-                        { choice("", say!(language, "share-moment"), !begins, Intent::ShareFromStart(false), dispatch) }
+                        { choice("", say!(language, "share-begin"), begins, Msg::Share(ShareMsg::FromStart(true)), dispatch) }
+                        { choice("", say!(language, "share-moment"), !begins, Msg::Share(ShareMsg::FromStart(false)), dispatch) }
                     </div>
                 }
                 if let Some(in_lab) = sharing.in_lab {
                     <div class="forms" role="group" aria-label={say!(language, "share-view")}>
-                        { choice("", say!(language, "share-lab"), in_lab, Intent::ShareInLab(true), dispatch) }
-                        { choice("", say!(language, "share-stage"), !in_lab, Intent::ShareInLab(false), dispatch) }
+                        { choice("", say!(language, "share-lab"), in_lab, Msg::Share(ShareMsg::InLab(true)), dispatch) }
+                        { choice("", say!(language, "share-stage"), !in_lab, Msg::Share(ShareMsg::InLab(false)), dispatch) }
                     </div>
                 }
                 { article(sharing, &exports.folder, language) }
@@ -145,8 +144,8 @@ fn link(props: &Props, form: &UseStateHandle<LinkForm>) -> Html {
 
 /// The story that a recipient is offered.
 fn walkthrough(language: Language, dispatch: &Dispatch) -> Html {
-    let watch = Intent::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
-    let edit = Intent::Story(StoryMsg::TurnIntoNotes);
+    let watch = Msg::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
+    let edit = Msg::Story(StoryMsg::TurnIntoNotes);
     html! {
         <div class="share-story">
             <p class="hint">{ say!(language, "watch-hint") }</p>
@@ -194,8 +193,8 @@ fn still(props: &Props) -> Html {
 fn picture_forms(Props { film, language, dispatch, .. }: &Props) -> Html {
     html! {
         <div class="forms" role="group" aria-label={say!(language, "share-picture")}>
-            { choice("", "PNG", film.is_none(), Msg::ShareAs(Shared::Link), dispatch) }
-            { choice("", say!(language, "film"), film.is_some(), Msg::ShareAs(Shared::Moving), dispatch) }
+            { choice("", "PNG", film.is_none(), Msg::Share(ShareMsg::Form(Shared::Link)), dispatch) }
+            { choice("", say!(language, "film"), film.is_some(), Msg::Share(ShareMsg::Form(Shared::Moving)), dispatch) }
         </div>
     }
 }

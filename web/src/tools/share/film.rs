@@ -9,6 +9,7 @@ use sim::Time;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab, Theme};
 use view::frame::FilmView;
+use view::internal::ShareMsg;
 use view::msg::Msg;
 use view::words::Language;
 use web_sys::HtmlInputElement;
@@ -38,11 +39,17 @@ pub(super) fn moving(
     };
     let panel = |panel: Panel| {
         let is_on = film.panels.contains(&panel);
-        choice("", says(panel), is_on, Msg::Film(film.clone().switch(panel)), dispatch)
+        choice(
+            "",
+            says(panel),
+            is_on,
+            Msg::Share(ShareMsg::Film(film.clone().switch(panel))),
+            dispatch,
+        )
     };
     let theme = |(theme, says): (Theme, &'static str)| {
         let chosen = AnimationOptions { theme, ..film.clone() };
-        choice("", says, film.theme == theme, Msg::Film(chosen), dispatch)
+        choice("", says, film.theme == theme, Msg::Share(ShareMsg::Film(chosen)), dispatch)
     };
     let themes = [
         (Theme::System, say!(language, "film-auto")),
@@ -62,7 +69,8 @@ pub(super) fn moving(
     let with_from = film.clone();
     let with_until = film.clone();
     let other = film.clone();
-    let slower = move |slower| Msg::Film(AnimationOptions { slower, ..other.clone() });
+    let slower =
+        move |slower| Msg::Share(ShareMsg::Film(AnimationOptions { slower, ..other.clone() }));
     let from = move |from| with_from.clone().with_ends(from, with_from.until);
     let until = move |until| with_until.clone().with_ends(with_until.from, until);
     html! {
@@ -98,7 +106,9 @@ fn slider(
 ) -> Html {
     let onchange = dispatch.reform(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlInputElement>().value();
-        Msg::Film(choose(Time(value.parse::<u64>().unwrap_or(0) * AnimationOptions::STEP)))
+        Msg::Share(ShareMsg::Film(choose(Time(
+            value.parse::<u64>().unwrap_or(0) * AnimationOptions::STEP,
+        ))))
     });
     let now = at.to_string();
     html! {

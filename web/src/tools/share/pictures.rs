@@ -5,9 +5,7 @@ use std::rc::Rc;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab};
 use view::frame::Dialog;
-use view::intent::Intent;
-use view::internal::Chrome;
-use view::internal::{StoryMsg, file_name};
+use view::internal::{Chrome, StoryMsg, file_name};
 use view::msg::Msg;
 use view::stage::{Plan, Screen};
 use view::store::Store;
@@ -84,7 +82,7 @@ fn whole_run(store: &Store) -> Option<String> {
 
 fn at_first_step(store: &Store) -> Store {
     let mut store = store.for_picture();
-    store.dispatch(Intent::Story(StoryMsg::ShowRecords(false)));
+    store.dispatch(Msg::Story(StoryMsg::ShowRecords(false)));
     store.show_words(&["step.1".to_owned()]);
     while store.is_on_its_way() {
         store.dispatch(Msg::Tick(0.0));

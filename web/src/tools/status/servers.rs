@@ -6,7 +6,7 @@ use crate::panel::button::on_click;
 use crate::panel::term_class;
 use scenario::{Word, say};
 use view::frame::StatusView;
-use view::msg::{Copied, DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -34,7 +34,7 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
     let fact = |(name, value): &(&'static str, String)| {
         html! { <div key={format!("{name} {value}")}><dt>{ *name }</dt><dd>{ value }</dd></div> }
     };
-    let copy = on_click(dispatch, Msg::Drawer(DrawerMsg::Copy(Copied::Status)));
+    let copy = on_click(dispatch, Msg::CopyStatus);
 
     let messages = view.messages.iter().map(|(name, sent, received)| {
         [(*name).to_owned(), sent.to_string(), received.to_string()].to_vec()

@@ -5,8 +5,8 @@ use crate::panel::button::{button, on_click};
 use crate::panel::reason::paragraph;
 use crate::panel::term_class;
 use scenario::say;
-use view::intent::Intent;
 use view::internal::{RowReason, RowStep, StoryMsg, StoryRow, StoryView};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ pub(super) fn draw(
         let list: Element = event.target_unchecked_into();
         let rest = list.scroll_height() - list.scroll_top() - list.client_height();
         if has_earlier && rest < NEAR_END {
-            sender.emit(Intent::Story(StoryMsg::ShowEarlier));
+            sender.emit(Msg::Story(StoryMsg::ShowEarlier));
         }
     };
 
@@ -37,7 +37,7 @@ pub(super) fn draw(
             if let Some(limit) = &story.limit { <p class="hint">{ limit }</p> }
             <ol>{ for story.rows.iter().map(|it| row(it, language, dispatch)) }</ol>
             if has_earlier {
-                { button("plain go", say!(language, "story-earlier"), Intent::Story(StoryMsg::ShowEarlier), dispatch) }
+                { button("plain go", say!(language, "story-earlier"), Msg::Story(StoryMsg::ShowEarlier), dispatch) }
             }
         </div>
     }
@@ -61,7 +61,7 @@ fn row(row: &StoryRow, language: Language, dispatch: &Dispatch) -> Html {
             <button
                 class="earlier"
                 aria-expanded={is_open.to_string()}
-                onclick={on_click(dispatch, Intent::Story(toggle))}
+                onclick={on_click(dispatch, Msg::Story(toggle))}
             >
                 <time translate="no">{ &row.time }</time>
                 <span>
@@ -81,13 +81,13 @@ fn reason(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let go = Intent::Story(StoryMsg::Go(reason.record));
+    let go = Msg::Story(StoryMsg::Go(reason.record));
     html! {
         <div class="story-reason">
             { for reason.paragraphs.iter().map(|(text, rule)| paragraph(text, *rule, language, dispatch)) }
             { button("plain go", say!(language, "story-go"), go, dispatch) }
             if let Some(record) = handler {
-                { button("plain go", say!(language, "story-handler"), Intent::Story(StoryMsg::ShowHandler(record)), dispatch) }
+                { button("plain go", say!(language, "story-handler"), Msg::Story(StoryMsg::ShowHandler(record)), dispatch) }
             }
             if reason.has_more {
                 { paragraph(say!(language, "story-omitted"), None, language, dispatch) }
@@ -100,7 +100,7 @@ fn reason(
 /// An event within a row. The chosen one is that of Show the algorithm.
 fn step(step: &RowStep, is_chosen: bool, dispatch: &Dispatch) -> Html {
     html! {
-        <button class="earlier" aria-current={is_chosen.then_some("step")} onclick={on_click(dispatch, Intent::Story(StoryMsg::Go(step.record)))}>
+        <button class="earlier" aria-current={is_chosen.then_some("step")} onclick={on_click(dispatch, Msg::Story(StoryMsg::Go(step.record)))}>
             <time translate="no">{ &step.time }</time>
             <span>{ &step.sentence }</span>
         </button>

@@ -13,8 +13,8 @@ use sim::InitialLogs;
 use sim::internal::InitialRow;
 use sim::internal::quorum::{Count, Group};
 use std::rc::Rc;
-use view::intent::Intent;
 use view::internal::{Claim, Edit, EditorRow, EditorView, PRESETS};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -46,13 +46,13 @@ impl Drawing for LogEditor {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
             let place = select.value().parse().unwrap_or(usize::MAX);
             select.set_selected_index(0);
-            Intent::EditTable(Edit::Preset(place))
+            Msg::EditTable(Edit::Preset(place))
         });
         let count = view.rows.len() as u8;
         let max = InitialLogs::MAX_SERVERS as u8;
         let toggle_paste = Edit::Type(view.text.is_none().then(String::new));
         let has_entries = view.rows.iter().any(|it| !it.stated.entries.is_empty());
-        let show_how = Intent::EditTable(Edit::Show(Claim::Occurs));
+        let show_how = Msg::EditTable(Edit::Show(Claim::Occurs));
         html! {
             <main class={classes!("log-editor", view.text.is_some().then_some("is-pasting"))} aria-busy={view.is_interim.then_some("true")}>
                 <section class="panel sheet" aria-label={say!(language, "table-edit")}>
@@ -98,11 +98,11 @@ impl Drawing for LogEditor {
                         </div>
                     }
                     <footer>
-                        { button("plain", say!(language, "note-cancel"), Intent::EditTable(Edit::Close), dispatch) }
+                        { button("plain", say!(language, "note-cancel"), Msg::EditTable(Edit::Close), dispatch) }
                         <button
                             key={run}
                             class="primary"
-                            onclick={on_click(dispatch, Intent::EditTable(Edit::Run))}
+                            onclick={on_click(dispatch, Msg::EditTable(Edit::Run))}
                         >
                             { run }
                         </button>
@@ -127,7 +127,7 @@ impl LogEditor {
                 key={name.clone()}
                 class="small"
                 disabled={!is_enabled}
-                onclick={on_click(&self.dispatch, Intent::EditTable(edit))}
+                onclick={on_click(&self.dispatch, Msg::EditTable(edit))}
             >
                 { name }
             </button>
@@ -198,7 +198,7 @@ impl LogEditor {
                 (below.is_some() && is_safe(below) != is_safe(row.safe)).then_some("is-above-line"),
                 view.marked.contains(&(id, index)).then_some("is-conflict"),
             );
-            let onclick = on_click(&self.dispatch, Intent::EditTable(Edit::Select(id, index)));
+            let onclick = on_click(&self.dispatch, Msg::EditTable(Edit::Select(id, index)));
             let text = term
                 .map(|it| it.to_string())
                 .unwrap_or_else(|| if stated.is_unknown { "?" } else { "" }.to_owned());
@@ -246,7 +246,7 @@ impl LogEditor {
             <tr key={id.number()} class={row_class} translate="no">
                 <th
                     scope="row"
-                    onclick={on_click(&self.dispatch, Intent::EditTable(Edit::Select(id, usize::MAX)))}
+                    onclick={on_click(&self.dispatch, Msg::EditTable(Edit::Select(id, usize::MAX)))}
                 >
                     { id.to_string() }
                     <small>{ remarks(stated, language) }</small>
@@ -274,7 +274,7 @@ impl LogEditor {
         let view = &self.view;
         let language = self.language;
         let oninput = self.dispatch.reform(|event: InputEvent| {
-            Intent::EditTable(Edit::Type(Some(
+            Msg::EditTable(Edit::Type(Some(
                 event.target_unchecked_into::<HtmlTextAreaElement>().value(),
             )))
         });

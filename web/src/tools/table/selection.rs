@@ -6,8 +6,8 @@ use crate::panel::term_class;
 use raft::{NodeId, Term};
 use scenario::say;
 use view::geometry::{Ring, Round, Size, path};
-use view::intent::Intent;
 use view::internal::{Edit, EditorRow, EditorView, RowEdit};
+use view::msg::Msg;
 use view::words::Language;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -19,11 +19,11 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         return Html::default();
     };
     let toggle = |name, is_on: bool, edit: fn(bool) -> RowEdit| {
-        choice("small", name, is_on, Intent::EditTable(Edit::Row(edit(!is_on))), dispatch)
+        choice("small", name, is_on, Msg::EditTable(Edit::Row(edit(!is_on))), dispatch)
     };
     let field = |name: String, value: String, mode: &'static str, edit: fn(String) -> RowEdit| {
         let onchange = dispatch.reform(move |event: Event| {
-            Intent::EditTable(Edit::Row(edit(
+            Msg::EditTable(Edit::Row(edit(
                 event.target_unchecked_into::<HtmlInputElement>().value(),
             )))
         });
@@ -69,7 +69,7 @@ pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -
         }),
     ];
     let oninput = dispatch.reform(|event: InputEvent| {
-        Intent::EditTable(Edit::Note(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
+        Msg::EditTable(Edit::Note(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
     html! {
         <div class="row-form">

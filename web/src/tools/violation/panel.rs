@@ -5,9 +5,8 @@ use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::term_class;
 use scenario::say;
 use view::frame::{LineView, StepKind, StepView};
-use view::intent::Intent;
 use view::internal::{ViolationMsg, ViolationView};
-use view::msg::{DrawerMsg, Msg};
+use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -70,12 +69,12 @@ impl Panel<'_> {
                 </details>
                 <p class="headline">{ &violation.says }</p>
                 if let Some(label) = replay {
-                    { button("plain go", label, Msg::PlayAgain, dispatch) }
+                    { button("plain go", label, Msg::Violation(ViolationMsg::Replay), dispatch) }
                 }
                 if let Some((place, property)) = violation.next {
                     <button
                         class="plain go"
-                        onclick={on_click(dispatch, Msg::Drawer(DrawerMsg::ShowBroken(place)))}
+                        onclick={on_click(dispatch, Msg::ShowBroken(place))}
                     >
                         { say!(language, "log-next", property = property) }
                     </button>
@@ -96,7 +95,7 @@ impl Panel<'_> {
             button(
                 "plain go",
                 label,
-                Intent::Violation(ViolationMsg::ShowChain(!shows_chain)),
+                Msg::Violation(ViolationMsg::ShowChain(!shows_chain)),
                 dispatch,
             )
         });
@@ -121,7 +120,7 @@ impl Panel<'_> {
             is_harmful.then_some("is-fault"),
             row.is_here.then_some("is-here")
         );
-        let show_handler = Intent::Violation(ViolationMsg::ShowHandler(row.record));
+        let show_handler = Msg::Violation(ViolationMsg::ShowHandler(row.record));
         let mistake = if explains_rule { row.mistake.as_ref() } else { None };
 
         html! {

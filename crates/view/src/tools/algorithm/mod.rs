@@ -9,8 +9,8 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::state::intent::Intent;
-use crate::state::store::{Effect, Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 use view::AlgorithmView;
@@ -23,8 +23,8 @@ impl Handler for Algorithm {
         ToolId::Algorithm
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        if let Intent::Algorithm(msg) = intent {
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        if let Msg::Algorithm(msg) = msg {
             store.handle_algorithm_msg(msg);
         }
         None

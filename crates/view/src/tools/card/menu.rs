@@ -4,11 +4,12 @@
 use crate::frame::clock::clock;
 use crate::frame::menu_items::{Item, MenuView, Row, Section};
 use crate::state::choice::{Composed, MenuOf};
-use crate::state::msg::{DrawerMsg, Msg};
+use crate::state::msg::Msg;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::state::user_code::lacks;
 use crate::text::fields::message_field_list;
+use crate::tools::settings::state::SettingsMsg;
 use playback::internal::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
 use scenario::{say, say_amount};
@@ -433,7 +434,7 @@ impl MenuBuilder<'_> {
         let more = Item {
             label: format!("{}…", self.part("panel", "network", 0)),
             key: "",
-            message: Msg::Drawer(DrawerMsg::Way(one, other)),
+            message: Msg::Settings(SettingsMsg::Way(one, other)),
             refusal: None,
             is_harm: false,
             is_on: false,

@@ -12,8 +12,8 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::drawing::LanesDrawing;
 use crate::frame::menu_items::MenuView;
-use crate::state::intent::Intent;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use inspector::Inspector;
 use std::rc::Rc;
@@ -27,8 +27,8 @@ impl Handler for Card {
         ToolId::Card
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        if let Intent::CardEdit(step) = intent {
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        if let Msg::CardEdit(step) = msg {
             edit::update(store, step);
         }
         None

@@ -2,7 +2,7 @@
 
 use crate::frame::menu_items::{Item, Row};
 use crate::state::choice::Tool;
-use crate::state::msg::{DrawerMsg, Msg};
+use crate::state::msg::Msg;
 use crate::state::store::Store;
 use scenario::say;
 use sim::Site;
@@ -50,7 +50,7 @@ pub(super) fn round_trips(store: &Store, position: usize) -> Vec<Row> {
         rows.push(if store.embedded.is_some() {
             Row { name, hint: time, items: Vec::new() }
         } else {
-            let open = Msg::Drawer(DrawerMsg::Open(Tool::Settings));
+            let open = Msg::OpenTool(Tool::Settings);
             Row { name, hint: String::new(), items: vec![button(time, open)] }
         });
     }

@@ -8,9 +8,8 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
-use crate::state::intent::Intent;
 use crate::state::msg::Msg;
-use crate::state::store::{Effect, Handler, Request, Store};
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 use trials::view::TrialsView;
@@ -24,17 +23,17 @@ impl Handler for Compare {
         ToolId::Compare
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        let msg = match intent {
-            Intent::Trials(msg) => return trials::update::handle(store, msg),
-            Intent::Msg(Msg::Drawer(msg)) => msg,
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let msg = match msg {
+            Msg::Trials(msg) => return trials::update::handle(store, msg),
+            Msg::Compare(msg) => msg,
             _ => return None,
         };
 
         let comparison = store.compare.update(msg, store.play.timeline())?;
         if store.compare.trials.study().is_some() {
             trials::update::add_difference(store, comparison.change);
-            return Some(Request::Follow);
+            return Some(Effect::Follow);
         }
         store.start_comparison(comparison);
         None

@@ -25,3 +25,16 @@ impl Choosing {
         Self { change, is_from_start: true, invalid: None }
     }
 }
+
+/// A message to the Compare tab.
+#[derive(Clone, Debug, PartialEq)]
+pub enum CompareMsg {
+    /// Choose this difference for a second run, or no more.
+    Differ(Change),
+    /// The value of the setting there, as typed.
+    DifferBy(String),
+    /// True if the runs differ from the beginning.
+    DifferFromStart(bool),
+    /// Play the second run beside this one.
+    Start,
+}

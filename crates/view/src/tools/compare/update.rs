@@ -1,28 +1,27 @@
 //! Choosing the difference between two runs.
 
 use super::state::{Choosing, CompareState};
-use crate::state::msg::DrawerMsg;
+use crate::tools::compare::state::CompareMsg;
 use crate::tools::settings::typed::read_amount;
 use scenario::{Change, Comparison};
 use sim::{Amount, Bounds, Timeline};
 
 impl CompareState {
     /// Handles a message. Returns the comparison to start, once the user has confirmed one.
-    pub(super) fn update(&mut self, msg: DrawerMsg, timeline: &Timeline) -> Option<Comparison> {
+    pub(super) fn update(&mut self, msg: CompareMsg, timeline: &Timeline) -> Option<Comparison> {
         match msg {
-            DrawerMsg::Differ(change) => self.toggle(change),
-            DrawerMsg::DifferBy(typed) => self.choosing.as_mut()?.type_value(typed),
-            DrawerMsg::DifferFromStart(is_from_start) => {
+            CompareMsg::Differ(change) => self.toggle(change),
+            CompareMsg::DifferBy(typed) => self.choosing.as_mut()?.type_value(typed),
+            CompareMsg::DifferFromStart(is_from_start) => {
                 let choosing = self.choosing.as_mut()?;
                 choosing.is_from_start = is_from_start || !choosing.change.is_live();
             }
-            DrawerMsg::Compare => {
+            CompareMsg::Start => {
                 let choosing = self.choosing.take()?;
                 if choosing.invalid.is_none() {
                     return Some(choosing.comparison(timeline));
                 }
             }
-            _ => {}
         }
         None
     }

@@ -1,15 +1,16 @@
 //! The list of lessons.
 
+pub(crate) mod state;
 mod update;
 pub(crate) mod view;
 
 use super::views::Views;
 use crate::frame::Dialog;
 use crate::state::choice::Opening;
-use crate::state::intent::Intent;
-use crate::state::msg::{LessonAsk, Msg};
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::course::state::CourseMsg;
 use view::Course as CourseView;
 
 #[derive(Debug)]
@@ -20,14 +21,13 @@ impl Handler for Course {
         ToolId::Course
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        let Intent::Msg(Msg::Lesson(msg)) = intent else { return None };
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let Msg::Course(msg) = msg else { return None };
         match msg {
-            LessonAsk::GoOnWith(name) => update::go_on_with(store, name),
-            LessonAsk::OpenOwn(place) => update::open_own(store, place),
-            LessonAsk::DropOwn(place) => update::drop_own(store, place),
-            LessonAsk::PutBackOwn => update::put_back_own(store),
-            LessonAsk::Answer(_) | LessonAsk::StartAgain => {}
+            CourseMsg::GoOnWith(name) => update::go_on_with(store, name),
+            CourseMsg::OpenOwn(place) => update::open_own(store, place),
+            CourseMsg::DropOwn(place) => update::drop_own(store, place),
+            CourseMsg::PutBackOwn => update::put_back_own(store),
         }
         None
     }

@@ -10,10 +10,10 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
-use crate::state::intent::Intent;
-use crate::state::msg::{Copied, DrawerMsg, Msg};
-use crate::state::store::{Effect, Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::find::state::FindMsg;
 use question::model::Answers;
 use std::rc::Rc;
 use view::FindView;
@@ -26,22 +26,21 @@ impl Handler for Find {
         ToolId::Find
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        let msg = match intent {
-            Intent::Search(msg) => return question::update::handle_search(store, msg),
-            Intent::Msg(Msg::Drawer(msg)) => msg,
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let msg = match msg {
+            Msg::Search(msg) => return question::update::handle_search(store, msg),
+            Msg::Find(msg) => msg,
             _ => return None,
         };
         match msg {
-            DrawerMsg::Find(rule) => update::find_without(store, rule),
-            DrawerMsg::Quest(options) => update::set_find_options(store, options),
-            DrawerMsg::StopFinding => update::stop_random_search(store),
-            DrawerMsg::Hear(news, ms) => update::receive_random_progress(store, &news, ms),
-            DrawerMsg::OpenFound => update::open_found(store),
-            DrawerMsg::Copy(Copied::Found) => {
-                Some(Request::Copy(format!("{}#{}", store.address, update::link_to_found(store))))
+            FindMsg::Start(rule) => update::find_without(store, rule),
+            FindMsg::SetOptions(options) => update::set_find_options(store, options),
+            FindMsg::Stop => update::stop_random_search(store),
+            FindMsg::Progress(news, ms) => update::receive_random_progress(store, &news, ms),
+            FindMsg::OpenFound => update::open_found(store),
+            FindMsg::CopyLink => {
+                Some(Effect::Copy(format!("{}#{}", store.address, update::link_to_found(store))))
             }
-            _ => None,
         }
     }
 

@@ -78,3 +78,20 @@ impl RandomSearch {
         }
     }
 }
+
+/// A message to the search for a counterexample.
+#[derive(Clone, Debug, PartialEq)]
+pub enum FindMsg {
+    /// Search for a run that breaks without this rule; with none, without those that are off.
+    Start(Option<Rule>),
+    /// Choose what to search for.
+    SetOptions(SearchOptions),
+    /// Stop the search.
+    Stop,
+    /// A thread of the search reports, so many milliseconds after the start.
+    Progress(News, f64),
+    /// Open the found run.
+    OpenFound,
+    /// Copies the link to the found run.
+    CopyLink,
+}

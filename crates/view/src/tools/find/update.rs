@@ -1,7 +1,7 @@
 //! Searching for a run that breaks.
 
 use crate::state::choice::Tool;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::tools::find::finder::{News, SearchOptions, text_so_far};
 use crate::tools::find::found::{broken, with_notes};
 use crate::tools::find::state::RandomSearch;
@@ -12,14 +12,14 @@ use scenario::link::ShareLink;
 use sim::Timeline;
 
 /// Starts a search without this rule, or without those that are off now.
-pub(super) fn find_without(store: &mut Store, rule: Option<Rule>) -> Option<Request> {
+pub(super) fn find_without(store: &mut Store, rule: Option<Rule>) -> Option<Effect> {
     let off = store.timeline().world().settings().raft.off;
     let off = rule.map_or(off, |rule| RuleSet::NONE.with(rule));
     store.drawer.tool = Some(Tool::Find);
     (off != RuleSet::NONE).then(|| start_random_search(store, off))
 }
 
-fn start_random_search(store: &mut Store, off: RuleSet) -> Request {
+fn start_random_search(store: &mut Store, off: RuleSet) -> Effect {
     let options = store.find.options;
     let number = store.find.search.as_ref().map_or(0, |last| last.number) + 1;
     let begin =
@@ -27,7 +27,7 @@ fn start_random_search(store: &mut Store, off: RuleSet) -> Request {
     let search = RandomSearch::new(number, off);
     let task = search.task(options, begin);
     store.find.search = Some(search);
-    Request::Search(Some(task))
+    Effect::Find(Some(task))
 }
 
 /// True if a search can go on from this moment: its start can occur, nothing is violated yet, and the run
@@ -40,7 +40,7 @@ pub(super) fn can_find_from_now(store: &Store) -> bool {
 }
 
 /// Chooses what to search for. A search that runs begins again with it.
-pub(super) fn set_find_options(store: &mut Store, options: SearchOptions) -> Option<Request> {
+pub(super) fn set_find_options(store: &mut Store, options: SearchOptions) -> Option<Effect> {
     store.find.options = options;
     let off = store.find.search.as_ref().filter(|search| search.is_running)?.off;
     Some(start_random_search(store, off))
@@ -68,14 +68,14 @@ fn found(store: &Store) -> Option<(Scenario, usize)> {
     Some((found, if breaks { last } else { 0 }))
 }
 
-pub(super) fn stop_random_search(store: &mut Store) -> Option<Request> {
+pub(super) fn stop_random_search(store: &mut Store) -> Option<Effect> {
     let search = store.find.search.as_mut().filter(|search| search.is_running)?;
     search.is_running = false;
-    Some(Request::Search(None))
+    Some(Effect::Find(None))
 }
 
 /// Receives a thread's progress, so many milliseconds after the start.
-pub(super) fn receive_random_progress(store: &mut Store, news: &News, ms: f64) -> Option<Request> {
+pub(super) fn receive_random_progress(store: &mut Store, news: &News, ms: f64) -> Option<Effect> {
     let is_its = |search: &&mut RandomSearch| search.is_running && search.number == news.search;
     let search = store.find.search.as_mut().filter(is_its)?;
     search.update(news, ms);
@@ -83,7 +83,7 @@ pub(super) fn receive_random_progress(store: &mut Store, news: &News, ms: f64) -
 }
 
 /// Opens the found run at its note.
-pub(super) fn open_found(store: &mut Store) -> Option<Request> {
+pub(super) fn open_found(store: &mut Store) -> Option<Effect> {
     let stops = stop_random_search(store);
     let (found, note) = found(store)?;
     store.open_run(Opening::scenario_at(found, note));

@@ -2,8 +2,8 @@
 
 pub(crate) mod state;
 
-use crate::state::intent::Intent;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use core::task::Poll;
 use playback::internal::{Forecast, Health, StateReport};
@@ -18,7 +18,7 @@ impl Handler for Forecaster {
         ToolId::Forecast
     }
 
-    fn handle(&self, _: &mut Store, _: Intent) -> Option<Request> {
+    fn handle(&self, _: &mut Store, _: Msg) -> Option<Effect> {
         None
     }
 

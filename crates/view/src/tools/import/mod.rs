@@ -7,10 +7,10 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
-use crate::state::intent::Intent;
-use crate::state::msg::{DrawerMsg, Msg};
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::import::state::ImportMsg;
 use std::rc::Rc;
 use view::{ImportView, LogView};
 
@@ -22,24 +22,18 @@ impl Handler for Import {
         ToolId::Import
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        match intent {
-            Intent::OpenLogs(files) => update::open_logs(store, files),
-            Intent::Grow(files) => update::grow_log(store, files),
-            Intent::LoadLog(load) => update::load(store, load),
-            Intent::CanFollow(can) => store.import.follows = can.then_some(false),
-            Intent::Follow(does) => update::follow_log(store, does),
-            Intent::ShowCluster(place) => update::show_cluster(store, place),
-            Intent::Msg(Msg::Drawer(msg)) => match msg {
-                DrawerMsg::OpenLog(name, bytes) => update::open_logs(store, vec![(name, bytes)]),
-                DrawerMsg::Patterns(typed) => update::type_patterns(store, typed),
-                DrawerMsg::LogUnit(unit) => update::choose_unit(store, unit),
-                DrawerMsg::LogDateOrder(order) => update::choose_date_order(store, order),
-                DrawerMsg::ReadAgain => update::read_again(store),
-                DrawerMsg::SaveLog => return update::save_log(store),
-                _ => {}
-            },
-            _ => {}
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let Msg::Import(msg) = msg else { return None };
+        match msg {
+            ImportMsg::Open(name, bytes) => update::open_file(store, name, bytes),
+            ImportMsg::Load(load) => update::load(store, load),
+            ImportMsg::Follow(does) => update::follow_log(store, does),
+            ImportMsg::ShowCluster(place) => update::show_cluster(store, place),
+            ImportMsg::Patterns(typed) => update::type_patterns(store, typed),
+            ImportMsg::Unit(unit) => update::choose_unit(store, unit),
+            ImportMsg::DateOrder(order) => update::choose_date_order(store, order),
+            ImportMsg::ReadAgain => update::read_again(store),
+            ImportMsg::Save => return update::save_log(store),
         }
         None
     }

@@ -2,6 +2,7 @@
 
 use playback::internal::{Chunk, Reading};
 use trace::internal::Note;
+use trace::{DateOrder, Unit};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ImportState {
@@ -20,4 +21,27 @@ pub enum Load {
     Append(Vec<Chunk>, Vec<Note>),
     /// The files are too large to be read.
     TooLong,
+}
+
+/// A message to the log import.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ImportMsg {
+    /// Show the log of another cluster: the name of its file, and its contents.
+    Open(String, Vec<u8>),
+    /// The browser has read log files.
+    Load(Load),
+    /// Read on while the log grows, or no more.
+    Follow(bool),
+    /// Show this cluster of the log, by its place.
+    ShowCluster(usize),
+    /// The patterns for its plain prints, as typed.
+    Patterns(String),
+    /// The unit of its times.
+    Unit(Unit),
+    /// The numeric dates of the log have this order.
+    DateOrder(DateOrder),
+    /// Read it again with these patterns.
+    ReadAgain,
+    /// Save the page with the log as one file.
+    Save,
 }

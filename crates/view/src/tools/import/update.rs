@@ -2,7 +2,7 @@
 
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::tools::import::state::Load;
 use playback::OpenLog;
 use playback::internal::{Chunk, Position, Reading};
@@ -11,16 +11,8 @@ use trace::internal::{Limit, Note, Options};
 use trace::{DateOrder, Unit};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
-pub(super) fn open_logs(store: &mut Store, files: Vec<(String, Vec<u8>)>) {
-    let chunks = files.into_iter().map(|(path, bytes)| Chunk::whole(path, bytes));
-    load(store, Load::Open(chunks.collect(), Vec::new(), None));
-}
-
-/// Replaces the files of the log with their grown versions.
-pub(super) fn grow_log(store: &mut Store, files: Vec<(String, Vec<u8>)>) {
-    let chunks = files.into_iter().map(|(path, bytes)| Chunk { path, bytes, ..Chunk::default() });
-    store.import.reading = None;
-    load(store, Load::Append(chunks.collect(), Vec::new()));
+pub(super) fn open_file(store: &mut Store, name: String, bytes: Vec<u8>) {
+    load(store, Load::Open(vec![Chunk::whole(name, bytes)], Vec::new(), None));
 }
 
 pub(super) fn load(store: &mut Store, load: Load) {
@@ -130,8 +122,8 @@ fn fit_log(store: &mut Store) {
     }
 }
 
-pub(super) fn save_log(store: &Store) -> Option<Request> {
-    store.play.log().map(|_| Request::SaveLog)
+pub(super) fn save_log(store: &Store) -> Option<Effect> {
+    store.play.log().map(|_| Effect::SaveLog)
 }
 
 /// The longest part of a log that the timeline shows at first.
@@ -141,11 +133,11 @@ const MAX_INITIAL_WINDOW: Span = Span::ms(6_000);
 mod tests {
     use super::*;
     use crate::page::Page;
+    use crate::tools::import::state::ImportMsg;
     use crate::tools::import::view::ImportView;
 
     use crate::state::choice::{Jump, Theme};
-    use crate::state::intent::Intent;
-    use crate::state::msg::{DrawerMsg, Msg};
+    use crate::state::msg::Msg;
     use crate::text::words::Language;
     use sim::ServerAct;
     use trace::internal::Details;
@@ -157,7 +149,7 @@ mod tests {
 
     fn open() -> Store {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
-        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("lab.log".to_owned(), LOG.into())));
+        store.dispatch(Msg::Import(ImportMsg::Open("lab.log".to_owned(), LOG.into())));
         store
     }
 
@@ -194,7 +186,7 @@ mod tests {
         store.dispatch(Msg::Seek(Time::ms(200)));
         store.dispatch(Msg::Undo);
         assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);
-        store.dispatch(Msg::Drawer(DrawerMsg::CloseLog));
+        store.dispatch(Msg::CloseLog);
         assert!(store.play.log().is_none());
         assert_eq!(Page::of_one_run(&store).chrome.header.servers, 5);
     }
@@ -209,15 +201,18 @@ mod tests {
         };
         let one = [line("a", 1, 1), line("b", 1, 1)].concat();
         let other = [line("a", 2, 1), line("b", 2, 2)].concat();
-        let files = vec![("s1.log".to_owned(), one.into()), ("s2.log".to_owned(), other.into())];
-        store.dispatch(Intent::OpenLogs(files));
+        let files = vec![
+            Chunk::whole("s1.log".to_owned(), one.into()),
+            Chunk::whole("s2.log".to_owned(), other.into()),
+        ];
+        store.dispatch(Msg::Import(ImportMsg::Load(Load::Open(files, Vec::new(), None))));
         let view = ImportView::of(&store);
         let of = |row: &crate::frame::ClusterRow| (row.is_shown, row.broken.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
         );
-        store.dispatch(Intent::ShowCluster(1));
+        store.dispatch(Msg::Import(ImportMsg::ShowCluster(1)));
         assert!(ImportView::of(&store).clusters[1].is_shown);
     }
 
@@ -227,24 +222,32 @@ mod tests {
         let line = |t: u32, node: u32, term: u32| {
             format!("{{'t':{t},'node':{node},'role':'leader','term':{term}}}\n")
         };
-        let files = |lines: &[String]| vec![("a.log".to_owned(), lines.concat().into_bytes())];
-        let mut lines = vec![line(100, 1, 1), line(200, 2, 2)];
-        store.dispatch(Intent::OpenLogs(files(&lines)));
+        let chunks = |text: String| {
+            vec![Chunk { path: "a.log".to_owned(), bytes: text.into(), ..Chunk::default() }]
+        };
+        let open = |follows| {
+            Msg::Import(ImportMsg::Load(Load::Open(
+                chunks(line(100, 1, 1) + &line(200, 2, 2)),
+                Vec::new(),
+                follows,
+            )))
+        };
+        let append = |text| Msg::Import(ImportMsg::Load(Load::Append(chunks(text), Vec::new())));
+        store.dispatch(open(None));
         assert_eq!(ImportView::of(&store).follows, None);
-        store.dispatch(Intent::CanFollow(true));
-        store.dispatch(Intent::Follow(true));
+        store.dispatch(open(Some(false)));
+        store.dispatch(Msg::Import(ImportMsg::Follow(true)));
         assert!(store.follows_log());
-        lines.push(line(300, 3, 3));
-        store.dispatch(Intent::Grow(files(&lines)));
+
+        // The first reading after an opening gets the whole file.
+        store.dispatch(append(line(100, 1, 1) + &line(200, 2, 2) + &line(300, 3, 3)));
         assert_eq!(now(&store), (3, Time::ms(300)));
         store.dispatch(Msg::Seek(Time::ms(100)));
-        lines.push(line(400, 1, 4));
-        store.dispatch(Intent::Grow(files(&lines)));
+        store.dispatch(append(line(400, 1, 4)));
         assert_eq!(now(&store), (1, Time::ms(100)));
         store.dispatch(Msg::ToEnd);
         // A broken property is shown, also when more comes after it.
-        lines.extend([line(500, 2, 4), line(600, 3, 5)]);
-        store.dispatch(Intent::Grow(files(&lines)));
+        store.dispatch(append(line(500, 2, 4) + &line(600, 3, 5)));
         assert_eq!(now(&store), (5, Time::ms(500)));
     }
 
@@ -258,7 +261,7 @@ mod tests {
         {
             let mut store = Store::open("", "", Language::ENGLISH, Theme::System);
             let log = format!("{start}{rest}").into_bytes();
-            store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log)));
+            store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log)));
             store.dispatch(Msg::SeekRecord(u64::MAX));
             let page = crate::page::Page::of(&mut store, false);
             let leader = &page.run.cluster.view.servers[0];
@@ -285,7 +288,7 @@ mod tests {
     fn a_property_with_a_warning_is_not_shown_as_holding() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "alice became leader in term 4\nbob became leader in term 4\n";
-        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
+        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
         let frame = Page::of_one_run(&store);
         assert_eq!(
             (frame.chrome.header.raft.as_str(), frame.chrome.header.is_standard),
@@ -300,7 +303,7 @@ mod tests {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log =
             "09:00:00 a1 became leader\n10:30:00 a1 became follower\n12:00:00 b2 became leader\n";
-        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
+        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
         assert_eq!(now(&store).0, 3);
 
         let report = crate::tools::import::view::ImportView::of(&store).report.expect("a report");
@@ -319,7 +322,7 @@ mod tests {
     fn a_log_without_a_leader_opens_at_its_end_and_claims_no_majority() {
         let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "{'t':1,'node':1,'role':'leader','term':1}\n{'t':9,'node':1,'role':'candidate','term':2}\n";
-        store.dispatch(Msg::Drawer(DrawerMsg::OpenLog("a.log".to_owned(), log.into())));
+        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
         assert_eq!(now(&store).0, 2);
         assert_eq!(Page::of_one_run(&store).run.roles.majority, "");
     }
@@ -348,11 +351,11 @@ mod tests {
     #[test]
     fn typed_patterns_are_read_or_told_to_be_wrong() {
         let mut store = open();
-        store.dispatch(Msg::Drawer(DrawerMsg::Patterns("{server} {role".to_owned())));
-        store.dispatch(Msg::Drawer(DrawerMsg::ReadAgain));
+        store.dispatch(Msg::Import(ImportMsg::Patterns("{server} {role".to_owned())));
+        store.dispatch(Msg::Import(ImportMsg::ReadAgain));
         assert!(store.play.log().is_some_and(|log| log.wrong.is_some()));
-        store.dispatch(Msg::Drawer(DrawerMsg::Patterns("{server}hing".to_owned())));
-        store.dispatch(Msg::Drawer(DrawerMsg::ReadAgain));
+        store.dispatch(Msg::Import(ImportMsg::Patterns("{server}hing".to_owned())));
+        store.dispatch(Msg::Import(ImportMsg::ReadAgain));
         assert!(store.play.log().is_some_and(|log| log.wrong.is_none()));
     }
 }

@@ -8,10 +8,10 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
-use crate::state::intent::Intent;
-use crate::state::msg::{Copied, DrawerMsg, Msg};
-use crate::state::store::{Effect, Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::scenario::state::ScenarioMsg;
 use std::rc::Rc;
 use view::{DraftView, TextView};
 
@@ -23,33 +23,29 @@ impl Handler for Scenario {
         ToolId::Scenario
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        match intent {
-            Intent::RestoreDraft => update::restore_draft(store),
-            Intent::SeekToLine(line) => update::follow_line(store, line),
-            Intent::PresentDraft => update::present(store),
-            _ => {}
-        }
-        let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let Msg::Scenario(msg) = msg else { return None };
         match msg {
-            DrawerMsg::Write(text) => update::edit_text(store, text),
-            DrawerMsg::File(bytes) => update::read_file(store, &bytes),
-            DrawerMsg::Run => update::run(store),
-            DrawerMsg::Correct(place) => update::correct(store, place),
-            DrawerMsg::NewLesson => {
+            ScenarioMsg::Write(text) => update::edit_text(store, text),
+            ScenarioMsg::File(bytes) => update::read_file(store, &bytes),
+            ScenarioMsg::Run => update::run(store),
+            ScenarioMsg::Correct(place) => update::correct(store, place),
+            ScenarioMsg::NewLesson => {
                 store.learned.edited = None;
                 update::write(store, scenario::template(store.language));
             }
-            DrawerMsg::Reread => store.scenario.draft = None,
-            DrawerMsg::Save => return Some(update::saved(store)),
-            DrawerMsg::Copy(Copied::Text) => {
-                return Some(Request::Copy(update::editor_text(store)));
+            ScenarioMsg::Reread => store.scenario.draft = None,
+            ScenarioMsg::Save => return Some(update::saved(store)),
+            ScenarioMsg::CopyText => {
+                return Some(Effect::Copy(update::editor_text(store)));
             }
-            DrawerMsg::Copy(Copied::Trace) => {
+            ScenarioMsg::CopyTrace => {
                 let scenario = store.with_code(store.play.judged_scenario());
-                return Some(Request::Copy(scenario::trace(&scenario)));
+                return Some(Effect::Copy(scenario::trace(&scenario)));
             }
-            _ => {}
+            ScenarioMsg::RestoreDraft => update::restore_draft(store),
+            ScenarioMsg::SeekToLine(line) => update::follow_line(store, line),
+            ScenarioMsg::Present => update::present(store),
         }
         None
     }

@@ -48,3 +48,32 @@ pub(crate) struct Judged {
     /// The doubts about actions and the failed expectations, each with its line in the editor.
     pub(crate) warnings: Vec<(u32, String)>,
 }
+
+/// A message to the scenario editor.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ScenarioMsg {
+    /// The scenario is written like this.
+    Write(String),
+    /// Puts a file's contents into the editor.
+    File(Vec<u8>),
+    /// Opens the edited scenario.
+    Run,
+    /// The mistake at this place in the list is corrected.
+    Correct(usize),
+    /// The editor gets the beginning of a new lesson.
+    NewLesson,
+    /// Returns to the text of the run.
+    Reread,
+    /// Saves the scenario as a file.
+    Save,
+    /// Show the scenario text that was replaced last.
+    RestoreDraft,
+    /// Runs the scenario editor's text if it is valid, and goes to the moment of this line.
+    SeekToLine(u32),
+    /// Presents the scenario editor's text as a lesson.
+    Present,
+    /// Copies the text.
+    CopyText,
+    /// Copies the trace of the run.
+    CopyTrace,
+}

@@ -4,7 +4,7 @@ use super::state::{Draft, Judged};
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
 use crate::state::staging::Screen;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::text::file_name;
 use playback::Opening;
 use scenario::internal::{all_warnings, outline};
@@ -164,10 +164,10 @@ pub(super) fn editor_text(store: &Store) -> String {
 }
 
 /// The scenario as a file with its title as the name.
-pub(super) fn saved(store: &Store) -> Request {
+pub(super) fn saved(store: &Store) -> Effect {
     let text = editor_text(store);
     let scenario = scenario::parse(&text).unwrap_or_default();
-    Request::Save(format!("{}.raft", file_name(&scenario, store.language)), text)
+    Effect::Save(format!("{}.raft", file_name(&scenario, store.language)), text)
 }
 
 /// True if a scenario is the shown one, so that its text differs at most in comments and spelling.

@@ -11,10 +11,10 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
-use crate::state::intent::Intent;
-use crate::state::msg::{DrawerMsg, Msg};
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::settings::state::SettingsMsg;
 use network::NetworkView;
 use rules::RulesView;
 use sites::SitesView;
@@ -30,45 +30,44 @@ impl Handler for Settings {
         ToolId::Settings
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        if let Intent::Sites(msg) = intent {
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        if let Msg::Sites(msg) = msg {
             sites::update(store, msg);
             return None;
         }
 
-        let Intent::Msg(Msg::Drawer(msg)) = intent else { return None };
+        let Msg::Settings(msg) = msg else { return None };
         match msg {
-            DrawerMsg::Set(setting, amount) => update::set(store, setting, amount),
-            DrawerMsg::Type(setting, typed) => update::type_setting(store, setting, typed),
-            DrawerMsg::Way(from, to) => update::select_link(store, from, to),
-            DrawerMsg::Dial(ways, dial, typed) => update::turn(store, ways, dial, typed),
-            DrawerMsg::Same(ways) => update::copy_link_settings(store, ways),
-            DrawerMsg::Profile(profile) => {
+            SettingsMsg::Set(setting, amount) => update::set(store, setting, amount),
+            SettingsMsg::Type(setting, typed) => update::type_setting(store, setting, typed),
+            SettingsMsg::Way(from, to) => update::select_link(store, from, to),
+            SettingsMsg::Dial(ways, dial, typed) => update::turn(store, ways, dial, typed),
+            SettingsMsg::Same(ways) => update::copy_link_settings(store, ways),
+            SettingsMsg::Profile(profile) => {
                 let settings = *store.timeline().world().settings();
                 for (setting, amount) in profile.replacing(&settings) {
                     update::set(store, setting, amount);
                 }
             }
-            DrawerMsg::List(listed) => store.settings.rules.listed = listed,
-            DrawerMsg::Words(words) => store.settings.rules.words = words,
-            DrawerMsg::ShowRule(rule) => {
+            SettingsMsg::List(listed) => store.settings.rules.listed = listed,
+            SettingsMsg::Words(words) => store.settings.rules.words = words,
+            SettingsMsg::ShowRule(rule) => {
                 store.settings.rules =
                     RuleList { words: rule.id().to_owned(), ..RuleList::default() };
                 store.drawer.tool = Some(Tool::Rules);
             }
-            DrawerMsg::Fold(chapter) => store.settings.rules.turn(chapter),
-            DrawerMsg::RunWithout(rule) => {
+            SettingsMsg::Fold(chapter) => store.settings.rules.turn(chapter),
+            SettingsMsg::RunWithout(rule) => {
                 update::show_run(store, scenario::corpus::run_without(rule))
             }
-            DrawerMsg::RunNamed(name) => update::show_run(store, scenario::corpus::named(name)),
-            DrawerMsg::Trouble(faults) => update::set_random_faults(store, faults),
-            DrawerMsg::TroubleEvery(typed) => update::type_fault_interval(store, &typed),
-            DrawerMsg::Seed(seed) => update::plan_seed(store, seed),
-            DrawerMsg::TypeSeed(typed) => update::type_seed(store, typed),
-            DrawerMsg::PutBack => update::reset_settings(store),
-            DrawerMsg::Discard => update::discard(store),
-            DrawerMsg::Start => update::start_run(store),
-            _ => {}
+            SettingsMsg::RunNamed(name) => update::show_run(store, scenario::corpus::named(name)),
+            SettingsMsg::Trouble(faults) => update::set_random_faults(store, faults),
+            SettingsMsg::TroubleEvery(typed) => update::type_fault_interval(store, &typed),
+            SettingsMsg::Seed(seed) => update::plan_seed(store, seed),
+            SettingsMsg::TypeSeed(typed) => update::type_seed(store, typed),
+            SettingsMsg::PutBack => update::reset_settings(store),
+            SettingsMsg::Discard => update::discard(store),
+            SettingsMsg::Start => update::start_run(store),
         }
         None
     }

@@ -1,8 +1,9 @@
 //! The network tool: the reachability of servers, and the properties of each link.
 
 use crate::frame::marks::{self, Mark};
-use crate::state::msg::{DrawerMsg, Msg};
+use crate::state::msg::Msg;
 use crate::state::store::Store;
+use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
 use scenario::{say, say_amount};
 use sim::{
@@ -133,7 +134,7 @@ fn trouble(store: &Store) -> TroubleView {
     let wished = random_faults(store);
     let kind = |(place, id): (usize, &&'static str)| {
         let faults = wished.faults.switched(place);
-        let msg = Msg::Drawer(DrawerMsg::Trouble(RandomFaults { faults, ..wished }));
+        let msg = Msg::Settings(SettingsMsg::Trouble(RandomFaults { faults, ..wished }));
         (language.part("choice", id, 0), msg, wished.faults.has(place))
     };
     let make = TroubleAct::Make(wished.every, wished.faults);
@@ -203,7 +204,7 @@ fn way(store: &Store, from: NodeId, to: NodeId) -> WayView {
         cut: Msg::Act(LinkAct::Cut(ways).into()),
         dials: dials().map(dial).collect(),
         same: same
-            .map(|same| (scenario::shown(same, language), Msg::Drawer(DrawerMsg::Same(same))))
+            .map(|same| (scenario::shown(same, language), Msg::Settings(SettingsMsg::Same(same))))
             .into(),
     }
 }

@@ -1,8 +1,9 @@
 //! The choices and the typed texts in the Settings, Network and Rules tabs.
 
 use crate::state::choice::Listed;
-use raft::NodeId;
-use sim::{Amount, RandomFaults, Setting, Sites};
+use raft::{NodeId, Rule};
+use scenario::Profile;
+use sim::{Amount, LinkSelector, RandomFaults, Setting, Sites};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SettingsState {
@@ -79,4 +80,47 @@ impl RuleList {
             None => turned.push(chapter),
         }
     }
+}
+
+/// A message to the Settings, Network and Rules tabs.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SettingsMsg {
+    /// Changes a setting, at once or in the next run.
+    Set(&'static Setting, Amount),
+    /// Changes a setting to a typed value.
+    Type(&'static Setting, String),
+    /// Selects a link; if it is selected already, cuts or restores it.
+    Way(NodeId, NodeId),
+    /// Changes a setting of some links to a typed value.
+    Dial(LinkSelector, &'static Setting, String),
+    /// Sets these links like the selected one.
+    Same(LinkSelector),
+    /// Changes every setting of a profile to its value.
+    Profile(&'static Profile),
+    /// List these rules.
+    List(Listed),
+    /// List those that have these words.
+    Words(String),
+    /// Show this rule in the list of all.
+    ShowRule(Rule),
+    /// Fold this chapter, or unfold it.
+    Fold(&'static str),
+    /// Show the run that breaks without this rule.
+    RunWithout(Rule),
+    /// Show the run of this name that shows something which is no rule.
+    RunNamed(&'static str),
+    /// Changes the random faults, at once if they are on.
+    Trouble(RandomFaults),
+    /// Changes the average time between random faults, as typed.
+    TroubleEvery(String),
+    /// The next run's seed.
+    Seed(u64),
+    /// Changes the seed, as typed.
+    TypeSeed(String),
+    /// Resets every setting to its default.
+    PutBack,
+    /// Discards the changes that wait for the next run.
+    Discard,
+    /// The next run starts now.
+    Start,
 }

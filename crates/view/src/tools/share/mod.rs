@@ -7,10 +7,10 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::frame::Dialog;
 use crate::state::choice::{Opening, Shared};
-use crate::state::intent::Intent;
 use crate::state::msg::Msg;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
+use crate::tools::share::state::ShareMsg;
 use animation::AnimationOptions;
 use std::rc::Rc;
 
@@ -22,23 +22,23 @@ impl Handler for Share {
         ToolId::Share
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let Msg::Share(msg) = msg else { return None };
         let share = &mut store.share;
-        match intent {
-            Intent::ShareFromStart(is_so) => {
+        match msg {
+            ShareMsg::FromStart(is_so) => {
                 (share.is_from_start, share.is_copied) = (Some(is_so), false)
             }
-            Intent::ShareInLab(is_so) => (share.in_lab, share.is_copied) = (Some(is_so), false),
-            Intent::Msg(Msg::Copied) => share.is_copied = true,
-            Intent::Msg(Msg::Film(animation)) => share.animation = Some(animation),
-            Intent::Msg(Msg::ShareAs(form)) => {
+            ShareMsg::InLab(is_so) => (share.in_lab, share.is_copied) = (Some(is_so), false),
+            ShareMsg::Copied => share.is_copied = true,
+            ShareMsg::Film(animation) => share.animation = Some(animation),
+            ShareMsg::Form(form) => {
                 share.form = form;
                 share.is_copied = false;
                 if form == Shared::Moving {
                     share.animation.get_or_insert_with(|| AnimationOptions::of(&store.play));
                 }
             }
-            _ => {}
         }
         None
     }

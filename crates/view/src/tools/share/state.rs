@@ -21,3 +21,18 @@ impl ShareState {
         *self = Self { form: self.form, ..Self::default() };
     }
 }
+
+/// A message to the Share dialog.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ShareMsg {
+    /// Share the moment as this.
+    Form(Shared),
+    /// Change the choices for a moving picture.
+    Film(AnimationOptions),
+    /// The link was copied.
+    Copied,
+    /// Share a lesson from its beginning, or this moment of it.
+    FromStart(bool),
+    /// Share a link that opens in the lab, or on the stage.
+    InLab(bool),
+}

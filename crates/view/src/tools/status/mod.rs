@@ -6,8 +6,8 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::frame::Content;
 use crate::state::choice::Tool;
-use crate::state::intent::Intent;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use view::StatusView;
 
@@ -19,8 +19,8 @@ impl Handler for Status {
         ToolId::Status
     }
 
-    fn handle(&self, store: &mut Store, _: Intent) -> Option<Request> {
-        Some(Request::Copy(StatusView::of(store).map(|it| it.text()).unwrap_or_default()))
+    fn handle(&self, store: &mut Store, _: Msg) -> Option<Effect> {
+        Some(Effect::Copy(StatusView::of(store).map(|it| it.text()).unwrap_or_default()))
     }
 }
 

@@ -6,8 +6,8 @@ pub(crate) mod view;
 mod walkthrough;
 
 use super::views::Views;
-use crate::state::intent::Intent;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 use view::StoryView;
@@ -20,11 +20,11 @@ impl Handler for Story {
         ToolId::Story
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        if let Intent::Story(msg) = intent {
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        if let Msg::Story(msg) = msg {
             return store.handle_story_msg(msg);
         }
-        store.control_walkthrough(intent)
+        store.control_walkthrough(msg)
     }
 }
 

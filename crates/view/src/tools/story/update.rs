@@ -2,13 +2,13 @@
 
 use crate::state::choice::Tab;
 use crate::state::notice::Notice;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::tools::story::state::{Moment, PAGE_ROWS, StoryMsg};
 use playback::Destination;
 use playback::internal::Narrator;
 
 impl Store {
-    pub(crate) fn handle_story_msg(&mut self, msg: StoryMsg) -> Option<Request> {
+    pub(crate) fn handle_story_msg(&mut self, msg: StoryMsg) -> Option<Effect> {
         match msg {
             StoryMsg::ShowRecords(does) => self.choose_records(does),
             StoryMsg::Open(position) => self.open_row(position),

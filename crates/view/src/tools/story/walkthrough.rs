@@ -6,10 +6,9 @@
 
 use super::state::{Moment, Pace};
 use crate::state::choice::{Place, Tab, Tool};
-use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use playback::internal::{Health, Narrator, StoryStep};
 use scenario::internal::typography::reading_length;
 use scenario::{Marked, StageDetail};
@@ -23,7 +22,7 @@ const FASTER: f64 = 2.0;
 
 impl Store {
     /// Opens the walkthrough at a step, counted from 0.
-    pub(super) fn watch(&mut self, step: usize, is_automatic: bool) -> Option<Request> {
+    pub(super) fn watch(&mut self, step: usize, is_automatic: bool) -> Option<Effect> {
         if !self.has_walkthrough() {
             return None;
         }
@@ -41,11 +40,11 @@ impl Store {
         inner.stop_at_end();
 
         self.walkthrough = Some(Box::new(inner));
-        Some(Request::Focus(Place::Lesson))
+        Some(Effect::Focus(Place::Lesson))
     }
 
     /// Adds the steps to the run as notes, and opens them in the scenario editor.
-    pub(super) fn turn_steps_into_notes(&mut self) -> Option<Request> {
+    pub(super) fn turn_steps_into_notes(&mut self) -> Option<Effect> {
         if !self.has_walkthrough() {
             return None;
         }
@@ -59,32 +58,32 @@ impl Store {
         self.plan_stage();
         self.show_panel(Tab::Lesson);
         self.drawer.tool = Some(Tool::Text);
-        Some(Request::Focus(Place::Drawer))
+        Some(Effect::Focus(Place::Drawer))
     }
 
     /// Passes a message to the open walkthrough.
-    pub(super) fn control_walkthrough(&mut self, intent: Intent) -> Option<Request> {
+    pub(super) fn control_walkthrough(&mut self, msg: Msg) -> Option<Effect> {
         let inner = self.walkthrough.as_mut()?;
         let step = inner.play.lesson()?.place;
         let pace = inner.story.pace.as_mut()?;
 
-        match intent {
-            Intent::Msg(Msg::Speak(language)) => {
+        match msg {
+            Msg::Speak(language) => {
                 let is_automatic = pace.is_automatic;
                 self.language = language;
                 self.watch(step, is_automatic);
                 return None;
             }
-            Intent::Msg(Msg::Tick(ms)) => inner.follow_pace(ms),
-            Intent::Msg(Msg::PlayOrPause) => inner.toggle_pace(),
-            intent => {
+            Msg::Tick(ms) => inner.follow_pace(ms),
+            Msg::PlayOrPause => inner.toggle_pace(),
+            msg => {
                 // A reader who turns the steps, or asks about a word, keeps their own pace.
                 pace.is_automatic = false;
-                inner.dispatch(intent);
+                inner.dispatch(msg);
             }
         }
         inner.stop_at_end();
-        if inner.play.lesson()?.place == step { None } else { Some(Request::Follow) }
+        if inner.play.lesson()?.place == step { None } else { Some(Effect::Follow) }
     }
 
     /// A copy of the run at the moment at which its story ends. Share tells it up to the moment that it shares.

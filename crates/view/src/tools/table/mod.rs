@@ -7,8 +7,8 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::state::choice::{Place, Tool};
-use crate::state::intent::Intent;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::msg::Msg;
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use state::{Analysis, TableAnswers};
 use std::rc::Rc;
@@ -22,12 +22,12 @@ impl Handler for Table {
         ToolId::Table
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        let Intent::EditTable(edit) = intent else { return None };
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let Msg::EditTable(edit) = msg else { return None };
         // An entry that is asked about opens a tool, which takes the focus.
         let was_open = store.drawer.tool == Some(Tool::Find);
         update::edit(store, edit);
-        (!was_open && store.entry.is_some()).then_some(Request::Focus(Place::Drawer))
+        (!was_open && store.entry.is_some()).then_some(Effect::Focus(Place::Drawer))
     }
 
     fn resume_work(&self, store: &Store) {

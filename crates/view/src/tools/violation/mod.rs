@@ -5,10 +5,9 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::state::choice::Tab;
-use crate::state::intent::Intent;
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
-use crate::state::store::{Handler, Request, Store};
+use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use playback::internal::Correction;
 use playback::{Destination, Remark};
@@ -26,12 +25,12 @@ impl Handler for Violation {
         ToolId::Violation
     }
 
-    fn handle(&self, store: &mut Store, intent: Intent) -> Option<Request> {
-        match intent {
-            Intent::Violation(ViolationMsg::ShowChain(does)) => store.shows_causal_chain = does,
-            Intent::Violation(ViolationMsg::ShowHandler(record)) => show_handler(store, record),
-            Intent::Msg(Msg::PlayAgain) => replay(store),
-            _ => {}
+    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+        let Msg::Violation(msg) = msg else { return None };
+        match msg {
+            ViolationMsg::ShowChain(does) => store.shows_causal_chain = does,
+            ViolationMsg::ShowHandler(record) => show_handler(store, record),
+            ViolationMsg::Replay => replay(store),
         }
         None
     }

@@ -7,4 +7,6 @@ pub enum ViolationMsg {
     ShowChain(bool),
     /// Closes the explanation, and shows the handler of this record.
     ShowHandler(u64),
+    /// The same run once more, as Raft is written.
+    Replay,
 }

@@ -1,6 +1,7 @@
 //! Lessons, and a reader's own scenario.
 
 use super::*;
+use view::internal::{ScenarioMsg, ShareMsg};
 
 #[test]
 #[ignore = "slow"]
@@ -65,19 +66,19 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
         other => panic!("{other:?}"),
     };
     assert_eq!(open(&link(&store)).timeline().now(), store.timeline().now());
-    store.dispatch(view::intent::Intent::ShareFromStart(true));
+    store.dispatch(view::msg::Msg::Share(ShareMsg::FromStart(true)));
     assert!(link(&store).ends_with("#lesson/cut-off-leader"));
     // One's own lesson begins at its first note, too.
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nat 500ms\nnote One.\nat 900ms\nnote Two.\n";
     store.dispatch(Msg::Close);
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.into())));
-    store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.into())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     store.dispatch(Msg::NextNote);
     while store.is_moving() {
         store.dispatch(Msg::Tick(16.0));
     }
     store.dispatch(Msg::Open(Opening::Share));
-    store.dispatch(view::intent::Intent::ShareFromStart(true));
+    store.dispatch(view::msg::Msg::Share(ShareMsg::FromStart(true)));
     let begins = open(link(&store).split('#').next_back().expect("a link"));
     assert_eq!(Page::of_one_run(&begins).lesson.map(|it| it.view.place), Some(1));
 }
@@ -161,9 +162,9 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
 #[test]
 fn every_mistake_is_shown_and_corrected_by_a_press() {
     let mut store = open("");
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Text)));
+    store.dispatch(Msg::OpenTool(Tool::Text));
     let text = "raft-scenario 1\nservers 3\nat 1,5s kill S1\nat 2 heal\nat 2100 heal\n";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.to_owned())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
     let view = |store: &Store| match Page::of_one_run(store)
         .drawer
         .expect("a drawer")
@@ -187,21 +188,21 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
     assert_eq!(mistakes[0].correction.as_deref(), Some("Change to 1.5s"));
     let mut presses = 0;
     while !view(&store).mistakes.is_empty() {
-        store.dispatch(Msg::Drawer(DrawerMsg::Correct(0)));
+        store.dispatch(Msg::Scenario(ScenarioMsg::Correct(0)));
         presses += 1;
         assert!(presses < 9, "{:?}", view(&store));
     }
     let text = view(&store).text;
     // A unit that is missing is one that makes sense there.
     assert!(text.ends_with("at 1.5s crash S1\nat 2s heal\nat 2100ms heal\n"), "{text}");
-    store.dispatch(Msg::Drawer(DrawerMsg::NewLesson));
+    store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
     assert!(view(&store).mistakes.is_empty() && view(&store).text.contains("note "));
     // A file of Windows' own editor.
     let file: Vec<u8> =
         [0xff, 0xfe].into_iter().chain("seed".encode_utf16().flat_map(u16::to_le_bytes)).collect();
-    store.dispatch(Msg::Drawer(DrawerMsg::File(file)));
+    store.dispatch(Msg::Scenario(ScenarioMsg::File(file)));
     assert_eq!(view(&store).text, "seed");
-    store.dispatch(Msg::Drawer(DrawerMsg::File(b"note caf\xe9".to_vec())));
+    store.dispatch(Msg::Scenario(ScenarioMsg::File(b"note caf\xe9".to_vec())));
     assert!(view(&store).mistakes[0].says.contains("UTF-8"));
 }
 

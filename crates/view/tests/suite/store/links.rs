@@ -1,6 +1,7 @@
 //! Links, addresses and reloads.
 
 use super::*;
+use view::internal::HistoryStep;
 
 #[test]
 fn a_link_opens_at_the_same_moment_of_the_same_run() {
@@ -101,24 +102,24 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
 fn the_address_follows_what_is_done_and_where_the_run_stands() {
     let mut store = open("");
     assert!(store.dispatch(Msg::Tick(16.0)).is_empty(), "a run that plays goes on too fast");
-    assert_eq!(store.dispatch(Msg::PlayOrPause), [Effect::Request(Request::Follow)]);
-    assert_eq!(store.dispatch(Msg::Seek(Time::ms(700))), [Effect::Request(Request::Follow)]);
-    assert_eq!(store.dispatch(Msg::Type("put y 2".into())), [Effect::Request(Request::Follow)]);
-    assert_eq!(store.dispatch(Msg::Send), [Effect::Request(Request::Step)]);
+    assert_eq!(store.dispatch(Msg::PlayOrPause), [Effect::Follow]);
+    assert_eq!(store.dispatch(Msg::Seek(Time::ms(700))), [Effect::Follow]);
+    assert_eq!(store.dispatch(Msg::Type("put y 2".into())), [Effect::Follow]);
+    assert_eq!(store.dispatch(Msg::Send), [Effect::History(HistoryStep::Push)]);
     assert_eq!(
         store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into())),
-        [Effect::Request(Request::Step)]
+        [Effect::History(HistoryStep::Push)]
     );
     assert!(
         store.dispatch(Msg::Act(ServerAct::Crash(server(2)).into())).is_empty(),
         "it is down already"
     );
-    assert_eq!(store.dispatch(Msg::StepBack), [Effect::Request(Request::Follow)]);
+    assert_eq!(store.dispatch(Msg::StepBack), [Effect::Follow]);
     let visit = store.visit();
-    assert_eq!(store.dispatch(Msg::Restart(3)), [Effect::Request(Request::Step)]);
+    assert_eq!(store.dispatch(Msg::Restart(3)), [Effect::History(HistoryStep::Push)]);
     let asked = store.dispatch(Msg::Return(Box::new(visit.clone())));
     assert!(
-        !asked.contains(&Effect::Request(Request::Step)),
+        !asked.contains(&Effect::History(HistoryStep::Push)),
         "the browser has taken this step itself"
     );
     assert!(store.visit().has_same_run(&visit));

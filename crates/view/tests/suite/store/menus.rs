@@ -1,6 +1,7 @@
 //! The actions that are offered, composed and refused.
 
 use super::*;
+use view::internal::SettingsMsg;
 
 #[test]
 fn a_command_that_cannot_be_read_is_said_and_not_sent() {
@@ -125,8 +126,8 @@ fn a_setting_is_typed_in_the_unit_that_it_has() {
     for (name, typed, expected) in rows {
         let mut store = led();
         let setting = Setting::ALL.iter().find(|row| row.name == name).expect("a row");
-        store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Settings)));
-        store.dispatch(Msg::Drawer(DrawerMsg::Type(setting, typed.into())));
+        store.dispatch(Msg::OpenTool(Tool::Settings));
+        store.dispatch(Msg::Settings(SettingsMsg::Type(setting, typed.into())));
         let Some(Content::Settings(view)) =
             Page::of_one_run(&store).drawer.map(|drawer| drawer.view.content.clone())
         else {
@@ -179,11 +180,11 @@ fn servers_are_put_into_any_number_of_groups() {
 #[test]
 fn the_second_digit_of_two_takes_back_what_the_first_did() {
     let mut store = open("");
-    store.dispatch(Msg::Drawer(DrawerMsg::Set(
+    store.dispatch(Msg::Settings(SettingsMsg::Set(
         Setting::numbered(1).unwrap(),
         sim::Amount::Number(12),
     )));
-    store.dispatch(Msg::Drawer(DrawerMsg::Start));
+    store.dispatch(Msg::Settings(SettingsMsg::Start));
     store.dispatch(Msg::Compose(Composed::Partition));
     store.dispatch(Msg::SwitchSide(server(2)));
     store.dispatch(Msg::SwitchSide(server(1)));

@@ -10,16 +10,15 @@ mod violations;
 use raft::{Index, NodeId};
 use scenario::Language;
 use sim::{
-    CallerAct, ClientAct, Edge, LinkAct, MemberAct, MessageAct, RoleKind, ServerAct, Setting, Time,
+    CallerAct, ClientAct, LinkAct, MemberAct, MessageAct, RoleKind, ServerAct, Setting, Time,
 };
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
 use view::embed::Embed;
 use view::frame::{Content, Dialog, Item, MenuView, Motion, RequestState, StepKind};
-use view::internal::Effect;
-use view::internal::Page;
+use view::internal::{Effect, Page, ScenarioMsg};
 use view::keys::{self, Situation};
-use view::msg::{DrawerMsg, Msg};
-use view::store::{Request, Store};
+use view::msg::Msg;
+use view::store::Store;
 
 const ADDRESS: &str = "https://example.org/raft/";
 
@@ -108,8 +107,8 @@ fn broken_with(settings: &str) -> Store {
     let text = "raft-scenario 1\ntitle Lost\nservers 3\nseed 7\ndisk sync 60ms..90ms\nSETTINGS\
                 rules off entries-on-disk\nat 1500ms cut S1<->S3\nat 1500ms put x 7\n\
                 at 1540ms crash S2\nat 1600ms cut S1<->S2\nat 1600ms restart S2\n";
-    store.dispatch(Msg::Drawer(DrawerMsg::Write(text.replace("SETTINGS", settings))));
-    store.dispatch(Msg::Drawer(DrawerMsg::Run));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.replace("SETTINGS", settings))));
+    store.dispatch(Msg::Scenario(ScenarioMsg::Run));
     play_on(&mut store);
     store
 }

@@ -1,6 +1,7 @@
 //! Playing, stepping, and what the panels then show.
 
 use super::*;
+use view::internal::RolePair;
 
 #[test]
 fn a_fresh_page_plays_and_its_cluster_is_electing() {
@@ -112,7 +113,10 @@ fn each_edge_of_the_role_diagram_is_counted_and_leads_to_when_it_was_taken() {
     assert_eq!(count(RoleKind::Candidate, RoleKind::Leader), 1);
     assert_eq!(count(RoleKind::Leader, RoleKind::Follower), 0);
 
-    store.dispatch(Msg::SeekEdge(Edge::WinsElection));
+    store.dispatch(Msg::SeekArrow(RolePair {
+        from: Some(RoleKind::Candidate),
+        to: RoleKind::Leader,
+    }));
     let page = Page::of_one_run(&store);
     let elected = |why: &view::frame::Why| why.record == page.run.timeline.view.record;
     assert!(page.run.why.records.first().is_some_and(elected));
@@ -263,7 +267,7 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     store.dispatch(Msg::Act(MemberAct::Remove(server(3)).into()));
     store.dispatch(Msg::Seek(Time::ms(1_500)));
     store.dispatch(Msg::Select(server(3)));
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Status)));
+    store.dispatch(Msg::OpenTool(Tool::Status));
     let page = Page::of_one_run(&store);
     assert_eq!(page.run.cluster.view.servers[2].role(Language::ENGLISH), "Not a member");
     assert_eq!(page.run.card.inspector.map(|it| it.state).as_deref(), Some("Removed"));

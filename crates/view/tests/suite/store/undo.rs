@@ -228,6 +228,6 @@ fn work_that_is_undone_and_redone_after_a_reload_is_still_work() {
     }
     let mut store = visited_again(&store);
     store.dispatch(Msg::Undo);
-    store.dispatch(view::intent::Intent::Redo);
+    store.dispatch(view::msg::Msg::Redo);
     assert!(store.has_work());
 }

@@ -1,6 +1,7 @@
 //! Violations, and the rules that were disabled.
 
 use super::*;
+use view::internal::{SettingsMsg, ViolationMsg};
 
 #[test]
 fn an_entry_that_a_snapshot_has_the_place_of_is_not_said_to_be_missing() {
@@ -100,7 +101,7 @@ fn how_a_property_broke_stays_while_one_looks_at_its_steps() {
 fn the_rule_is_put_back_and_the_same_actions_are_played_again() {
     let mut store = broken();
     assert!(!Page::of_one_run(&store).chrome.header.is_standard);
-    store.dispatch(Msg::PlayAgain);
+    store.dispatch(Msg::Violation(ViolationMsg::Replay));
     assert!(Page::of_one_run(&store).chrome.header.is_standard);
     store.dispatch(Msg::Seek(Time::ms(5_000)));
     let page = Page::of_one_run(&store);
@@ -117,12 +118,12 @@ fn the_rule_is_put_back_and_the_same_actions_are_played_again() {
 #[test]
 fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     let mut store = open("");
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
-    store.dispatch(Msg::Drawer(DrawerMsg::RunWithout(raft::Rule::LogNotUpToDate)));
+    store.dispatch(Msg::OpenTool(Tool::Rules));
+    store.dispatch(Msg::Settings(SettingsMsg::RunWithout(raft::Rule::LogNotUpToDate)));
     store.dispatch(Msg::Speed(40));
     (0..600).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
     assert!(Page::of_one_run(&store).run.why.violation.is_some(), "it stopped where it broke");
-    store.dispatch(Msg::Drawer(DrawerMsg::Open(Tool::Rules)));
+    store.dispatch(Msg::OpenTool(Tool::Rules));
     let Some(Content::Rules(rules)) =
         Page::of_one_run(&store).drawer.map(|it| it.view.content.clone())
     else {
@@ -138,8 +139,8 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     store.dispatch(Msg::SeekRecord(record));
     assert_eq!(Page::of_one_run(&store).run.timeline.view.record, record);
     assert!(rules.off.is_some());
-    store.dispatch(Msg::Drawer(DrawerMsg::List(view::choice::Listed::CanBeOff)));
-    store.dispatch(Msg::Drawer(DrawerMsg::Words("candidate".into())));
+    store.dispatch(Msg::Settings(SettingsMsg::List(view::choice::Listed::CanBeOff)));
+    store.dispatch(Msg::Settings(SettingsMsg::Words("candidate".into())));
     let Some(Content::Rules(rules)) =
         Page::of_one_run(&store).drawer.map(|it| it.view.content.clone())
     else {

@@ -4,15 +4,15 @@ use super::state::{TrialsMsg, Work};
 use crate::state::choice::{Place, Tool};
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
-use crate::state::store::{Request, Store};
+use crate::state::store::{Effect, Store};
 use playback::internal::failover::{Example, Measure, Options, Outage, Study, csv_header, csv_row};
 use playback::{Opening, Playback};
 use scenario::internal::UnrealProfile;
-use scenario::link::{self, LinkError};
-use scenario::{Change, Run};
+use scenario::link::LinkError;
+use scenario::{Change, Run, link};
 use sim::Time;
 
-pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Option<Request> {
+pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Option<Effect> {
     match msg {
         TrialsMsg::Show(true) => show_many(store),
         TrialsMsg::Show(false) => {
@@ -29,7 +29,7 @@ pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Op
             let Some(Selection::Site(position)) = store.selected.what else { return None };
             show_many(store);
             change_options(store, |options| options.site = Some(position));
-            return Some(Request::Focus(Place::Drawer));
+            return Some(Effect::Focus(Place::Drawer));
         }
         TrialsMsg::ToggleChoices => {
             store.compare.choosing = None;
@@ -44,12 +44,12 @@ pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Op
         TrialsMsg::Return => return_to_origin(store),
         TrialsMsg::UseRealProfile => use_real_profiles(store),
         TrialsMsg::CopyLink => match store.compare.trials.study()?.fragment() {
-            Some(fragment) => return Some(Request::Copy(format!("{}#{fragment}", store.address))),
+            Some(fragment) => return Some(Effect::Copy(format!("{}#{fragment}", store.address))),
             None => store.notices.show(Notice::NoLink(LinkError::TooLong)),
         },
         TrialsMsg::SaveCsv => {
             let text = csv(store.compare.trials.study()?, &store.address);
-            return Some(Request::Save("failover.csv".to_owned(), text));
+            return Some(Effect::Save("failover.csv".to_owned(), text));
         }
     }
     None

@@ -3,7 +3,7 @@
 use crate::state::choice::{Place, Tool};
 use crate::state::notice::Notice;
 use crate::state::staging::Screen;
-use crate::state::store::{Effect, Request, Store};
+use crate::state::store::{Effect, Store};
 use crate::tools::find::question::model::Answers;
 use crate::tools::find::question::state::{FIGURE_8, Search, SearchMsg};
 use crate::tools::find::question::story::Story;
@@ -30,11 +30,11 @@ const fn word(goal: Goal) -> &'static str {
 /// The lesson's moment (c), and the moment at which it would reach (e) without the crash that follows.
 const MOMENTS: [Time; 2] = [Time::ms(701), Time::ms(720)];
 
-pub(crate) fn handle_search(store: &mut Store, msg: SearchMsg) -> Option<Request> {
+pub(crate) fn handle_search(store: &mut Store, msg: SearchMsg) -> Option<Effect> {
     match msg {
         SearchMsg::Open => {
             store.open_questions();
-            return Some(Request::Focus(Place::Drawer));
+            return Some(Effect::Focus(Place::Drawer));
         }
         SearchMsg::Start(goal) => start_search(store, goal),
         SearchMsg::Resume { word, is_typed } => {
