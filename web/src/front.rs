@@ -7,7 +7,7 @@ use crate::{ports, site};
 use scenario::internal::typography::{needs_space, period};
 use scenario::{key, say};
 use std::cell::RefCell;
-use view::internal::{Section, StageDetails};
+use view::internal::Section;
 use view::shapes;
 use view::stage::{Press, unbroken};
 use view::start::{Door, Msg, Start, View};
@@ -185,7 +185,7 @@ impl Component for Front {
                                 </button>
                             }
                         </div>
-                        { scene(&view.scene(), &StageDetails::default(), &link.callback(pressed)) }
+                        { scene(&view.scene(), &link.callback(pressed)) }
                         <footer>
                             if view.can_pause {
                                 <button class="plain" onclick={send(Msg::Pause)}>

@@ -9,9 +9,7 @@ use scenario::{key, say};
 use sim::{MessageKind, RoleKind};
 use view::geometry::Round;
 use view::internal::measures::{CROWN_TRANSFORM, TERM_BASELINE, name_baseline, vote_box_left};
-use view::internal::{
-    Arrow, EntryMark, FlightMark, LinkLine, ServerMark, StageDetails, StageMark, marks,
-};
+use view::internal::{Arrow, EntryMark, FlightMark, LinkLine, ServerMark, StageMark, marks};
 use view::shapes::{CROWN, shape_id};
 use view::stage::{
     Actor, EntryView, Flight, Kind, Lane, Members, Place, Press, Ring, Scene, Stage,
@@ -36,13 +34,13 @@ struct Layers {
 }
 
 /// The picture with its one button.
-pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Press>) -> Html {
+pub(crate) fn scene(view: &Scene, notify: &Callback<Press>) -> Html {
     let stage = &view.stage;
     let mut all = Layers::default();
     let mut is_crowned = false;
     let mut has_fallen = false;
     let mut notes = Classes::new();
-    for mark in marks(view, details) {
+    for mark in marks(view) {
         match mark {
             StageMark::Lane(it, texts) => all.lanes.push(lane(view, it, texts)),
             StageMark::Light(leader, borders) => all.lights.push(light(stage, leader, borders)),
@@ -94,9 +92,9 @@ pub(crate) fn scene(view: &Scene, details: &StageDetails, notify: &Callback<Pres
         stage.first.map(|_| "has-indexes"),
         view.has_wide_entries().then_some("has-wide-entries"),
         stage.plan.has_joint.then_some("has-joint"),
-        details.clusters.as_ref().map(|_| "has-clusters"),
-        details.hides_candidate_lane.then_some("has-two-lanes"),
-        (!details.commit_indexes.is_empty()).then_some("has-legend"),
+        view.clusters.as_ref().map(|_| "has-clusters"),
+        view.hides_candidate_lane.then_some("has-two-lanes"),
+        (!view.commit_indexes.is_empty()).then_some("has-legend"),
         is_crowned.then_some("is-crowned")
     );
     html! {

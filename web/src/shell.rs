@@ -1,8 +1,8 @@
 //! The parts that every screen needs: the route, the shared shapes, the keys and the animation frames.
 
 use crate::panel::symbols;
-use crate::ports::{self, Listener};
-use crate::single_file;
+use crate::ports::Listener;
+use crate::{ports, single_file};
 use view::internal::{Location, Route};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

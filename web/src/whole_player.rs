@@ -4,10 +4,10 @@
 //! download that is only used with the player therefore claims all of it. `tools` does not, because a search worker
 //! loads that alone. A violation is told with the story's code, so its download claims the card too.
 
-use crate::page;
 use crate::screen::Entry;
 use crate::split::split;
-use crate::tools::{self, Factory};
+use crate::tools::Factory;
+use crate::{page, tools};
 use std::hint::black_box;
 
 const PLAYER: Entry = |element, _| page::open(element, None);

@@ -5,8 +5,7 @@ use figure::internal::percent_encode;
 use scenario::{Language, Scenario, lessons};
 use sim::{MessageKind, Time};
 use view::choice::Theme;
-use view::frame::LessonView;
-use view::internal::{Page, Pinned, StageDetails};
+use view::internal::{LessonPanel, Page, Pinned};
 use view::msg::Msg;
 use view::stage::{Flight, Lane, Scene};
 use view::store::Store;
@@ -33,7 +32,6 @@ pub(crate) struct Step {
     pub(crate) goal: Option<[String; 2]>,
     /// The picture; none if the lesson does not fit the stage.
     pub(crate) scene: Option<Scene>,
-    pub(crate) stage_details: StageDetails,
     pub(crate) pinned: Option<Pinned>,
     /// The ways in which the run has left Raft so far.
     pub(crate) modifications: Option<String>,
@@ -84,10 +82,10 @@ impl Lesson {
 
         let mut store = open(&format!("{};step.{number}", self.address), language);
         let page = Page::of(&mut store, false);
-        let view = &page.lesson.ok_or(format!("step {number} cannot be opened"))?.view;
+        let view = &page.lesson.ok_or(format!("step {number} cannot be opened"))?;
         let goal = store.playback().lesson().and_then(|lesson| lesson.goal());
-        let (scene, stage_details, modifications) = match page.stage {
-            Some(stage) => (Some(still(stage.narration.scene)), stage.details, stage.modifications),
+        let (scene, modifications) = match page.stage {
+            Some(stage) => (Some(still(stage.narration.scene)), stage.modifications),
             None => Default::default(),
         };
 
@@ -98,7 +96,6 @@ impl Lesson {
             question: Question::of(view, &store),
             goal: goal.map(|it| [&it.text, &it.reason].map(|text| text.read(language).to_owned())),
             scene,
-            stage_details,
             pinned: page.run.pinned.as_deref().cloned(),
             modifications,
         })
@@ -131,7 +128,7 @@ pub(crate) fn arrive(store: &mut Store) {
 }
 
 impl Question {
-    fn of(view: &LessonView, store: &Store) -> Option<Self> {
+    fn of(view: &LessonPanel, store: &Store) -> Option<Self> {
         let shown = view.question.as_ref()?;
         let written = store.playback().open_question()?;
         let answers = shown.answers.iter().zip(&written.answers);

@@ -1,7 +1,7 @@
 //! One figure: its run, checked with the simulator, its attributes and its picture.
 
 use crate::error::Error;
-use crate::options::{LINE, MOVING, Options, embed_line, escape, percent_encode};
+use crate::options::{MOVING, Options, embed_line, escape, percent_encode};
 use crate::task::with_task;
 use picture::Passage;
 use picture::internal::{Responsive, responsive, responsive_puzzle};
@@ -163,7 +163,7 @@ impl Figure {
         // An empty cluster makes a poor picture, and so do logs without the scenario's writes.
         let hides_writes =
             needs_logs && self.src.starts_with("scenario/") && store.awaits_requests();
-        let needs_outcome = !has_any(&["start", LINE, MOVING])
+        let needs_outcome = !has_any(&["start", "line", MOVING])
             && !self.autoplays
             && (store.starts_empty() || hides_writes);
 

@@ -7,8 +7,6 @@ use view::embed::Embed;
 const ELEMENT: [&str; 4] = ["src", "height", "title", "load"];
 /// The option that animates the picture.
 pub(crate) const MOVING: &str = "moving";
-/// The option that opens the run at a line of the algorithm. The released `Embed::OPTIONS` cannot grow.
-pub(crate) const LINE: &str = "line";
 const LOAD_VALUES: [&str; 2] = ["click", "visible"];
 
 /// The options in the order in which they were written. A flag has an empty value.
@@ -17,7 +15,7 @@ pub(crate) struct Options(pub(crate) Vec<(String, String)>);
 
 fn names() -> impl Iterator<Item = &'static str> {
     let (first, last) = ELEMENT.split_at(3);
-    first.iter().chain(&Embed::OPTIONS).chain(last).chain(&[MOVING, LINE]).copied()
+    first.iter().chain(&Embed::OPTIONS).chain(last).chain(&[MOVING]).copied()
 }
 
 /// The options in a line `# embed: …`.

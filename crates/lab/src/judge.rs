@@ -1,8 +1,8 @@
 //! The judgement of one scenario: its failed expectations and violated properties.
 
 use crate::input::Source;
-use crate::own::{self, Server};
-use crate::{Result, blame};
+use crate::own::Server;
+use crate::{Result, blame, own};
 use ::own::internal::{Judgement, Outcome, unsupported};
 use explore::internal::is_limit;
 use scenario::internal::{

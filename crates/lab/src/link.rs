@@ -1,8 +1,8 @@
 //! `raft-lab link` and `raft-lab text`: between a run and its share link.
 
 use crate::arguments::{Link, Text};
-use crate::input::{self, Source};
-use crate::{Result, browser, built, print};
+use crate::input::Source;
+use crate::{Result, browser, built, input, print};
 use picture::internal::Moment;
 use playback::Destination;
 use scenario::{Language, Run};

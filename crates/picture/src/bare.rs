@@ -6,7 +6,6 @@ use crate::pen::Pen;
 use crate::stage::draw_bare;
 use view::choice::Theme;
 use view::geometry::Round;
-use view::internal::StageDetails;
 use view::stage::Scene;
 
 /// The distance between the edges and the drawing, above and below it.
@@ -26,11 +25,11 @@ pub struct BareStage {
 impl BareStage {
     /// Draws a scene at this width.
     #[must_use]
-    pub fn new(scene: &Scene, details: &StageDetails, width: f64) -> Self {
+    pub fn new(scene: &Scene, width: f64) -> Self {
         let palette = Palette::of(Theme::Light);
         let mut pen = Pen::new(palette, scene.language);
         pen.down(PADDING);
-        draw_bare(&mut pen, scene, details, width);
+        draw_bare(&mut pen, scene, width);
         let height = (pen.height() + PADDING).ceil();
         Self { drawing: pen.into_text(), width, height }
     }

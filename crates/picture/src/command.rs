@@ -10,7 +10,7 @@ use std::io::{Read, Write, stdin, stdout};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use view::choice::{Panel, Theme};
-use view::embed::{STAGE, panel_named, rate};
+use view::embed::rate;
 use view::internal::{ALGORITHM, AlgorithmMsg, Purpose};
 use view::msg::Msg;
 use view::stage::Plan;
@@ -91,21 +91,8 @@ impl Moment {
 const EMPTY_START: &str =
     "hint: this picture shows time 0, when nothing has happened yet; --at end shows the outcome";
 
-/// The panels of a picture.
-#[derive(Clone, Debug)]
-struct Panels {
-    all: Vec<Panel>,
-    /// True if the stage is drawn in the place of the cluster.
-    has_stage: bool,
-    /// True if the algorithm is drawn in the place of why.
-    has_algorithm: bool,
-}
-
-impl Panels {
-    fn stage(&self, store: &view::store::Store) -> Option<Plan> {
-        self.has_stage.then(|| Plan::of(&store.scenario())).flatten()
-    }
-}
+/// The panels of a picture. Under this name, clap reads the whole list as one value.
+type Panels = Vec<Panel>;
 
 /// Runs the command with these arguments, under the `name` by which its help calls it. It fails with 2 if
 /// it cannot read them or the run, or cannot write.
@@ -150,7 +137,7 @@ fn picture(args: &Arguments) -> Result<Picture, String> {
     }
     let usual = if moves { Theme::System } else { Theme::Light };
     let theme = args.theme.unwrap_or(usual);
-    Ok(Picture { panels: args.panels.all.clone(), theme, width: args.width })
+    Ok(Picture { panels: args.panels.clone(), theme, width: args.width })
 }
 
 /// The scale of a PNG; none for an SVG.
@@ -231,8 +218,7 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
     if args.at.is_none() && args.line.is_none() && store.starts_empty() {
         eprintln!("{EMPTY_START}");
     }
-    let mut svg =
-        picture.draw_on(&store, args.panels.stage(&store)).map_err(|why| why.to_string())?;
+    let mut svg = picture.draw_on(&store, stage(args, &store)).map_err(|why| why.to_string())?;
     if picture.theme == Theme::System {
         svg = palette::following_reader(&svg);
     }
@@ -251,7 +237,7 @@ fn with_algorithm(args: &Arguments, mut store: Store) -> Result<Store, String> {
         return crate::settle(store).map_err(|why| format!("--line: {why}"));
     }
 
-    if args.panels.has_algorithm && store.algorithm_word().is_none() {
+    if args.panels.contains(&Panel::Algorithm) && store.algorithm_word().is_none() {
         store.show_words(&[ALGORITHM.to_owned()]);
     }
     Ok(store)
@@ -270,7 +256,7 @@ fn moving(
     if scale_of(args).is_some() {
         return Err("expected an SVG, found a PNG: only SVG can be animated".to_owned());
     }
-    if args.panels.has_algorithm {
+    if args.panels.contains(&Panel::Algorithm) {
         return Err("--panels: expected why in an animation, found algorithm; draw that with --at or --line".to_owned());
     }
     if until <= from {
@@ -279,7 +265,7 @@ fn moving(
     let slower = args.speed.unwrap_or_else(|| store.usual_slower(from));
     let passage = Passage { from, until, slower };
     picture
-        .play_on(store, passage, args.panels.stage(store))
+        .play_on(store, passage, stage(args, store))
         .map(String::into_bytes)
         .map_err(|why| why.to_string())
 }
@@ -330,10 +316,13 @@ fn span(value: &str) -> Result<(Time, Time), String> {
 
 fn panels(value: &str) -> Result<Panels, String> {
     let names = "cluster, logs, roles, timeline, why, stage, algorithm";
-    let named = |name: &str| panel_named(name).ok_or(format!("expected {names}, found {name}"));
-    let all = value.split(',').map(named).collect::<Result<_, _>>()?;
-    let has = |wanted: &str| value.split(',').any(|name| name == wanted);
-    Ok(Panels { all, has_stage: has(STAGE), has_algorithm: has(ALGORITHM) })
+    let named = |name: &str| Panel::named(name).ok_or(format!("expected {names}, found {name}"));
+    value.split(',').map(named).collect()
+}
+
+/// The plan of the stage, if that is asked for and can show the run.
+fn stage(args: &Arguments, store: &Store) -> Option<Plan> {
+    if args.panels.contains(&Panel::Stage) { Plan::of(&store.scenario()) } else { None }
 }
 
 fn theme(value: &str) -> Result<Theme, String> {

@@ -61,12 +61,12 @@ use stage::Staged;
 use std::fmt;
 use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::{Header, Motion, Why};
 use view::geometry::{Point, Round, text_width};
 use view::internal::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
 use view::internal::measures::figure;
 use view::internal::{AlgorithmView, Chrome, Headline, RunView, StoryView, Table};
 use view::msg::Msg;
+use view::panel::{Header, Motion, Why};
 use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
@@ -126,7 +126,7 @@ impl Picture {
     pub fn check(&self) -> Result<(), NoPicture> {
         let is_drawn = |panel: &Panel| {
             matches!(
-                panel,
+                panel.place(),
                 Panel::Cluster | Panel::Timeline | Panel::Tab(Tab::Why | Tab::Logs | Tab::Roles)
             )
         };
@@ -134,6 +134,11 @@ impl Picture {
             Some(panel) => Err(NoPicture(*panel)),
             None => Ok(()),
         }
+    }
+
+    /// True if it has Why, or the algorithm in its place.
+    fn has_why(&self) -> bool {
+        self.panels.iter().any(|panel| panel.place() == Panel::Tab(Tab::Why))
     }
 
     /// The moment that `store` shows, as SVG.
@@ -170,7 +175,7 @@ impl Picture {
         let table = Table::of_picture(&store, width - 2.0 * Self::MARGIN);
         let mut run = self.run_view(&store, &table, ScreenSpeed::Paused);
         if let Some(headline) = full_caption(&store) {
-            let term = run.cluster.view.servers.iter().map(|it| it.term).max().unwrap_or_default();
+            let term = run.cluster.servers.iter().map(|it| it.term).max().unwrap_or_default();
             run.why.records = Rc::new(vec![Why {
                 record: store.timeline().record(),
                 time: String::new(),
@@ -189,7 +194,7 @@ impl Picture {
 
     /// The panels at the store's moment, with the columns of this table.
     fn run_view(&self, store: &Store, table: &Table, speed: ScreenSpeed) -> RunView {
-        let has_why = self.panels.contains(&Panel::Tab(Tab::Why));
+        let has_why = self.has_why();
         let algorithm = if has_why { AlgorithmView::of_picture(store) } else { None };
         let pointed = algorithm.as_ref().map(|view| view.pointed.clone()).unwrap_or_default();
 
@@ -216,8 +221,8 @@ impl Picture {
         }
         for panel in &self.panels {
             match panel {
-                Panel::Cluster if stage.is_some() => {}
-                Panel::Cluster => cluster::draw(&mut pen, run, motion, width),
+                Panel::Cluster | Panel::Stage if stage.is_some() => {}
+                Panel::Cluster | Panel::Stage => cluster::draw(&mut pen, run, motion, width),
                 Panel::Tab(Tab::Logs) => {
                     // The table shows the pinned variables for which it has columns.
                     let count = run.logs.table.pinned_count().min(pinned.variables.len());
@@ -226,7 +231,7 @@ impl Picture {
                 }
                 Panel::Tab(Tab::Roles) => roles::draw(&mut pen, run, width),
                 Panel::Timeline => timeline::draw(&mut pen, run, motion.now, width),
-                Panel::Tab(_) | Panel::Tool(_) => match &run.why.algorithm {
+                Panel::Tab(_) | Panel::Algorithm | Panel::Tool(_) => match &run.why.algorithm {
                     Some(view) => listings(&mut pen, view, width),
                     None => why(&mut pen, run, width),
                 },
@@ -346,7 +351,7 @@ fn whole(
 /// The description for readers who do not see the picture.
 fn in_words(store: &Store, run: &RunView) -> String {
     let language = run.language;
-    let servers = run.cluster.view.servers.iter().map(|server| {
+    let servers = run.cluster.servers.iter().map(|server| {
         let role = run.cluster.state_name(server, language);
         let term = scenario::say!(language, "term", term = server.term.0);
         let mut lines = vec![format!("{}: {role}, {term}", server.id)];

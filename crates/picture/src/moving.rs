@@ -14,11 +14,11 @@ use sim::Time;
 use std::fmt;
 use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::{Header, Motion};
 use view::geometry::Round;
 use view::internal::drawing::ScreenSpeed;
 use view::internal::{Chrome, RunView, StageMark, StoryMsg, Table, marks};
 use view::msg::Msg;
+use view::panel::{Header, Motion};
 use view::stage::Plan;
 use view::store::Store;
 
@@ -125,7 +125,7 @@ impl Picture {
         let opening = in_words(&scenes.store, &first);
         let still = scenes.draw(&first, &Motion::of(&scenes.store)).into_text();
         let begin = Motion::of(&scenes.store).clock;
-        let has_captions = self.panels.contains(&Panel::Tab(Tab::Why));
+        let has_captions = self.has_why();
         scenes.play(if has_captions { Some(usize::from(has_story)) } else { None })?;
 
         // The heading stands for the whole passage, which may leave standard Raft after its first moment.
@@ -192,7 +192,8 @@ impl Scenes {
     fn new(picture: &Picture, store: &Store, passage: Passage, stage: Option<Plan>) -> Self {
         let Passage { from, until, .. } = passage;
         let order = [Panel::Cluster, Panel::Tab(Tab::Roles), Panel::Tab(Tab::Logs)];
-        let panels = order.into_iter().filter(|panel| picture.panels.contains(panel)).collect();
+        let is_chosen = |place: &Panel| picture.panels.iter().any(|it| it.place() == *place);
+        let panels = order.into_iter().filter(is_chosen).collect();
         let width = picture.width.clamp(Picture::NARROWEST, Picture::WIDEST);
         let mut store = store.for_picture();
         // The logs keep the columns that they have at the end.
@@ -248,7 +249,7 @@ impl Scenes {
         let pen = Pen::new(Palette::of(self.picture.theme), run.language);
         let mut looks = Vec::new();
         if let Some((room, staged)) = &stage {
-            for mark in marks(&staged.scene, &staged.details) {
+            for mark in marks(&staged.scene) {
                 if let StageMark::Flight(it, details) = mark {
                     looks.push((it.id, Look::of(&pen, it, &details, *room)));
                 }

@@ -4,11 +4,11 @@ use crate::palette::Palette;
 use crate::pen::{Pen, lines};
 use crate::responsive::{FOOTER, Layout, NARROW, Responsive, WIDE, centred, framed};
 use crate::{Picture, cluster, in_words, logs};
-use view::frame::Motion;
 use view::geometry::{Point, Rect, Round, Size};
 use view::internal::drawing::{Font, ScreenSpeed};
 use view::internal::puzzle::{FigureLayout, MoveButton, PuzzleView, Session};
 use view::internal::{Pointed, RunView, Table};
+use view::panel::Motion;
 use view::store::Store;
 
 const MARGIN: f64 = Picture::MARGIN;

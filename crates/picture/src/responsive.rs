@@ -10,11 +10,11 @@ use crate::pen::{Pen, escaped, lines};
 use crate::{FONTS, Picture, in_words, paragraph};
 use std::rc::Rc;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::{Header, Motion};
 use view::geometry::Round;
 use view::internal::drawing::{Font, ScreenSpeed};
 use view::internal::measures::figure;
 use view::internal::{Chrome, LessonPanel, Pointed, RunView, Table};
+use view::panel::{Header, Motion};
 use view::stage::Plan;
 use view::store::Store;
 
@@ -46,7 +46,7 @@ pub fn drawable(panels: &[Panel], has_stage: bool) -> Vec<Panel> {
         drawn.push(Panel::Cluster);
     }
     let why = Panel::Tab(Tab::Why);
-    if !has_stage && !drawn.contains(&why) {
+    if !has_stage && !drawn.iter().any(|panel| panel.place() == why) {
         drawn.insert(1, why);
     }
     drawn
@@ -185,7 +185,7 @@ struct Body {
 
 fn body(store: &Store, chrome: &Chrome, options: Responsive, width: f64) -> Result<Body, NoMotion> {
     let Responsive { stage, theme, animation, .. } = options;
-    let panels = chrome.embed.as_ref().map_or(&[][..], |it| &it.view.panels);
+    let panels = chrome.embed.as_ref().map_or(&[][..], |it| &it.panels);
     let picture = Picture { panels: drawable(panels, stage.is_some()), theme, width };
     if let Some((run, passage)) = animation {
         let has_story = panels.contains(&Panel::Tab(Tab::Why));
@@ -207,9 +207,9 @@ fn body(store: &Store, chrome: &Chrome, options: Responsive, width: f64) -> Resu
     let has_note = panels.contains(&Panel::Tab(Tab::Lesson));
     if has_note
         && let Some(lesson) = LessonPanel::of(store)
-        && !lesson.view.note.is_empty()
+        && !lesson.note.is_empty()
     {
-        paragraph(&mut pen, &lesson.view.note, palette.accent, width);
+        paragraph(&mut pen, &lesson.note, palette.accent, width);
     }
 
     let when = Motion::of(store).clock;
@@ -272,7 +272,7 @@ fn layout(
 
 /// True if the player has its controls above the first panel, whose height changes with each event.
 fn has_controls_first(chrome: &Chrome) -> bool {
-    let Some(embed) = chrome.embed.as_ref().map(|embed| &embed.view) else { return false };
+    let Some(embed) = chrome.embed.as_ref() else { return false };
     embed.has_controls && embed.panels.first() == Some(&Panel::Tab(Tab::Why))
 }
 
@@ -320,12 +320,12 @@ pub(crate) fn centred(pen: Pen, width: f64, height: f64) -> Layout {
 /// The pixels by which the player is taller than this layout, as measured in Chromium and rounded up. Panels that a
 /// picture lacks are not counted: their height depends on the run.
 fn spare_height(store: &Store, chrome: &Chrome, has_stage: bool, is_narrow: bool) -> f64 {
-    let Some(embed) = chrome.embed.as_ref().map(|embed| &embed.view) else { return 0.0 };
+    let Some(embed) = chrome.embed.as_ref() else { return 0.0 };
     let has = |panel| embed.panels.contains(&panel);
     let has_ring = has(Panel::Cluster) && !has_stage;
     let has_buttons = has_ring && !embed.is_readonly;
     let has_note = has(Panel::Tab(Tab::Lesson));
-    let has_question = LessonPanel::of(store).is_some_and(|it| it.view.question.is_some());
+    let has_question = LessonPanel::of(store).is_some_and(|it| it.question.is_some());
     let server_count = store.playback().shown().servers.len();
     // For a wide and for a narrow player.
     let parts = [

@@ -13,7 +13,7 @@ const BAND: f64 = 14.0;
 const MIN_HEIGHT: f64 = 70.0;
 
 pub(crate) fn draw(pen: &mut Pen, run: &RunView, now: Time, width: f64) {
-    let timeline = &run.timeline.view;
+    let timeline = &run.timeline;
     let bands = timeline.bands.len() + timeline.beside.as_ref().map_or(0, |run| run.bands.len());
     let size = Size {
         width: width - 2.0 * Picture::MARGIN,

@@ -44,11 +44,10 @@
 )]
 
 mod drawing;
-pub mod frame;
 pub mod geometry;
 mod host;
 mod page;
-mod panel;
+pub mod panel;
 pub mod portable;
 mod puzzle;
 mod route;
@@ -62,9 +61,9 @@ mod text;
 mod tools;
 mod update;
 
-pub use frame::keys;
 pub use geometry::shapes;
 pub use host::{events, queries};
+pub use panel::keys;
 /// A run with everything that belongs to it, as a browser keeps it.
 pub mod visit {
     pub use playback::Visit;
@@ -92,30 +91,29 @@ pub mod internal {
         pub use crate::puzzle::*;
     }
 
-    pub use crate::frame::entries::CarriedEntry;
-    pub use crate::frame::headline::Headline;
-    pub use crate::frame::key_modes::Keystroke;
-    pub use crate::frame::leadership::Leadership;
-    pub use crate::frame::listing::{Fact, FactPart, LineView, ListingView};
-    pub use crate::frame::pending::{Pending, PendingMessage};
-    pub use crate::frame::pins::{Pinned, PinnedCard, PinnedVariable};
-    pub use crate::frame::sites::SiteDetails;
-    pub use crate::frame::table::Table;
     pub use crate::geometry::diagram::RolePair;
     pub use crate::geometry::folds::LogColumn;
     pub use crate::geometry::sites::SiteBox;
-    pub use crate::host::task::{ButtonView, TaskRequest, TaskView};
+    pub use crate::host::task::{ButtonView, TaskView};
     pub use crate::page::Page;
     pub use crate::panel::card::CardPanel;
-    pub use crate::panel::chrome::{Chrome, EmbedChrome};
+    pub use crate::panel::chrome::Chrome;
     pub use crate::panel::client::ClientPanel;
     pub use crate::panel::cluster::ClusterPanel;
-    pub use crate::panel::dialog::DialogPanel;
     pub use crate::panel::drawer::DrawerPanel;
+    pub use crate::panel::entries::CarriedEntry;
+    pub use crate::panel::headline::Headline;
+    pub use crate::panel::key_modes::Keystroke;
+    pub use crate::panel::leadership::Leadership;
     pub use crate::panel::lesson::LessonPanel;
+    pub use crate::panel::listing::{Fact, FactPart, LineView, ListingView};
     pub use crate::panel::logs::{LogControls, LogsPanel};
     pub use crate::panel::names::ServerNames;
+    pub use crate::panel::pending::{Pending, PendingMessage};
+    pub use crate::panel::pins::{Pinned, PinnedCard, PinnedVariable};
     pub use crate::panel::roles::RolesPanel;
+    pub use crate::panel::sites::SiteDetails;
+    pub use crate::panel::table::Table;
     pub use crate::panel::timeline::{LeaderBand, TimelinePanel};
     pub use crate::panel::why::WhyPanel;
     pub use crate::route::{Location, Route, puzzle_fragment};
@@ -123,7 +121,6 @@ pub mod internal {
     pub use crate::site::{PUZZLES, Section};
     pub use crate::stage::clients::{ClientCard, Clients};
     pub use crate::stage::clusters::Cluster;
-    pub use crate::stage::details::StageDetails;
     pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, ServerMark, StageMark, marks};
     pub use crate::stage::faults::ListedFaults;
     pub use crate::stage::links::{LinkLine, Links};
@@ -166,12 +163,11 @@ pub mod internal {
     pub use crate::tools::list::ToolSet;
     pub use crate::tools::scenario::state::ScenarioMsg;
     pub use crate::tools::scenario::task::TaskPreview;
-    pub use crate::tools::scenario::view::DraftView;
     pub use crate::tools::settings::sites::{LAYOUTS, SiteInput, SitesView};
     pub use crate::tools::settings::state::SettingsMsg;
     pub use crate::tools::settings::state::{SiteField, SitesMsg};
     pub use crate::tools::share::state::ShareMsg;
-    pub use crate::tools::share::view::{Exports, Sharing, is_local};
+    pub use crate::tools::share::view::{Exports, ShareView, is_local};
     pub use crate::tools::story::state::StoryMsg;
     pub use crate::tools::story::view::{StoryRow, StoryView};
     pub use crate::tools::table::state::{Claim, Edit, PRESETS, RowEdit};

@@ -1,11 +1,11 @@
 //! Everything that the lab shows at one moment, as one value.
 
-use crate::frame::headline::Headline;
-use crate::frame::pending::Pending;
 use crate::panel::chrome::Chrome;
-use crate::panel::dialog::DialogPanel;
+use crate::panel::dialog::Dialog;
 use crate::panel::drawer::DrawerPanel;
+use crate::panel::headline::Headline;
 use crate::panel::lesson::LessonPanel;
+use crate::panel::pending::Pending;
 use crate::run::RunView;
 use crate::stage::narration::Sources;
 use crate::stage::panel::StagePanel;
@@ -35,7 +35,7 @@ pub struct Page {
     /// The open drawer.
     pub drawer: Option<Rc<DrawerPanel>>,
     /// The open dialog.
-    pub dialog: Option<Rc<DialogPanel>>,
+    pub dialog: Option<Rc<Dialog>>,
     /// The log editor, while it is open.
     pub editor: Option<Rc<EditorView>>,
     /// The text for screen readers: the last record, in one sentence.
@@ -97,12 +97,11 @@ impl Page {
             Some(_) | None => String::new(),
         };
 
-        let lesson_view = lesson.as_ref().map(|lesson| &lesson.view);
-        let sources = Sources { is_embedded, lesson: lesson_view, client: &run.client.view };
+        let sources = Sources { is_embedded, lesson: lesson.as_deref(), client: &run.client };
         Self {
             stage: StagePanel::of(store, sources),
-            drawer: DrawerPanel::of(store, &mut tools).map(Rc::new),
-            dialog: DialogPanel::of(store, &mut tools).map(Rc::new),
+            drawer: DrawerPanel::of(store, tools.drawer).map(Rc::new),
+            dialog: tools.dialog.or_else(|| Dialog::of(store)).map(Rc::new),
             editor: tools.editor,
             chrome,
             run,

@@ -1,15 +1,15 @@
 //! The view model of one run: a value for each of its panels.
 
 use crate::drawing::{LanesDrawing, LogsDrawing, ScreenSpeed};
-use crate::frame::Names;
-use crate::frame::headline::Headline;
-use crate::frame::pins::{Pinned, PinnedVariable};
-use crate::frame::table::Table;
+use crate::panel::Names;
 use crate::panel::card::CardPanel;
 use crate::panel::client::ClientPanel;
 use crate::panel::cluster::ClusterPanel;
+use crate::panel::headline::Headline;
 use crate::panel::logs::{LogControls, LogsPanel};
+use crate::panel::pins::{Pinned, PinnedVariable};
 use crate::panel::roles::RolesPanel;
+use crate::panel::table::Table;
 use crate::panel::timeline::TimelinePanel;
 use crate::panel::why::WhyPanel;
 use crate::state::store::Store;

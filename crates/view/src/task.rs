@@ -1,12 +1,11 @@
 //! A task with buttons outside an embed: on the screen of its link, and in its author's preview.
 
 use crate::drawing::ScreenSpeed;
-use crate::frame::Header;
-use crate::frame::table::Table;
 use crate::host::task::TaskView;
+use crate::panel::Header;
+use crate::panel::table::Table;
 use crate::run::RunView;
 use crate::stage::Scene;
-use crate::stage::details::StageDetails;
 use crate::stage::narration::captioned;
 use crate::state::embed::Embed;
 use crate::state::msg::Msg;
@@ -64,10 +63,8 @@ impl TaskPlayer {
 
     /// The picture and its caption; none if the stage has no room for the cluster.
     #[must_use]
-    pub fn stage(&self) -> Option<(Scene, StageDetails, String)> {
-        let (scene, caption) = captioned(&self.store, self.store.staging.plan?);
-        let details = StageDetails::of_figure(&self.store, &scene);
-        Some((scene, details, caption))
+    pub fn stage(&self) -> Option<(Scene, String)> {
+        Some(captioned(&self.store, self.store.staging.plan?))
     }
 
     /// The panels, for a cluster that is too large for the stage.

@@ -2,8 +2,8 @@
 
 use crate::report::{Blame, Outcome, Reply, Report, VoteReply};
 use explore::internal::Stall;
-use own::OwnServer;
-use own::internal::{self, Ballot, Judgement, Mistake, Outcome as Judged, Part, Session};
+use own::internal::{Ballot, Judgement, Mistake, Outcome as Judged, Part, Session};
+use own::{OwnServer, internal};
 use raft::{Body, NodeId, NodeSet, Rule};
 use scenario::Scenario;
 use sim::{Run, Script, Time};

@@ -10,8 +10,8 @@ use crate::report::{Outcome, Report};
 use crate::share::{MAX_CODE_BYTES, apply_diff};
 use crate::state::{Help, Kept, Msg, Notice, Phase, Request, SearchState, Workshop};
 use crate::trial::{printed, proven_lines};
-use scenario::link::{self, LinkError};
-use scenario::{OpenError, OpenedRun, Run};
+use scenario::link::LinkError;
+use scenario::{OpenError, OpenedRun, Run, link};
 use sim::Time;
 use view::stage::Plan;
 

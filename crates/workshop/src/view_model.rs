@@ -11,7 +11,7 @@ use crate::texts::row;
 use raft::{NodeId, Term};
 use scenario::{Language, Line, key, say};
 use sim::{MessageId, MessageKind};
-use view::frame::Moving;
+use view::panel::Moving;
 use view::stage::{Flight, Kind, Plan, Ring, Scene};
 use view::words::parts;
 
@@ -192,7 +192,7 @@ fn mark_blamed_server(scene: &mut Scene, blame: &Blame) {
 
     server.ring = Some(Ring::Wrong);
     if blame.key == "forgot" {
-        server.note = say!(scene.language, "exercise.crashed-between").to_owned();
+        server.notes = vec![say!(scene.language, "exercise.crashed-between").to_owned()];
     }
 }
 

@@ -5,7 +5,6 @@ use crate::ports;
 use crate::scene::scene;
 use scenario::internal::typography::needs_space;
 use scenario::say;
-use view::internal::StageDetails;
 use view::stage::Press;
 use view::words::Language;
 use web_sys::HtmlInputElement;
@@ -69,7 +68,7 @@ pub(super) fn exercise(
                     <p class="own-notice" role="alert">{ &sheet.notice }</p>
                 }
                 if let Some(view) = &sheet.scene {
-                    { scene(view, &StageDetails::default(), &Callback::from(move |it| { press.emit(it); })) }
+                    { scene(view, &Callback::from(move |it| { press.emit(it); })) }
                 }
                 if let Some(all) = sheet.dots { { dots(all, language, notify) } }
             </div>

@@ -10,17 +10,17 @@ use scenario::say;
 use sim::internal::set_manual;
 use std::rc::Rc;
 use view::choice::{Opening, Tab, Theme, Tool};
-use view::frame::{BranchView, Dialog, Header};
-use view::internal::{DialogPanel, Section};
+use view::internal::Section;
 use view::keys::ZOOM;
 use view::msg::Msg;
+use view::panel::{BranchView, Dialog, Header};
 use view::words::Language;
 use web_sys::{HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) panel: Option<Rc<DialogPanel>>,
+    pub(crate) panel: Option<Rc<Dialog>>,
     pub(crate) branches: Vec<BranchView>,
     pub(crate) tools: Tools,
     pub(crate) header: Rc<Header>,
@@ -38,7 +38,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn DialogHost(props: &Props) -> Html {
     let Props { panel, dispatch, .. } = props;
-    let dialog = panel.as_ref().map(|panel| &panel.view);
+    let dialog = panel.as_deref();
     let language = props.language;
     let element = use_node_ref();
     let is_open = dialog.is_some();
@@ -71,8 +71,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
     };
     let is_course = matches!(dialog, Some(Dialog::Lessons(_)));
     let is_menu = matches!(dialog, Some(Dialog::Menu));
-    let has_fields =
-        matches!(dialog, Some(Dialog::Share { .. } | Dialog::Text(_) | Dialog::Branches));
+    let has_fields = matches!(dialog, Some(Dialog::Share(_) | Dialog::Text(_) | Dialog::Branches));
     let dialog_class = classes!(
         "dialog",
         is_course.then_some("is-course"),
@@ -86,14 +85,14 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
             {oncancel}
             {onclick}
         >
-            if let Some((open, panel)) = dialog.zip(panel.as_ref()) {
+            if let Some(open) = dialog {
                 <div class={dialog_class}>
                     <header>
                         <h2 key={heading(open, language)}>{ heading(open, language) }</h2>
-                        if matches!(open, Dialog::Share { .. }) { { site::manual_link("playground.html#share-a-run", language) } }
+                        if matches!(open, Dialog::Share(_)) { { site::manual_link("playground.html#share-a-run", language) } }
                         { sign_button("plain icon", say!(language, "close"), "×", Msg::Close, dispatch) }
                     </header>
-                    { inside(panel, props, language) }
+                    { inside(open, props, language) }
                 </div>
             }
         </dialog>
@@ -103,7 +102,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
 fn heading(dialog: &Dialog, language: Language) -> &'static str {
     match dialog {
         Dialog::Lessons(_) => say!(language, "lessons-title"),
-        Dialog::Share { .. } => say!(language, "share-title"),
+        Dialog::Share(_) => say!(language, "share-title"),
         Dialog::Text(_) => say!(language, "copy"),
         Dialog::Help(_) => say!(language, "help-title"),
         Dialog::Branches => say!(language, "branches"),
@@ -111,9 +110,9 @@ fn heading(dialog: &Dialog, language: Language) -> &'static str {
     }
 }
 
-fn inside(panel: &DialogPanel, props: &Props, language: Language) -> Html {
-    match &panel.view {
-        Dialog::Lessons(_) | Dialog::Share { .. } => {
+fn inside(panel: &Dialog, props: &Props, language: Language) -> Html {
+    match &panel {
+        Dialog::Lessons(_) | Dialog::Share(_) => {
             let engine = &props.header.engine;
             let slot = Slot::Dialog { panel, engine, has_user_code: props.has_user_code };
             props.tools.view(slot, language, &props.dispatch)

@@ -14,15 +14,15 @@ use crate::scene::scene;
 use scenario::say;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
-use view::frame::EmbedView;
-use view::internal::{EmbedChrome, FigureMsg, Page, StagePanel};
+use view::internal::{FigureMsg, Page, StagePanel};
 use view::msg::Msg;
+use view::panel::EmbedView;
 use yew::prelude::*;
 
 impl App {
-    pub(super) fn embedded(&self, embed_chrome: &Rc<EmbedChrome>) -> Html {
+    pub(super) fn embedded(&self, embed_chrome: &Rc<EmbedView>) -> Html {
         let Page { chrome, run, .. } = &self.page;
-        let embed = &embed_chrome.view;
+        let embed = &embed_chrome;
         let language = chrome.language;
         let dispatch = self.dispatch.clone();
 
@@ -156,7 +156,7 @@ impl App {
 
     /// The stage with its one sentence.
     fn embedded_stage(&self, stage: &StagePanel) -> Html {
-        let StagePanel { narration, details, .. } = stage;
+        let StagePanel { narration, .. } = stage;
         let headline = self.page.headline.as_ref();
         let is_outdated =
             headline.is_some_and(|it| it.is_outdated && it.sentence == narration.large);
@@ -167,11 +167,11 @@ impl App {
         html! {
             <div class="front is-embedded">
                 <h2 {class} aria-live="polite">{ &narration.large }</h2>
-                if let Some(row) = &details.clients {
+                if let Some(row) = &narration.scene.clients {
                     { clients(row, &narration.scene) }
                 }
-                { scene(&narration.scene, details, &self.dispatch.reform(Msg::Press)) }
-                { faults(&details.footnotes(&narration.scene)) }
+                { scene(&narration.scene, &self.dispatch.reform(Msg::Press)) }
+                { faults(&narration.scene.footnotes()) }
             </div>
         }
     }
@@ -180,7 +180,7 @@ impl App {
     /// shows this moment.
     fn playground_link(&self, embed: &EmbedView) -> Html {
         let says = say!(self.page.chrome.language, "open-in-playground");
-        let is_playing = self.page.run.timeline.view.is_playing;
+        let is_playing = self.page.run.timeline.is_playing;
         let stop = move |dispatch: Dispatch| {
             if is_playing {
                 dispatch.emit(Msg::PlayOrPause);

@@ -109,7 +109,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 8], Callback<K
             Some(visit) => Msg::Return(Box::new(visit)),
             None => Msg::Fragment(opening::run_at(&fragment).to_owned()),
         };
-        popped.emit(AppMsg::Store(msg.into()));
+        popped.emit(AppMsg::Store(msg));
     };
     // The browser takes Escape for itself in full screen.
     let resized = sender.clone();

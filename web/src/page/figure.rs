@@ -2,7 +2,7 @@
 
 use super::app::App;
 use crate::ports;
-use view::internal::{FigureMsg, TaskRequest};
+use view::internal::FigureMsg;
 use view::msg::Msg;
 use yew::Context;
 
@@ -17,22 +17,8 @@ impl App {
         redraws
     }
 
-    /// Answers a request from the buttons of a task.
-    pub(super) fn operate(&mut self, ctx: &Context<Self>, request: &TaskRequest) -> bool {
-        let (redraws, error) = match request.msg(&self.store) {
-            Some(Ok(msg)) => (self.play_or_skip(ctx, Msg::Figure(msg)), None),
-            Some(Err(why)) => (false, Some(why)),
-            None => return false,
-        };
-
-        if let Some(host) = &self.host {
-            host.answer(request.id, error.as_deref().map_or(Ok(None), Err));
-        }
-        redraws
-    }
-
     /// Handles a message that may start playing. A reader who prefers reduced motion sees its end at once.
-    fn play_or_skip(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    pub(super) fn play_or_skip(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let mut redraws = self.handle(ctx, msg);
         if self.store.is_moving() && !self.store.is_on_its_way() && ports::prefers_reduced_motion()
         {

@@ -36,7 +36,7 @@ impl App {
         }
 
         let playback = self.store.playback();
-        let timeline = &self.page.run.timeline.view;
+        let timeline = &self.page.run.timeline;
         let scale = Scale::of(timeline.from, timeline.to, self.sizes.tracks.width);
         let lag = scale.x(playback.now()) - scale.x(self.page_time);
         playback.record() == timeline.record && lag < MAX_LAG_PX && self.page_age < MAX_PAGE_AGE_MS

@@ -12,7 +12,6 @@ use crate::{ports, site};
 use scenario::say;
 use std::rc::Rc;
 use view::choice::{Opening, Theme, Tool};
-use view::frame;
 use view::internal::Section;
 use view::msg::Msg;
 use view::words::Language;
@@ -21,7 +20,7 @@ use yew::prelude::*;
 /// The name, the links of the website and the title; then the tools, Share and the menu.
 #[derive(PartialEq)]
 pub(crate) struct Header {
-    pub(crate) header: Rc<frame::Header>,
+    pub(crate) header: Rc<view::panel::Header>,
     pub(crate) language: Language,
     pub(crate) tool: Option<Tool>,
     /// True if the log of another cluster is shown.

@@ -7,8 +7,7 @@ use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
 use serde::{Deserialize, Serialize};
 use view::events::{Teller, Told};
-use view::internal::Chrome;
-use view::internal::{TaskRequest, TaskView};
+use view::internal::{Chrome, TaskView};
 use view::queries::{Asked, State};
 use view::store::Store;
 use wasm_bindgen::closure::Closure;
@@ -42,8 +41,6 @@ pub(crate) enum FromHost {
     Connected(MessagePort),
     /// A query.
     Query(Asked),
-    /// A request that operates a figure.
-    Task(TaskRequest),
 }
 
 /// The page around this one.
@@ -86,8 +83,6 @@ impl Host {
             // Other messages than queries are ignored.
             if let Ok(asked) = serde_wasm_bindgen::from_value::<Asked>(event.data()) {
                 notify.emit(FromHost::Query(asked));
-            } else if let Some(request) = task_request(&event.data()) {
-                notify.emit(FromHost::Task(request));
             }
         });
         let teller = Teller::default();
@@ -104,7 +99,7 @@ impl Host {
 
     /// Accepts a port, and reports the run.
     pub(crate) fn connect(&mut self, port: MessagePort, store: &Store, chrome: &Chrome) {
-        let end = chrome.embed.as_ref().map_or(0.0, |embed| view::queries::ms(embed.view.to));
+        let end = chrome.embed.as_ref().map_or(0.0, |embed| view::queries::ms(embed.to));
         self.accept(port, chrome.header.title.clone(), end);
         self.send_events(store, chrome);
     }
@@ -192,15 +187,6 @@ impl Drop for Host {
             port.set_onmessage(None);
         }
     }
-}
-
-fn task_request(message: &JsValue) -> Option<TaskRequest> {
-    let field = |name: &str| js_sys::Reflect::get(message, &name.into()).ok();
-    Some(TaskRequest {
-        id: field("id")?.as_f64()? as u32,
-        ask: field("ask")?.as_string()?,
-        with: field("with")?.as_string().unwrap_or_default(),
-    })
 }
 
 /// The fragment of a run that the host has given as a scenario's text, a fragment or a whole link.

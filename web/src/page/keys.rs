@@ -19,9 +19,13 @@ impl App {
         if key == "Escape" && ports::focus_is_within(".client") {
             ports::release_focus(ports::Choosing::Left);
         }
-        let keystroke =
-            Keystroke { key: &key, store: self.store.on_screen(), is_embedded: self.is_embedded };
-        let Some(msg) = keystroke.msg(self.page.run.card.menu.as_ref()) else { return false };
+        let keystroke = Keystroke {
+            key: &key,
+            store: self.store.on_screen(),
+            menu: self.page.run.card.menu.as_ref(),
+            is_embedded: self.is_embedded,
+        };
+        let Some(msg) = keystroke.msg() else { return false };
         event.prevent_default();
         self.handle_user_msg(ctx, msg)
     }

@@ -13,7 +13,7 @@ use crate::ports;
 use crate::tools::tool::Slot;
 use scenario::say;
 use std::rc::Rc;
-use view::choice::{Panel, Tab};
+use view::choice::{Panel, Tab, Tool};
 use view::internal::Page;
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ impl App {
         let header = Header {
             header: Rc::clone(&chrome.header),
             language,
-            tool: self.page.drawer.as_ref().map(|drawer| drawer.view.tool),
+            tool: self.page.drawer.as_ref().map(|drawer| drawer.tool),
             is_log: run.is_log,
             is_editing: self.page.editor.is_some(),
             is_violated: self.page.chrome.is_violated,
@@ -102,7 +102,7 @@ impl App {
 
     /// True if the scenario editor is open.
     fn is_writing(&self) -> bool {
-        self.page.drawer.as_ref().is_some_and(|drawer| drawer.draft.is_some())
+        self.page.drawer.as_ref().is_some_and(|drawer| drawer.tool == Tool::Text)
     }
 
     /// The classes that select the grid of the panels.
@@ -110,9 +110,9 @@ impl App {
         let page = &self.page;
         let Page { chrome, run, .. } = page;
         let is_writing = self.is_writing();
-        let servers = run.cluster.view.servers.len();
-        let has_wide_drawer = page.drawer.as_ref().is_some_and(|it| it.view.is_wide);
-        let is_asking = page.lesson.as_ref().is_some_and(|it| it.view.question.is_some());
+        let servers = run.cluster.servers.len();
+        let has_wide_drawer = page.drawer.as_ref().is_some_and(|it| it.is_wide);
+        let is_asking = page.lesson.as_ref().is_some_and(|it| it.question.is_some());
         // The run without the difference stands at the left.
         let is_turned =
             page.compared.is_some() && run.pair.as_ref().is_some_and(|it| it.is_changed);
@@ -126,7 +126,7 @@ impl App {
             (servers > 5).then_some("has-long-table"),
             (servers > 9).then_some("has-many-servers"),
             run.why.violation.is_some().then_some("has-violation"),
-            run.cluster.view.composing.is_some().then_some("is-choosing"),
+            run.cluster.composing.is_some().then_some("is-choosing"),
             page.headline.is_some().then_some("has-headline"),
             run.pair.is_some().then_some("is-comparing"),
             page.lesson.is_some().then_some("has-lesson"),

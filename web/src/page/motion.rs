@@ -1,15 +1,15 @@
 //! The moving parts between two records: messages, timers, the playhead and the clock. Each is
 //! moved by its own handle.
 
-use crate::panel::cluster::{self, Drawn};
+use crate::panel::cluster::Drawn;
 use crate::panel::handle::{Handle, Handles};
-use crate::panel::{scrubber, shape, timeline};
+use crate::panel::{cluster, scrubber, shape, timeline};
 use crate::ports;
 use core::f64::consts::TAU;
 use sim::{MessageId, Sorted};
-use view::frame::Motion;
 use view::geometry::{Lanes, Point, Ring, Round, Scale, translate};
 use view::internal::drawing::{MessageDrawing, timer_offset};
+use view::panel::Motion;
 use view::words::Language;
 use web_sys::Element;
 

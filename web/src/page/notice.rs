@@ -3,7 +3,6 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::sign_button;
 use scenario::say;
-use view::frame;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -11,7 +10,7 @@ use yew::prelude::*;
 /// The bar above the page. Its region always exists, so that screen readers announce a change.
 pub(crate) fn notice(
     key: String,
-    notice: Option<&frame::NoticeView>,
+    notice: Option<&view::panel::NoticeView>,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {

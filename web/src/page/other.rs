@@ -3,8 +3,8 @@
 use super::app::App;
 use super::motion::{Mover, Scene};
 use crate::ports;
-use view::frame::Motion;
 use view::geometry::{Lanes, Scale};
+use view::panel::Motion;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -40,7 +40,7 @@ impl App {
             return;
         };
         let Some(motion) = self.store.of_other(Motion::of) else { return };
-        let timeline = &other.timeline.view;
+        let timeline = &other.timeline;
         second.show(&Scene {
             motion: &motion,
             ring: &other.cluster.ring(self.sizes.stage),

@@ -25,12 +25,12 @@ impl App {
     pub(super) fn panel(&self, panel: Panel) -> Html {
         let run = &self.page.run;
         match panel {
-            Panel::Cluster => self.cluster(run),
+            Panel::Cluster | Panel::Stage => self.cluster(run),
             Panel::Timeline => self.timeline(),
             Panel::Tab(Tab::Roles) => self.roles(),
             Panel::Tab(Tab::Logs) => self.logs(run),
             Panel::Tab(Tab::Lesson) => self.lesson(),
-            Panel::Tab(Tab::Why) => self.violation_or_why(run),
+            Panel::Tab(Tab::Why) | Panel::Algorithm => self.violation_or_why(run),
             Panel::Tab(Tab::Client) => self.client(),
             // One drawer shows the tool that is open.
             Panel::Tool(_) => self.drawer(),
@@ -197,7 +197,7 @@ impl App {
             <DialogHost
                 key={format!("{} dialog", language.code())}
                 panel={page.dialog.clone()}
-                branches={page.run.timeline.view.branches.clone()}
+                branches={page.run.timeline.branches.clone()}
                 header={Rc::clone(&page.chrome.header)}
                 has_user_code={page.chrome.has_user_code}
                 is_manual={page.pending.is_some()}

@@ -14,10 +14,10 @@ use crate::site;
 use scenario::internal::typography::colon;
 use scenario::{Word, say};
 use view::choice::Opening;
-use view::frame::{AnswerView, LessonView, QuestionView};
 use view::internal::sources::further_reading;
 use view::internal::{Edit, LessonPanel, Section, StagePanel, ViolationMsg};
 use view::msg::Msg;
+use view::panel::{AnswerView, QuestionView};
 use view::stage::{Screen, unbroken};
 use yew::prelude::*;
 
@@ -25,10 +25,9 @@ impl App {
     /// The page with a lesson on the stage.
     fn staged(&self, stage: &StagePanel, panel: &LessonPanel) -> Html {
         let narration = &stage.narration;
-        let lesson = &panel.view;
+        let lesson = &panel;
         let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
-        let stage_details = &stage.details;
         let edit_logs = Msg::EditTable(Edit::OpenInitial);
         let presents = self.page.chrome.screen == Screen::Present;
         let go = |screen| on_click(&self.dispatch, Msg::Screen(screen));
@@ -46,10 +45,10 @@ impl App {
                 { self.stage_bar(stage) }
                 <main>
                     <div class="front-play">
-                        if let Some(tabs) = &stage_details.runs { { runs(tabs, language, dispatch) } }
-                        if let Some(row) = &stage_details.clients { { clients(row, &narration.scene) } }
-                        { scene(&narration.scene, stage_details, &dispatch.reform(Msg::Press)) }
-                        { faults(&stage_details.footnotes(&narration.scene)) }
+                        if let Some(tabs) = &narration.scene.runs { { runs(tabs, language, dispatch) } }
+                        if let Some(row) = &narration.scene.clients { { clients(row, &narration.scene) } }
+                        { scene(&narration.scene, &dispatch.reform(Msg::Press)) }
+                        { faults(&narration.scene.footnotes()) }
                         { self.below(stage, lesson) }
                     </div>
                     <div class="telling">
@@ -145,7 +144,7 @@ impl App {
     }
 
     /// The link to this step in the lesson's article, if the site has one.
-    fn article_link(&self, lesson: &LessonView) -> Html {
+    fn article_link(&self, lesson: &LessonPanel) -> Html {
         let language = self.page.chrome.language;
         let name = self.store.playback().lesson().and_then(|it| it.name);
         let (Some(folder), Some(name)) = (crate::ports::reachable_course(language), name) else {
@@ -168,7 +167,7 @@ impl App {
     }
 
     /// The line below the picture.
-    fn below(&self, stage: &StagePanel, lesson: &LessonView) -> Html {
+    fn below(&self, stage: &StagePanel, lesson: &LessonPanel) -> Html {
         let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
         let is_playing = stage.walkthrough.unwrap_or(self.store.is_moving());
@@ -193,7 +192,7 @@ impl App {
     /// The text, which is the only live region.
     fn text(&self, stage: &StagePanel, panel: &LessonPanel) -> Html {
         let narration = &stage.narration;
-        let lesson = &panel.view;
+        let lesson = &panel;
         let language = self.page.chrome.language;
         let is_large = |word: &&Word| word.find(&narration.large, language).is_some();
         let (large, rest): (Vec<Word>, Vec<Word>) = panel.words.iter().partition(is_large);
@@ -258,10 +257,10 @@ impl App {
                     { self.answers(question) }
                 }
                 if !is_asking { { note() } }
-                if let Some(texts) = &stage.details.violation {
+                if let Some(texts) = &stage.narration.scene.violation {
                     { violation(texts, &narration.scene) }
                 }
-                if let (Some(label), None) = (stage.details.replay, stage.walkthrough) {
+                if let (Some(label), None) = (stage.narration.scene.replay, stage.walkthrough) {
                     <p>{ button("small", label, Msg::Violation(ViolationMsg::Replay), &self.dispatch) }</p>
                 }
                 if lesson.is_left {

@@ -69,7 +69,7 @@ impl App {
         let missing = Texts::missing_for(&msg);
 
         // The queries of a host stay in order.
-        let is_query = matches!(msg, AppMsg::Host(FromHost::Query(_) | FromHost::Task(_)));
+        let is_query = matches!(msg, AppMsg::Host(FromHost::Query(_)));
         let is_behind_others = is_query && !self.waiting.messages.is_empty();
         if missing.is_none() && !is_behind_others {
             return Some(msg);

@@ -4,14 +4,14 @@ use super::button::on_click;
 use crate::dispatch::Dispatch;
 use scenario::say;
 use sim::Property;
-use view::frame::{self, Lamp};
 use view::msg::Msg;
+use view::panel::Lamp;
 use view::words::Language;
 use yew::prelude::*;
 
 /// Draws a badge for each violated property, which leads to the record that violated it, and one for all that hold.
 pub(crate) fn badges(
-    properties: &frame::PropertyBadges,
+    properties: &view::panel::PropertyBadges,
     is_crowded: bool,
     language: Language,
     dispatch: &Dispatch,

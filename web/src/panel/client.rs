@@ -8,9 +8,9 @@ use raft::{NodeId, NodeSet};
 use scenario::{Pin, say};
 use sim::{Act, ReadBy};
 use std::rc::Rc;
-use view::frame::{RequestState, RequestView};
 use view::internal::{ClientPanel, StoryMsg};
 use view::msg::Msg;
+use view::panel::{RequestState, RequestView};
 use view::words::Language;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -34,7 +34,7 @@ pub(crate) struct Client {
 impl Drawing for Client {
     fn draw(&self) -> Html {
         let Self { panel, language, servers, is_log, dispatch, .. } = self;
-        let client = &panel.view;
+        let client = &panel;
         if *is_log {
             return Html::default();
         }

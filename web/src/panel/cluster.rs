@@ -23,7 +23,6 @@ use server::Server;
 use sim::{LinkAct, RoleKind, ServerAct};
 use std::rc::Rc;
 use view::choice::{Composed, MenuOf};
-use view::frame;
 use view::geometry::{Rect, Ring, Round, Size, path};
 use view::internal::drawing::RingDrawing;
 use view::internal::{CardView, ClusterPanel, NextWrite, SiteBox};
@@ -45,7 +44,7 @@ pub(crate) const MESSAGES: &str = "messages";
 #[derive(PartialEq)]
 pub(crate) struct Cluster {
     pub(crate) panel: Rc<ClusterPanel>,
-    pub(crate) pair: Option<Rc<frame::Names>>,
+    pub(crate) pair: Option<Rc<view::panel::Names>>,
     /// The card below the ring.
     pub(crate) card: Option<Rc<CardView>>,
     pub(crate) tools: Tools,
@@ -67,7 +66,7 @@ impl Drawing for Cluster {
     fn draw(&self) -> Html {
         let Self { panel, pair, card, ring, size, is_log, has_both, language, dispatch, .. } = self;
 
-        let cluster = &panel.view;
+        let cluster = &panel;
         let Size { width, height } = *size;
         let composing = cluster.composing.as_ref();
 
@@ -154,7 +153,7 @@ impl Drawing for Cluster {
 
 /// The head of the panel: the most common faults, and the menu with all others.
 fn head(
-    cluster: &frame::Cluster,
+    cluster: &ClusterPanel,
     next_write: Option<&NextWrite>,
     language: Language,
     dispatch: &Dispatch,
@@ -211,7 +210,7 @@ fn head(
 }
 
 /// The selection that is being composed, and the possible actions. Impossible ones give their reason.
-fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) -> Html {
+fn compose(composer: &view::panel::Composer, language: Language, dispatch: &Dispatch) -> Html {
     let name = match composer.of {
         Composed::Partition => language.part("act", "partition", 0),
         Composed::Members => language.part("act", "members", 0),
@@ -227,7 +226,7 @@ fn compose(composer: &frame::Composer, language: Language, dispatch: &Dispatch) 
     }
 }
 
-fn composed_action(item: &frame::Item, dispatch: &Dispatch) -> Html {
+fn composed_action(item: &view::panel::Item, dispatch: &Dispatch) -> Html {
     let class = classes!("small", item.is_harm.then_some("danger"));
     html! {
         <button

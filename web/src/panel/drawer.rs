@@ -8,7 +8,6 @@ use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
 use view::choice::Tool;
-use view::frame::DrawerView;
 use view::internal::DrawerPanel;
 use view::msg::Msg;
 use view::words::Language;
@@ -125,7 +124,7 @@ impl Drawing for Drawer {
     fn draw(&self) -> Html {
         let Self { panel, tools, language, dispatch } = self;
         let Some(panel) = panel else { return Html::default() };
-        let DrawerView { tool, is_wide, .. } = panel.view;
+        let DrawerPanel { tool, is_wide, .. } = **panel;
         let close = Msg::CloseDrawer;
 
         html! {

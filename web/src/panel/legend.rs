@@ -4,14 +4,15 @@ use super::shape;
 use super::word::{Reach, named};
 use scenario::say;
 use sim::MessageKind;
-use view::frame::{Cluster, Mark};
+use view::internal::ClusterPanel;
 use view::internal::drawing::icons;
+use view::panel::Mark;
 use view::shapes::shape_id;
 use view::words::Language;
 use yew::prelude::*;
 
 /// The whole legend, behind a button.
-pub(super) fn menu(cluster: &Cluster, is_log: bool, language: Language) -> Html {
+pub(super) fn menu(cluster: &ClusterPanel, is_log: bool, language: Language) -> Html {
     html! {
         <details class="dropdown legend-menu">
             <summary>{ say!(language, "legend-title") }</summary>

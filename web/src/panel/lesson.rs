@@ -8,7 +8,6 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use scenario::say;
 use std::rc::Rc;
-use view::frame::LessonView;
 use view::internal::sources::further_reading;
 use view::internal::{Edit, LessonPanel, Pinned, SearchMsg, figure_8_title};
 use view::msg::Msg;
@@ -33,7 +32,7 @@ impl Drawing for Lesson {
     fn draw(&self) -> Html {
         let Self { panel, pinned, language, dispatch } = self;
         let Some(panel) = panel else { return Html::default() };
-        let lesson = &panel.view;
+        let lesson = &panel;
 
         let note_class = classes!("note", lesson.is_passing.then_some("is-passing"));
         let (screen, screen_label) = if panel.fits_stage {
@@ -106,7 +105,7 @@ impl Drawing for Lesson {
 
 /// The link from the last note to the lesson's exercise, if it has one.
 pub(crate) fn exercise_link(
-    lesson: &LessonView,
+    lesson: &LessonPanel,
     exercise: Option<&String>,
     language: Language,
 ) -> Html {
@@ -121,7 +120,7 @@ pub(crate) fn exercise_link(
 }
 
 /// The progress as a line.
-pub(crate) fn steps(lesson: &LessonView) -> Html {
+pub(crate) fn steps(lesson: &LessonPanel) -> Html {
     let dots = (1..=lesson.of).map(|place| {
         let class = match place.cmp(&lesson.place) {
             std::cmp::Ordering::Less => "is-done",
@@ -134,7 +133,7 @@ pub(crate) fn steps(lesson: &LessonView) -> Html {
 }
 
 /// The button that leads to the next note. At the last one, it opens the next article or lesson, or lets the run play on.
-pub(crate) fn onward(lesson: &LessonView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn onward(lesson: &LessonPanel, language: Language, dispatch: &Dispatch) -> Html {
     let (key, says, msg) = match lesson.next_lesson {
         _ if !lesson.is_last || lesson.is_left => ("next", say!(language, "next"), Msg::NextNote),
         Some(name) => ("next-lesson", say!(language, "next-lesson"), Msg::OpenLesson(name)),

@@ -13,7 +13,6 @@ use raft::NodeId;
 use scenario::say;
 use std::rc::Rc;
 use table::Selection;
-use view::frame;
 use view::internal::drawing::{LanesDrawing, LogsDrawing, RowSize};
 use view::internal::{Edit, LogsPanel, Pinned, StoryMsg, Table};
 use view::msg::Msg;
@@ -34,7 +33,7 @@ pub(crate) struct Logs {
     pub(crate) panel: Rc<LogsPanel>,
     pub(crate) lanes: Rc<LanesDrawing>,
     pub(crate) pinned: Option<Rc<Pinned>>,
-    pub(crate) pair: Option<Rc<frame::Names>>,
+    pub(crate) pair: Option<Rc<view::panel::Names>>,
     /// The height that the table has; none if it takes its height from its rows.
     pub(crate) height: Option<f64>,
     /// True if Write is in this panel.
@@ -59,7 +58,7 @@ impl Drawing for Logs {
         let cards = pinned.as_ref().map_or(0, |pinned| pinned.cards.len());
         let size = match self.height {
             Some(height) => {
-                RowSize::fitting(table.logs.rows.len(), height - PIN_CARD_HEIGHT * cards as f64)
+                RowSize::fitting(table.rows.len(), height - PIN_CARD_HEIGHT * cards as f64)
             }
             None => drawing.natural_size(),
         };

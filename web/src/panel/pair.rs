@@ -2,8 +2,8 @@
 
 use super::button::on_click;
 use crate::dispatch::Dispatch;
-use view::frame::Names;
 use view::msg::Msg;
+use view::panel::Names;
 use yew::prelude::*;
 
 /// The switch between two runs.

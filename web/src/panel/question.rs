@@ -3,8 +3,8 @@
 use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::say;
-use view::frame::{AimView, AnswerView, GoalView, QuestionView};
 use view::msg::Msg;
+use view::panel::{AimView, AnswerView, GoalView, QuestionView};
 use view::words::Language;
 use yew::prelude::*;
 

@@ -8,10 +8,10 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::say;
 use std::rc::Rc;
-use view::frame::{EmbedView, MarkerView};
 use view::geometry::{Round, Scale, Size};
-use view::internal::{EmbedChrome, TimelinePanel};
+use view::internal::TimelinePanel;
 use view::msg::Msg;
+use view::panel::{EmbedView, MarkerView};
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub(crate) fn scale(embed: &EmbedView, size: Size) -> Scale {
 /// Start, back, play, forward; clock; line; speed.
 #[derive(PartialEq)]
 pub(crate) struct Scrubber {
-    pub(crate) embed: Rc<EmbedChrome>,
+    pub(crate) embed: Rc<EmbedView>,
     pub(crate) timeline: Rc<TimelinePanel>,
     pub(crate) size: Size,
     pub(crate) language: Language,
@@ -49,8 +49,8 @@ pub(crate) struct Scrubber {
 impl Drawing for Scrubber {
     fn draw(&self) -> Html {
         let Self { embed, timeline, size, language, dispatch } = self;
-        let embed = &embed.view;
-        let timeline = &timeline.view;
+        let embed = &embed;
+        let timeline = &timeline;
         let scale = scale(embed, *size);
 
         let (play_icon, play) = if timeline.is_playing {

@@ -25,10 +25,10 @@ use scenario::say;
 use sim::Time;
 use transport::{jumps, transport};
 use view::choice::Opening;
-use view::frame::Names;
 use view::geometry::{Round, Size};
 use view::keys::ZOOM;
 use view::msg::Msg;
+use view::panel::Names;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -57,7 +57,7 @@ pub(crate) struct Props {
 pub(crate) fn Timeline(props: &Props) -> Html {
     let Props { panel, now, size, strip, is_embedded, pending, language, dispatch, .. } = props;
 
-    let timeline = &panel.view;
+    let timeline = &panel;
     let drawing = TimelineDrawing::of(panel, *now, *size, *language);
     let scale = drawing.scale;
     let width = size.width.max(1.0);
@@ -127,8 +127,8 @@ pub(crate) fn Timeline(props: &Props) -> Html {
 
 /// The second row of the deck: the mode, Undo, and the button that opens the whole timeline.
 fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: &Props) -> Html {
-    let is_stretched = panel.view.is_stretched;
-    let label = match panel.view.branches.len() {
+    let is_stretched = panel.is_stretched;
+    let label = match panel.branches.len() {
         0 => say!(language, "whole-timeline").to_owned(),
         1 => say!(language, "branches-one").to_owned(),
         count => say!(language, "branches-of", count = count),

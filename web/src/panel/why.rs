@@ -9,9 +9,9 @@ use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
-use view::frame::{self, Names, Reason};
 use view::internal::{AlgorithmView, Page, StoryMsg, StoryView};
 use view::msg::Msg;
+use view::panel::{Names, Reason};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -41,7 +41,7 @@ pub(crate) enum Contents {
     /// The story; none until its code has arrived.
     Story(Option<Rc<StoryView>>),
     /// The last records, and true if lost messages are among them; none if no message was lost.
-    Records(Rc<Vec<frame::Why>>, Option<bool>),
+    Records(Rc<Vec<view::panel::Why>>, Option<bool>),
 }
 
 impl Drawing for Why {
@@ -117,7 +117,7 @@ impl Why {
     }
 }
 
-fn earlier(why: &frame::Why, dispatch: &Dispatch) -> Html {
+fn earlier(why: &view::panel::Why, dispatch: &Dispatch) -> Html {
     html! {
         <li key={why.record} class={term_class(why.term)}>
             <button class="earlier" onclick={on_click(dispatch, Msg::SeekRecord(why.record))}>
@@ -130,7 +130,7 @@ fn earlier(why: &frame::Why, dispatch: &Dispatch) -> Html {
 
 /// The newest record in full. The record is its key: a browser that translates the page wraps texts
 /// in elements of its own, and a text that only changed would stay translated.
-fn in_full(why: &frame::Why, is_log: bool, language: Language, dispatch: &Dispatch) -> Html {
+fn in_full(why: &view::panel::Why, is_log: bool, language: Language, dispatch: &Dispatch) -> Html {
     let detail = html! { <p class="detail" translate="no">{ &why.detail }</p> };
     html! {
         <article key={why.record} tabindex="0" class={classes!("newest", term_class(why.term))}>

@@ -15,12 +15,12 @@ use crate::{downloads, ports, site};
 use scenario::say;
 use view::choice::Theme;
 use view::embed::Embed;
-use view::frame::Motion;
 use view::geometry::Size;
 use view::internal::puzzle::{
     Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session,
 };
 use view::internal::{Route, Section, is_local};
+use view::panel::Motion;
 use view::queries::{Asked, Question, State};
 use view::words::Language;
 use wasm_bindgen::JsCast;
@@ -254,13 +254,11 @@ impl Puzzle {
                 host.connect(port, session.store(), &view.chrome);
             }
             (FromHost::Connected(port), Err(why)) => host.connect_without_run(port, why),
-            (FromHost::Query(query), _) => self.answer(ctx, &query),
-            (FromHost::Task(request), _) if request.ask == "reset" => {
-                host.answer(request.id, Ok(None));
-                self.handle(PuzzleMsg::StartAgain);
-            }
-            (FromHost::Task(request), _) => {
-                host.answer(request.id, Err(say!(self.language, "puzzle-only-moves")))
+            (FromHost::Query(query), _) => {
+                self.answer(ctx, &query);
+                if query.ask == Question::Reset {
+                    self.handle(PuzzleMsg::StartAgain);
+                }
             }
         }
     }
@@ -273,6 +271,8 @@ impl Puzzle {
                 self.set_option(ctx, &query.with);
                 Ok(None)
             }
+            (Question::Reset, _) => Ok(None),
+            (Question::Press, _) => Err(say!(self.language, "puzzle-only-moves")),
             (_, Err(why)) => Err(why.as_str()),
             (Question::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
             (Question::Play | Question::Pause, Ok(_)) => Ok(None),

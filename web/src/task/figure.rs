@@ -60,14 +60,14 @@ fn use_frames(is_moving: bool, send: Callback<Msg>) {
 
 /// The stage with its caption; none if it has no room for the cluster.
 pub(crate) fn stage(player: &TaskPlayer) -> Option<Html> {
-    let (picture, details, caption) = player.stage()?;
+    let (picture, caption) = player.stage()?;
     Some(html! {
         <div class="embed is-centred has-stage has-task">
             <div class="front is-embedded">
                 <p aria-live="polite">{ caption }</p>
-                if let Some(row) = &details.clients { { clients(row, &picture) } }
-                { scene(&picture, &details, &Callback::noop()) }
-                { faults(&details.footnotes(&picture)) }
+                if let Some(row) = &picture.clients { { clients(row, &picture) } }
+                { scene(&picture, &Callback::noop()) }
+                { faults(&picture.footnotes()) }
             </div>
         </div>
     })

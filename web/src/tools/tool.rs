@@ -3,11 +3,10 @@
 use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
-use view::frame::MenuView;
 use view::internal::{
-    AlgorithmView, CardView, DialogPanel, DrawerPanel, EditorView, Effect, Page, StoryView,
-    ViolationView,
+    AlgorithmView, CardView, DrawerPanel, EditorView, Effect, Page, StoryView, ViolationView,
 };
+use view::panel::{Dialog, MenuView};
 use view::store::Store;
 use view::words::Language;
 use yew::Html;
@@ -17,7 +16,7 @@ use yew::Html;
 pub(crate) enum Slot<'a> {
     Drawer(&'a DrawerPanel),
     Dialog {
-        panel: &'a DialogPanel,
+        panel: &'a Dialog,
         engine: &'a str,
         has_user_code: bool,
     },

@@ -1,14 +1,13 @@
 //! The pages of the course: an article or the index, with the navigation around it.
 
 use super::catalog::{Catalog, Edition, Entry, OVERVIEW, file_name};
-use super::guides;
 use super::header::{Header, side_link};
 use super::index::index;
-use super::preview;
-use super::site::{self, HOME, Site, repository};
-use crate::Outcome;
-use crate::render::document::{self, Head};
-use crate::render::{self, Context};
+use super::site::{HOME, Site, repository};
+use super::{guides, preview, site};
+use crate::render::document::Head;
+use crate::render::{Context, document};
+use crate::{Outcome, render};
 use maud::{Markup, html};
 use scenario::{Language, lessons};
 use view::internal::Section;

@@ -6,7 +6,6 @@ use picture::Palette;
 use picture::internal::{BareStage, Fonts, png_with_fonts};
 use scenario::Language;
 use view::choice::Theme;
-use view::internal::StageDetails;
 use view::internal::measures::figure::WIDE;
 use view::stage::Scene;
 
@@ -22,9 +21,9 @@ pub(crate) fn of_lesson(lesson: &Lesson, corner: &str) -> Outcome<Vec<u8>> {
     for number in 1..=lesson.step_count() {
         let step = lesson.step(number, Language::ENGLISH)?;
         let is_modified = step.modifications.is_some();
-        steps.extend(step.scene.map(|scene| ((scene, step.stage_details), is_modified)));
+        steps.extend(step.scene.map(|scene| (scene, is_modified)));
     }
-    let detail = |step: &(Scene, StageDetails)| stage(step, f64::from(WIDE)).element("").len();
+    let detail = |step: &Scene| BareStage::new(step, f64::from(WIDE)).element("").len();
     let busiest = steps.iter().max_by_key(|(step, _)| detail(step));
     let (step, is_modified) = busiest.ok_or("expected a lesson with a note")?;
 
@@ -34,10 +33,10 @@ pub(crate) fn of_lesson(lesson: &Lesson, corner: &str) -> Outcome<Vec<u8>> {
     }
 
     let room = f64::from(HEIGHT) - HEADER - MARGIN / 2.0;
-    let scale = (room / stage(step, f64::from(WIDE)).height).min(1.7);
+    let scale = (room / BareStage::new(step, f64::from(WIDE)).height).min(1.7);
     let width = f64::from(WIDTH) - 2.0 * MARGIN;
     let place = format!("x=\"{MARGIN}\" y=\"{HEADER}\" width=\"{width}\" height=\"{room}\"");
-    let drawing = stage(step, width / scale).element(&place);
+    let drawing = BareStage::new(step, width / scale).element(&place);
     let Palette { panel, ink, muted, .. } = Palette::of(Theme::Light);
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{HEIGHT}\" font-family=\"sans-serif\">\
@@ -52,10 +51,6 @@ pub(crate) fn of_lesson(lesson: &Lesson, corner: &str) -> Outcome<Vec<u8>> {
 /// The image of the playground and of the indexes.
 pub(crate) fn of_playground() -> Outcome<Vec<u8>> {
     of_lesson(&Lesson::built_in("newer-leader")?, "")
-}
-
-fn stage((scene, stage_details): &(Scene, StageDetails), width: f64) -> BareStage {
-    BareStage::new(scene, stage_details, width)
 }
 
 #[cfg(test)]

@@ -2,13 +2,13 @@
 
 mod earlier;
 
-use crate::Outcome;
 use crate::article::{Article, decoded};
-use crate::files::{self, checked_scenario, read_text};
+use crate::files::{checked_scenario, read_text};
 use crate::lesson::Lesson;
-use crate::render::document::{self, Head};
-use crate::render::{self, Context};
+use crate::render::document::Head;
+use crate::render::{Context, document};
 use crate::texts::Texts;
+use crate::{Outcome, files, render};
 use earlier::EarlierArticle;
 use maud::html;
 use output::{File, Replaces};

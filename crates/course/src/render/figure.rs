@@ -56,7 +56,7 @@ pub(super) fn step(
                 div class=(CLASS) {
                     (heading(&step, scene))
                     (player(lesson, number, &step, &clip, &picture(&step, scene)))
-                    @if let Some([title, sentence]) = &step.stage_details.violation {
+                    @if let Some([title, sentence]) = &scene.violation {
                         p.violation { b { (title) } " " (with_servers(sentence, Some(scene))) }
                     }
                     div.below {
@@ -91,7 +91,8 @@ fn player(
         return picture.clone();
     }
 
-    let is_second_run = step.stage_details.runs.as_ref().is_some_and(|[_, second]| second.is_shown);
+    let runs = step.scene.as_ref().and_then(|scene| scene.runs.as_ref());
+    let is_second_run = runs.is_some_and(|[_, second]| second.is_shown);
     html! {
         raft-playground src={ (lesson.address) @if is_second_run { ";second-run" } ";figure." (number) }
             panels="stage" start=(clip.start.to_string()) end=(clip.end.to_string()) speed="fit" load="click" {
@@ -102,11 +103,11 @@ fn player(
 
 fn picture(step: &Step, scene: &Scene) -> Markup {
     let svg = |width: f32, class: &str| {
-        let stage = BareStage::new(scene, &step.stage_details, f64::from(width));
+        let stage = BareStage::new(scene, f64::from(width));
         PreEscaped(stage.element(&format!("class=\"{class}\" aria-hidden=\"true\"")))
     };
     html! {
-        div.picture role="img" aria-label=(description(step, scene)) {
+        div.picture role="img" aria-label=(description(scene)) {
             (svg(WIDE, "wide"))
             (svg(NARROW, "narrow"))
         }
@@ -116,7 +117,7 @@ fn picture(step: &Step, scene: &Scene) -> Markup {
 
 /// The lines above the picture: its run, and that run's departures from Raft.
 fn heading(step: &Step, scene: &Scene) -> Markup {
-    let shown_run = step.stage_details.runs.iter().flatten().find(|run| run.is_shown);
+    let shown_run = scene.runs.iter().flatten().find(|run| run.is_shown);
     html! {
         @if let Some(run) = shown_run { (run_name(run)) }
         @if let Some(list) = &step.modifications {
@@ -126,9 +127,9 @@ fn heading(step: &Step, scene: &Scene) -> Markup {
 }
 
 /// The picture in words.
-fn description(step: &Step, scene: &Scene) -> String {
+fn description(scene: &Scene) -> String {
     let mut parts: Vec<String> = scene.stage.servers.iter().map(|it| scene.describe(it)).collect();
-    if let Some(clients) = &step.stage_details.clients {
+    if let Some(clients) = &scene.clients {
         let colon = colon(scene.language);
         for card in &clients.cards {
             let name = &clients.name;

@@ -2,9 +2,9 @@
 
 use super::clip;
 use super::context::Context;
-use crate::Outcome;
 use crate::files::{checked_scenario, read_text};
-use crate::lesson::{self, Lesson};
+use crate::lesson::Lesson;
+use crate::{Outcome, lesson};
 use figure::internal::{Figure, Source};
 use maud::{Markup, PreEscaped};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};

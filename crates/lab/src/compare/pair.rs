@@ -5,8 +5,9 @@ use crate::records::seek_within_limit;
 use crate::table::aligned;
 use crate::{Result, print};
 use scenario::internal::edit_label;
-use scenario::why_not;
-use scenario::{Change, Comparison, Language, Scenario, described, explain_difference, written};
+use scenario::{
+    Change, Comparison, Language, Scenario, described, explain_difference, why_not, written,
+};
 use serde_json::{Value, json};
 use sim::internal::{Disruptions, edits};
 use sim::{

@@ -11,8 +11,8 @@ use serde::Serialize;
 use sim::Time;
 use std::collections::BTreeSet;
 use trace::Trace;
-use trace::internal::diagnosis::{self, CauseKind, OutageCause, ServerRow, findings, symptoms};
-use trace::internal::{Details, Opening, Quote, Status};
+use trace::internal::diagnosis::{CauseKind, OutageCause, ServerRow, findings, symptoms};
+use trace::internal::{Details, Opening, Quote, Status, diagnosis};
 
 #[derive(Debug, Serialize)]
 struct Report<'a> {

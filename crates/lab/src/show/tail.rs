@@ -3,10 +3,10 @@
 use super::files::open;
 use crate::{Context, Result};
 use playback::internal::Chunk;
-use std::fs::{self, File, Metadata};
+use std::fs::{File, Metadata};
 use std::io::{Read, Seek, SeekFrom, stdin};
 use std::sync::mpsc::{Receiver, TryRecvError, sync_channel};
-use std::thread;
+use std::{fs, thread};
 
 /// A log that may grow.
 pub(super) struct Tail {

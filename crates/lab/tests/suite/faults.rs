@@ -3,9 +3,9 @@
 use crate::verdicts::on;
 use raft::NodeId;
 use view::choice::{Theme, Tool};
-use view::frame::Content;
-use view::internal::{Headline, Page, StageDetails, captioned};
+use view::internal::{Headline, Page, captioned};
 use view::msg::Msg;
+use view::panel::Content;
 use view::stage::Plan;
 use view::store::Store;
 use view::words::Language;
@@ -56,8 +56,7 @@ pub(crate) fn at_end(lines: &str) -> Store {
 }
 
 fn status(frame: &Page, name: &str) -> String {
-    let Some(Content::Status(Some(status))) = frame.drawer.as_ref().map(|it| &it.view.content)
-    else {
+    let Some(Content::Status(Some(status))) = frame.drawer.as_ref().map(|it| &it.content) else {
         panic!("no status")
     };
     status.facts.iter().find(|(it, _)| *it == name).expect(name).1.clone()
@@ -75,7 +74,7 @@ fn server_views(actions: &str) -> [(&'static str, String); 5] {
     let store = at_end(&lines(actions));
     let frame = Page::of_one_run(&store);
     let (scene, _) = captioned(&store, Plan::small(5));
-    let server = &frame.run.cluster.view.servers[1];
+    let server = &frame.run.cluster.servers[1];
     let ring = format!("{} {}", server.role(Language::ENGLISH), server.troubles.join(", "));
     [
         ("ring", ring.to_lowercase()),
@@ -92,13 +91,13 @@ fn network_views(actions: &str) -> [(&'static str, String); 4] {
     let frame = Page::of_one_run(&store);
     let network = Page::of(&mut store.clone(), false).run.cluster.network.clone();
     let mut ring = network.map(|(_, labels)| labels).unwrap_or_default();
-    ring.extend(frame.run.cluster.view.groups.iter().map(|_| "partition".to_owned()));
-    for link in &frame.run.cluster.view.links {
+    ring.extend(frame.run.cluster.groups.iter().map(|_| "partition".to_owned()));
+    for link in &frame.run.cluster.links {
         ring.push(if link.cut == (false, false) { link.label.clone() } else { "cut".to_owned() });
     }
 
     let (scene, _) = captioned(&store, Plan::small(5));
-    let links = StageDetails::of_figure(&store, &scene).links;
+    let links = scene.links.clone();
     let mut stage: Vec<String> = links.lines.into_iter().filter_map(|line| line.fault).collect();
     stage.extend(links.legend.into_iter().flatten());
     stage.extend(scene.stage.cuts.iter().map(|_| "partition".to_owned()));

@@ -9,9 +9,9 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use view::choice::Theme;
-use view::frame::Motion;
 use view::internal::{ImportMsg, Page};
 use view::msg::Msg;
+use view::panel::Motion;
 use view::store::Store;
 use view::words::Language;
 
@@ -112,8 +112,8 @@ fn a_log_is_explained_with_its_lines() {
 
 /// The cluster as the panels show it: roles and terms, votes, logs and indexes.
 fn shown(page: &Page) -> Vec<String> {
-    let server = |(server, row): (&view::frame::ServerView, &view::frame::LogRow)| {
-        let entry = |cell: &view::frame::Cell| {
+    let server = |(server, row): (&view::panel::ServerView, &view::panel::LogRow)| {
+        let entry = |cell: &view::panel::Cell| {
             format!("{}@{}{}", cell.label, cell.term, if cell.is_committed { "!" } else { "" })
         };
         let log: Vec<String> = row.cells.iter().flatten().map(entry).collect();
@@ -123,7 +123,7 @@ fn shown(page: &Page) -> Vec<String> {
             server.id, server.standing, server.term, server.voted_for
         )
     };
-    page.run.cluster.view.servers.iter().zip(&page.run.logs.table.logs.rows).map(server).collect()
+    page.run.cluster.servers.iter().zip(&page.run.logs.table.rows).map(server).collect()
 }
 
 /// Our own runs are exported, and opened again as the log of any cluster.

@@ -4,10 +4,10 @@ use super::label::Label;
 use super::room::{MARGIN, Room, em};
 use crate::palette::Palette;
 use crate::pen::Pen;
-use view::frame::RequestState;
 use view::geometry::{Point, Round, translate};
 use view::internal::measures::figure::CLIENTS_HEIGHT;
 use view::internal::{ClientCard, Clients};
+use view::panel::RequestState;
 use view::shapes::CLIENT;
 
 const CARD_HEIGHT: f64 = 36.0;

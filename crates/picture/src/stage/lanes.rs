@@ -37,7 +37,7 @@ pub(super) fn lane(pen: &mut Pen, stage: &Stage, lane: Lane, name: &str, room: R
 
 /// False if the note of the first server has the place above this lane, where a narrow picture writes its name.
 fn has_room_above(stage: &Stage, lane: Lane, room: Room) -> bool {
-    let Some(first) = stage.servers.first().filter(|it| !it.note.is_empty()) else { return true };
+    let Some(first) = stage.servers.first().filter(|it| !it.notes.is_empty()) else { return true };
     match first.lane {
         Lane::Leader if !room.layout.has_two_lanes => lane != Lane::Candidate,
         Lane::Leader | Lane::Candidate => lane != Lane::Follower,

@@ -18,7 +18,7 @@ use crate::pen::{Pen, lines};
 use label::{Label, SMALLEST};
 use room::{MARGIN, em};
 use view::geometry::Point;
-use view::internal::{StageDetails, StageMark, captioned, marks, measures};
+use view::internal::{StageMark, captioned, marks, measures};
 use view::stage::{Plan, Scene};
 use view::store::Store;
 
@@ -26,7 +26,6 @@ use view::store::Store;
 #[derive(Clone, Debug)]
 pub(crate) struct Staged {
     pub(crate) scene: Scene,
-    pub(crate) details: StageDetails,
     pub(crate) sentence: String,
     /// True if a task stands below the picture. That is bold, so the sentence is not.
     pub(crate) has_task: bool,
@@ -35,18 +34,13 @@ pub(crate) struct Staged {
 impl Staged {
     pub(crate) fn of(store: &Store, plan: Plan) -> Self {
         let (scene, sentence) = captioned(store, plan);
-        Self {
-            details: StageDetails::of_figure(store, &scene),
-            scene,
-            sentence,
-            has_task: store.attempt().is_some(),
-        }
+        Self { scene, sentence, has_task: store.attempt().is_some() }
     }
 
     /// The places in a picture of this width, below its title and its sentence.
     pub(crate) fn room(&self, width: f64) -> Room {
-        let caption = em(room::layout(&self.details, width).caption_height());
-        Room::new(&self.scene, &self.details, width, Picture::TITLE + caption)
+        let caption = em(room::layout(&self.scene, width).caption_height());
+        Room::new(&self.scene, width, Picture::TITLE + caption)
     }
 }
 
@@ -55,13 +49,13 @@ pub(crate) fn draw(pen: &mut Pen, staged: &Staged, width: f64) {
     let room = staged.room(width);
     pen.part("sentence");
     caption(pen, staged, room);
-    draw_in(pen, &staged.scene, &staged.details, room);
+    draw_in(pen, &staged.scene, room);
 }
 
 /// Draws the stage alone.
-pub(crate) fn draw_bare(pen: &mut Pen, scene: &Scene, details: &StageDetails, width: f64) {
-    let room = Room::new(scene, details, width, pen.height());
-    draw_in(pen, scene, details, room);
+pub(crate) fn draw_bare(pen: &mut Pen, scene: &Scene, width: f64) {
+    let room = Room::new(scene, width, pen.height());
+    draw_in(pen, scene, room);
 }
 
 /// Writes the sentence, as large as its room allows.
@@ -93,8 +87,8 @@ fn caption(pen: &mut Pen, staged: &Staged, room: Room) {
     }
 }
 
-fn draw_in(pen: &mut Pen, scene: &Scene, details: &StageDetails, room: Room) {
-    let all = marks(scene, details);
+fn draw_in(pen: &mut Pen, scene: &Scene, room: Room) {
+    let all = marks(scene);
     // An animation stacks its parts in the order in which they first appear, so empty layers count too.
     for name in LAYERS {
         pen.part(name);
@@ -103,12 +97,12 @@ fn draw_in(pen: &mut Pen, scene: &Scene, details: &StageDetails, room: Room) {
         }
     }
     pen.part("clients");
-    if let Some(row) = &details.clients {
+    if let Some(row) = &scene.clients {
         clients::draw(pen, row, room);
     }
     pen.down(room.bottom() - pen.height());
 
-    let texts = details.footnotes(scene);
+    let texts = scene.footnotes();
     if !texts.is_empty() {
         pen.part("faults");
         pen.down(6.0);

@@ -2,8 +2,8 @@
 
 use raft::NodeId;
 use view::geometry::Point;
-use view::internal::StageDetails;
-use view::internal::measures::{self, Layout, figure};
+use view::internal::measures;
+use view::internal::measures::{Layout, figure};
 use view::stage::{Actor, Lane, Plan, Scene, Stage};
 
 /// The font size.
@@ -32,15 +32,15 @@ pub(crate) struct Room {
 
 impl Room {
     /// The room of a stage that begins at this height, with its clients.
-    pub(super) fn new(scene: &Scene, details: &StageDetails, width: f64, top: f64) -> Self {
-        let clients = if details.clients.is_some() { em(figure::CLIENTS_HEIGHT) } else { 0.0 };
+    pub(super) fn new(scene: &Scene, width: f64, top: f64) -> Self {
+        let clients = if scene.clients.is_some() { em(figure::CLIENTS_HEIGHT) } else { 0.0 };
         Self {
-            layout: layout(details, width),
+            layout: layout(scene, width),
             width,
             top: top + clients,
             plan: scene.stage.plan,
             servers: core::array::from_fn(|column| scene.stage.servers.get(column).map(|it| it.id)),
-            has_clusters: details.clusters.is_some(),
+            has_clusters: scene.clusters.is_some(),
             has_wide_entries: scene.has_wide_entries(),
         }
     }
@@ -128,9 +128,9 @@ impl Room {
     }
 }
 
-pub(super) fn layout(details: &StageDetails, width: f64) -> Layout {
+pub(super) fn layout(scene: &Scene, width: f64) -> Layout {
     Layout {
         is_narrow: width <= f64::from(figure::BREAKPOINT),
-        has_two_lanes: details.hides_candidate_lane,
+        has_two_lanes: scene.hides_candidate_lane,
     }
 }

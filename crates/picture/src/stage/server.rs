@@ -6,10 +6,10 @@ use super::room::{Room, em};
 use crate::pen::{Pen, lines};
 use sim::RoleKind;
 use view::geometry::{Point, Round, path, translate};
-use view::internal::ServerMark;
 use view::internal::measures::{
-    self, CROWN_TRANSFORM, SMALL_STAGE_TERM_SIZE, TERM_BASELINE, name_baseline, vote_box_left,
+    CROWN_TRANSFORM, SMALL_STAGE_TERM_SIZE, TERM_BASELINE, name_baseline, vote_box_left,
 };
+use view::internal::{ServerMark, measures};
 use view::shapes::CROWN;
 use view::stage::{Actor, Lane, Ring, Scene};
 

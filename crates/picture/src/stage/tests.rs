@@ -4,8 +4,8 @@ use raft::{Index, NodeId, Term};
 use scenario::Language;
 use sim::{MessageId, MessageKind, RoleKind};
 use view::choice::Theme;
-use view::frame::{Moving, RequestState};
 use view::internal::{ClientCard, Clients, Cluster, LinkLine};
+use view::panel::{Moving, RequestState};
 use view::stage::{Button, EntryView, Kind, Lane, Members, Place, Ring};
 
 /// A leader, a candidate and a follower with one entry each, and one message.
@@ -58,7 +58,7 @@ const CHANGES: &[Change] = &[
     ("asked", |it| it.stage.servers[2].ring = Some(Ring::Asked)),
     ("right", |it| it.stage.servers[2].ring = Some(Ring::Right)),
     ("mistaken", |it| it.stage.servers[2].ring = Some(Ring::Wrong)),
-    ("note", |it| it.stage.servers[2].note = "cut off".into()),
+    ("note", |it| it.stage.servers[2].notes = vec!["cut off".into()]),
     ("nextIndex", |it| it.stage.servers[2].next_row = Some(1)),
     ("only a term", |it| it.stage.servers[2].log[0].text.clear()),
     ("uncommitted", |it| it.stage.servers[2].log[0].is_safe = false),
@@ -67,7 +67,7 @@ const CHANGES: &[Change] = &[
     ("highlighted", |it| it.stage.servers[2].log[0].is_lit = true),
 ];
 
-type DetailChange = (&'static str, fn(&mut StageDetails));
+type DetailChange = (&'static str, fn(&mut Scene));
 
 fn line(fault: Option<&str>) -> Vec<LinkLine> {
     let fault = fault.map(str::to_owned);
@@ -102,12 +102,7 @@ const DETAIL_CHANGES: &[DetailChange] = &[
 
 #[test]
 fn each_mark_changes_the_picture() {
-    let plain = Staged {
-        scene: scene(),
-        details: StageDetails::default(),
-        sentence: String::new(),
-        has_task: false,
-    };
+    let plain = Staged { scene: scene(), sentence: String::new(), has_task: false };
     let mut all = Vec::new();
     for (name, change) in CHANGES {
         let mut staged = plain.clone();
@@ -116,7 +111,7 @@ fn each_mark_changes_the_picture() {
     }
     for (name, change) in DETAIL_CHANGES {
         let mut staged = plain.clone();
-        change(&mut staged.details);
+        change(&mut staged.scene);
         all.push((name, staged));
     }
 
@@ -134,9 +129,9 @@ fn each_mark_changes_the_picture() {
 #[test]
 fn a_narrow_picture_names_the_followers_below_a_note_too() {
     let mut scene = scene();
-    scene.stage.servers[0].note = "applied: x=1".to_owned();
-    let details = StageDetails { hides_candidate_lane: true, ..StageDetails::default() };
+    scene.stage.servers[0].notes = vec!["applied: x=1".to_owned()];
+    scene.hides_candidate_lane = true;
     let mut pen = Pen::new(Palette::of(Theme::Light), Language::ENGLISH);
-    draw_bare(&mut pen, &scene, &details, 340.0);
+    draw_bare(&mut pen, &scene, 340.0);
     assert!(pen.into_text().contains(">Follower<"));
 }

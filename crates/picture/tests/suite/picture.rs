@@ -90,7 +90,7 @@ fn what_is_wrong_with_servers_links_and_disks_is_in_it() {
     let svg = Picture { panels: vec![Panel::Cluster], ..Picture::default() }.draw(&store).unwrap();
     let frame = Page::of_one_run(&store);
     let said = texts(&svg);
-    for server in &frame.run.cluster.view.servers {
+    for server in &frame.run.cluster.servers {
         for trouble in &server.troubles {
             assert!(said.iter().any(|it| it.contains(trouble.as_str())), "{trouble}: {said:?}");
         }

@@ -3,8 +3,8 @@
 use super::mark::Mark;
 use super::paint::Colour;
 use super::shape::Shape;
-use crate::frame::Mark as Fault;
 use crate::geometry::shapes::CROWN;
+use crate::panel::Mark as Fault;
 use raft::Term;
 use sim::{MessageKind, RoleKind};
 

@@ -4,10 +4,10 @@ use super::icons;
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::{LinkView, Mark as Fault};
 use crate::geometry::curve::heading;
 use crate::geometry::{Anchor, LINE, Point, Ring, Round, path};
 use crate::panel::cluster::ClusterPanel;
+use crate::panel::{LinkView, Mark as Fault};
 use crate::state::choice::Composed;
 use raft::{NodeId, NodeSet};
 
@@ -16,7 +16,7 @@ const MAX_WITH_ALL_LINKS: usize = 9;
 
 /// All links. Those without a fault of their own share two paths, or the lines between their sites.
 pub(super) fn links(panel: &ClusterPanel, ring: &Ring) -> Vec<Shape> {
-    let cluster = &panel.view;
+    let cluster = &panel;
     let planned = match &cluster.composing {
         Some(composer) if composer.of == Composed::Partition => composer.parts.as_slice(),
         Some(_) | None => &[],

@@ -2,8 +2,8 @@
 
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::listing::{Fact, FactPart, LineView, ListingView};
 use crate::geometry::{Anchor, Point, Rect, path};
+use crate::panel::listing::{Fact, FactPart, LineView, ListingView};
 use listing::internal::State;
 use scenario::internal::typography::breakable;
 

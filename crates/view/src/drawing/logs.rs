@@ -5,13 +5,13 @@ use super::icons;
 use super::lanes::LanesDrawing;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::pins::PinnedVariable;
-use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, Stack};
-use crate::frame::{Cell, LogRow};
 use crate::geometry::folds::LogColumn;
 use crate::geometry::rows::RowSize;
 use crate::geometry::{Point, code_width};
 use crate::panel::logs::LogsPanel;
+use crate::panel::pins::PinnedVariable;
+use crate::panel::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn, Stack};
+use crate::panel::{Cell, LogRow};
 use core::ops::Range;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::{Language, say};
@@ -89,14 +89,14 @@ impl LogsDrawing<'_> {
     /// The size of the rows in a table that takes its height from them.
     #[must_use]
     pub const fn natural_size(&self) -> RowSize {
-        RowSize::natural(self.panel.table.logs.rows.len())
+        RowSize::natural(self.panel.table.rows.len())
     }
 
     /// The rows.
     #[must_use]
     pub fn rows(&self) -> Vec<RowDrawing> {
         let mut rows = Vec::new();
-        for (position, row) in self.panel.table.logs.rows.iter().enumerate() {
+        for (position, row) in self.panel.table.rows.iter().enumerate() {
             let side = self.panel.table.widths.side.iter();
             rows.push(RowDrawing {
                 id: row.id,
@@ -196,8 +196,7 @@ impl LogsDrawing<'_> {
         let Some(place) = cells[last..].iter_mut().find(|it| it.marks == [CellMark::Empty]) else {
             return;
         };
-        let leaders =
-            self.panel.table.logs.rows.iter().filter(|row| row.standing == RoleKind::Leader);
+        let leaders = self.panel.table.rows.iter().filter(|row| row.standing == RoleKind::Leader);
         let Some(leader) = leaders.max_by_key(|row| row.term) else { return };
 
         let room = self.width(place.columns.clone()) - 2.0 * GAP;
@@ -223,7 +222,7 @@ impl LogsDrawing<'_> {
     /// True if two logs have different entries in this column. A row too low for two lines shows only such commands.
     #[must_use]
     pub fn differs_at(&self, column: usize) -> bool {
-        let rows = self.panel.table.logs.rows.iter();
+        let rows = self.panel.table.rows.iter();
         let mut entries = rows.filter_map(|row| row.cells.get(column)?.as_ref());
         let Some(first) = entries.next() else { return false };
         entries.any(|entry| entry.term != first.term || entry.label != first.label)
@@ -311,7 +310,7 @@ impl LogsDrawing<'_> {
     }
 
     fn value(&self, position: usize, column: SideColumn) -> SideValue {
-        let row = &self.panel.table.logs.rows[position];
+        let row = &self.panel.table.rows[position];
         let gaps = self.panel.gaps;
         let mut value = SideValue { column, text: NONE.to_owned(), next: None, is_lost: false };
         match (column, &row.volatile) {

@@ -2,8 +2,8 @@
 
 use super::icons::message_rotation;
 use super::shape::Transform;
-use crate::frame::Moving;
 use crate::geometry::{Ring, along};
+use crate::panel::Moving;
 use raft::Term;
 use sim::MessageKind;
 

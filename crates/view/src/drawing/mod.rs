@@ -33,11 +33,11 @@ mod sites;
 mod timeline;
 mod traffic;
 
-pub use crate::frame::lanes::ScreenSpeed;
-pub use crate::frame::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn};
 pub use crate::geometry::diagram::RolePair;
 pub use crate::geometry::folds::LogColumn;
 pub use crate::geometry::rows::RowSize;
+pub use crate::panel::lanes::ScreenSpeed;
+pub use crate::panel::table::{COMMAND_PADDING, COMMAND_SIZE, GAP, SideColumn};
 pub use cell::{CellDrawing, CellMark, Pointer};
 pub use curves::{PlotDrawing, PlotPoint};
 pub use lanes::{LANE_HEIGHT, LaneDrawing, LanesDrawing};

@@ -30,7 +30,7 @@ impl RingDrawing {
         timers: &[(NodeId, f32)],
         language: Language,
     ) -> Self {
-        let cluster = &panel.view;
+        let cluster = &panel;
         let mut network = sites(&panel.sites, ring, language);
         network.extend(links(panel, ring));
 

@@ -3,9 +3,9 @@
 use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
-use crate::frame::sites::SiteDetails;
 use crate::geometry::sites::{HEADING, MAX_LABELLED, PADDING, SiteBox};
 use crate::geometry::{Anchor, Point, Ring, path};
+use crate::panel::sites::SiteDetails;
 use scenario::{Language, say};
 use sim::Sites;
 use sim::internal::ServerFault;

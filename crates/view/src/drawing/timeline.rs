@@ -8,11 +8,11 @@ use super::mark::Mark;
 use super::paint::{Colour, Font};
 use super::shape::Shape;
 use super::traffic::Traffic;
-use crate::frame::leadership::Leadership;
-use crate::frame::{Band, FlightView, TimelineView};
 use crate::geometry::shapes::TERM_COLOURS;
 use crate::geometry::{Anchor, Point, Rect, Round, Scale, Size, Tracks, path};
+use crate::panel::leadership::Leadership;
 use crate::panel::timeline::TimelinePanel;
+use crate::panel::{Band, FlightView};
 use playback::internal::failover::Period;
 use raft::{NodeId, Term};
 use scenario::Language;
@@ -63,7 +63,7 @@ impl TimelineDrawing {
     /// Lays out the timeline at this moment, in an area of this size.
     #[must_use]
     pub fn of(panel: &TimelinePanel, now: Time, size: Size, language: Language) -> Self {
-        let timeline = &panel.view;
+        let timeline = &panel;
         let scale = Scale::of(timeline.from, timeline.to, size.width);
         let measured = if timeline.beside.is_none() { panel.measured.as_ref() } else { None };
         let top = if measured.is_some() { Tracks::MARKS + BRACKET_HEIGHT } else { Tracks::MARKS };
@@ -130,14 +130,14 @@ struct Plot {
 }
 
 /// True if the shown run is the lower of two. The run without the change is above.
-fn is_below(timeline: &TimelineView) -> bool {
+fn is_below(timeline: &TimelinePanel) -> bool {
     timeline.beside.as_ref().is_some_and(|beside| beside.names.is_changed)
 }
 
 impl Plot {
     /// The area of the shown run, and that of the compared one. They share the height between `top` and the axis.
     fn both(panel: &TimelinePanel, scale: Scale, top: f64, height: f64) -> (Self, Option<Self>) {
-        let timeline = &panel.view;
+        let timeline = &panel;
         let runs = if timeline.beside.is_some() { 2.0 } else { 1.0 };
         let share = (height - top - Tracks::AXIS).max(1.0) / runs;
         let band = if panel.band.is_some() { leaders::HEIGHT + 2.0 } else { 0.0 };

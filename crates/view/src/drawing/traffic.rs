@@ -1,6 +1,6 @@
 //! Tells heartbeats and their replies from the other messages on the timeline.
 
-use crate::frame::FlightView;
+use crate::panel::FlightView;
 use sim::MessageKind;
 
 /// The messages so far, in the order of sending.

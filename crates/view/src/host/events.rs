@@ -1,7 +1,7 @@
 //! Events that an embedded playground reports to the page around it.
 
-use crate::frame::NoticeView;
 use crate::host::queries::ms;
+use crate::panel::NoticeView;
 use crate::state::store::Store;
 use playback::internal::headline;
 use serde::Serialize;

@@ -2,7 +2,9 @@
 //!
 //! Invariant: what cannot be done is an answer that says why, and changes nothing.
 
+use super::task;
 use crate::state::embed::Embed;
+use crate::state::figure::FigureMsg;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::text::decimal::decimal;
@@ -42,6 +44,10 @@ pub enum Question {
     Set,
     /// Return the state of the cluster.
     State,
+    /// Click the button of a task at this position, from 0.
+    Press,
+    /// Start a task again.
+    Reset,
 }
 
 /// The state of the run for the page around it.
@@ -70,7 +76,8 @@ impl Asked {
     /// # Errors
     /// Why it cannot be done, in the page's language.
     pub fn msg(&self, store: &Store) -> Result<Option<Msg>, String> {
-        let needs_run = !matches!(self.ask, Question::Open | Question::Set);
+        let needs_run =
+            !matches!(self.ask, Question::Open | Question::Set | Question::Press | Question::Reset);
         if needs_run && let Some(error) = store.embed_error() {
             return Err(error.say(store.language));
         }
@@ -82,6 +89,8 @@ impl Asked {
             Question::Open => Some(self.open(store)?),
             Question::Set => Some(self.option(store)?),
             Question::State => None,
+            Question::Press => Some(Msg::Figure(task::click(store, &self.with)?)),
+            Question::Reset => Some(Msg::Figure(FigureMsg::StartAgain)),
         };
         let embed = store.embedded.as_ref().map(|embedded| &embedded.embed);
         match msg {
@@ -164,7 +173,7 @@ impl Store {
     /// The page around it changes an option; it was found good before.
     pub(crate) fn set_option(&mut self, name: &str, value: &str) {
         let Some(embedded) = &mut self.embedded else { return };
-        let had_algorithm = embedded.embed.has_algorithm;
+        let had_algorithm = embedded.embed.has_algorithm();
         drop(embedded.embed.set(name, value));
         drop(embedded.written.set(name, value));
         embedded.follow_task();
@@ -172,8 +181,8 @@ impl Store {
         let embed = embedded.embed.clone();
         self.theme = embed.theme;
         self.language = embed.language.unwrap_or(self.language);
-        if embed.has_algorithm != had_algorithm {
-            self.story.wants_records = Some(embed.has_algorithm);
+        if embed.has_algorithm() != had_algorithm {
+            self.story.wants_records = Some(embed.has_algorithm());
         }
 
         // The reader may have chosen another speed since.

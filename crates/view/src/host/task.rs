@@ -7,44 +7,22 @@ use scenario::internal::{Attempt, Obstacle};
 use scenario::{Language, say};
 use serde::Serialize;
 
-/// A request that operates a figure. [`Asked`](super::queries::Asked) has the others, and cannot grow.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TaskRequest {
-    /// The number that its answer has.
-    pub id: u32,
-    /// `press` or `reset`.
-    pub ask: String,
-    /// The position of the button, from 0.
-    pub with: String,
-}
+/// The message for a click on the button at this position, or the reason why there is none.
+pub(super) fn click(store: &Store, position: &str) -> Result<FigureMsg, String> {
+    let position = position.parse().unwrap_or(usize::MAX);
+    let Some(task) = TaskView::of(store).filter(|it| position < it.buttons.len()) else {
+        return Err(say!(store.language, "task-no-button").to_owned());
+    };
+    let Some(attempt) = store.clickable_attempt() else {
+        return Err(say!(store.language, "task-playing").to_owned());
+    };
 
-impl TaskRequest {
-    /// The message that carries it out, or the reason why there is none. None for an unknown request.
-    #[must_use]
-    pub fn msg(&self, store: &Store) -> Option<Result<FigureMsg, String>> {
-        match self.ask.as_str() {
-            "press" => Some(self.click(store)),
-            "reset" => Some(Ok(FigureMsg::StartAgain)),
-            _ => None,
-        }
-    }
-
-    fn click(&self, store: &Store) -> Result<FigureMsg, String> {
-        let position = self.with.parse().unwrap_or(usize::MAX);
-        let Some(task) = TaskView::of(store).filter(|it| position < it.buttons.len()) else {
-            return Err(say!(store.language, "task-no-button").to_owned());
-        };
-        let Some(attempt) = store.clickable_attempt() else {
-            return Err(say!(store.language, "task-playing").to_owned());
-        };
-
-        match attempt.obstacle(position) {
-            None => Ok(FigureMsg::Click(position)),
-            // At a dead end, one button's own reason does not help.
-            Some(_) if task.stuck => Err(task.says),
-            Some(Obstacle::Used) => Err(say!(store.language, "task-used").to_owned()),
-            Some(Obstacle::Refused(why)) => Err(playback::refusal(&why, store.language)),
-        }
+    match attempt.obstacle(position) {
+        None => Ok(FigureMsg::Click(position)),
+        // At a dead end, one button's own reason does not help.
+        Some(_) if task.stuck => Err(task.says),
+        Some(Obstacle::Used) => Err(say!(store.language, "task-used").to_owned()),
+        Some(Obstacle::Refused(why)) => Err(playback::refusal(&why, store.language)),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The card and the menu of the selection.
 
-use crate::frame::{Inspector, MenuView};
+use crate::panel::{Inspector, MenuView};
 use crate::state::store::Store;
 use crate::tools::card::view::CardView;
 use crate::tools::views::Views;

@@ -1,6 +1,6 @@
 //! The parts of the page around its panels: the header, the notice, and the frame of an embed.
 
-use crate::frame::{EmbedView, Header, Motion, NoticeView};
+use crate::panel::{EmbedView, Header, Motion, NoticeView};
 use crate::state::choice::{Tab, Theme};
 use crate::state::staging::Screen;
 use crate::state::store::Store;
@@ -33,22 +33,7 @@ pub struct Chrome {
     /// The text of the note that is being written, and the moment that it will be attached to.
     pub note: Option<(String, String)>,
     /// The frame of an embed.
-    pub embed: Option<Rc<EmbedChrome>>,
-}
-
-/// The controls around the panels of an embed.
-#[derive(Clone, Debug, PartialEq)]
-pub struct EmbedChrome {
-    /// Its panels, its slider and its link.
-    pub view: EmbedView,
-    /// True if it could not open its run, and shows only the notice.
-    pub has_no_run: bool,
-    /// True if it is operated by the buttons of a task, which the page around it shows.
-    pub has_task: bool,
-    /// True if it takes the place of a step's picture, whose article has the title and the text.
-    pub is_bare: bool,
-    /// True if it offers Start again, because its reader has changed the recording.
-    pub can_start_again: bool,
+    pub embed: Option<Rc<EmbedView>>,
 }
 
 impl Chrome {
@@ -80,20 +65,7 @@ impl Chrome {
             offers_walkthrough: store.offers_walkthrough(),
             notice,
             note: store.note.clone().map(|text| (text, Motion::of(store).clock)),
-            embed: EmbedChrome::of(store).map(Rc::new),
+            embed: EmbedView::of(store).map(Rc::new),
         }
-    }
-}
-
-impl EmbedChrome {
-    fn of(store: &Store) -> Option<Self> {
-        let embedded = store.embedded.as_ref()?;
-        Some(Self {
-            view: EmbedView::of(store)?,
-            has_no_run: store.embed_error().is_some(),
-            has_task: store.attempt().is_some(),
-            is_bare: store.figure_note().is_some(),
-            can_start_again: embedded.acted_at.is_some(),
-        })
     }
 }

@@ -1,16 +1,30 @@
 //! The panel with the client's console.
 
-use crate::frame::headline::Headline;
-use crate::frame::overwritten::overwritten_requests;
-use crate::frame::{Client, RequestState, RequestView};
+use super::requests;
+use crate::panel::headline::Headline;
+use crate::panel::overwritten::overwritten_requests;
+use crate::panel::{RequestState, RequestView};
+use crate::state::console::{ConsoleError, is_get, suggestion, usages};
 use crate::state::store::Store;
-use raft::RequestId;
+use crate::text::words;
+use crate::text::words::Language;
+use raft::{NodeId, RequestId};
+use scenario::say;
+use sim::ReadBy;
 
 /// The console, and the requests so far. It is empty for an imported log.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClientPanel {
-    /// The input and the requests.
-    pub view: Client,
+    /// The typed text.
+    pub input: String,
+    /// The mistake in it, after it was sent.
+    pub error: Option<String>,
+    /// The server to which it goes; none for the leader.
+    pub target: Option<NodeId>,
+    /// The way in which a read is answered, if the text is one; none for a read through the log.
+    pub reads: Option<Option<ReadBy>>,
+    /// The last requests, newest first.
+    pub requests: Vec<RequestView>,
     /// The listed requests whose entries were overwritten, each with the position of that event in the story.
     pub overwritten: Vec<(RequestId, usize)>,
     /// The reason and the fate of the pending requests that the forecast covers.
@@ -19,11 +33,21 @@ pub struct ClientPanel {
 
 impl ClientPanel {
     pub(crate) fn of(store: &Store, headline: Option<&Headline>) -> Self {
-        let view = if store.play.log().is_some() { Client::default() } else { Client::of(store) };
+        if store.play.log().is_some() {
+            return Self::default();
+        }
+
+        let console = &store.console;
+        let offers_reads = is_get(&console.input) && store.code().is_none();
+        let requests = requests::latest(store);
         Self {
-            overwritten: overwritten_requests(store, &view),
+            input: console.input.clone(),
+            error: console.error.as_ref().map(|error| wrong(error, &console.input, store.language)),
+            target: console.target,
+            reads: if offers_reads { Some(console.reads) } else { None },
+            overwritten: overwritten_requests(store, &requests),
+            requests,
             fates: headline.map(|headline| headline.fates.clone()).unwrap_or_default(),
-            view,
         }
     }
 
@@ -34,5 +58,22 @@ impl ClientPanel {
             Some((_, fate)) if request.state == RequestState::Pending => Some(fate),
             Some(_) | None => request.hint.as_ref(),
         }
+    }
+}
+
+/// The mistake in the typed text, as a sentence.
+fn wrong(error: &ConsoleError, input: &str, language: Language) -> String {
+    match error {
+        ConsoleError::NoSuchCommand => {
+            if let Some(command) = suggestion(input) {
+                return say!(language, "console.did-you-mean", command = command);
+            }
+            let commands = usages().collect::<Vec<_>>().join(", ");
+            say!(language, "console.no-such-command", commands = commands)
+        }
+        ConsoleError::Wrong { expected } => {
+            say!(language, "console.wrong-count", expected = expected)
+        }
+        ConsoleError::Refused(refusal) => words::refusal(refusal, language),
     }
 }

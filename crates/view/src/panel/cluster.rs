@@ -1,23 +1,47 @@
 //! The panel with the ring of servers.
 
+use super::composer::Composer;
+use super::marks::LinkView;
 use super::names::ServerNames;
-use crate::frame::marks::{Mark, isolated, network_faults};
-use crate::frame::sites::SiteDetails;
-use crate::frame::{Cluster, ServerView};
+use super::{marks, servers};
 use crate::geometry::{Ring, Size};
+use crate::panel::ServerView;
+use crate::panel::marks::{Mark, isolated, network_faults};
+use crate::panel::question::QuestionView;
+use crate::panel::servers::Joint;
+use crate::panel::sites::SiteDetails;
+use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::Observed;
 use playback::internal::{Gaps, ServerState, clusters, deciding_configuration};
 use raft::{NodeId, NodeSet};
 use scenario::Language;
-use sim::World;
 use sim::internal::quorum::Count;
+use sim::{LinkAct, World};
 
 /// The ring of servers, with its network.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ClusterPanel {
-    /// The servers and their links.
-    pub view: Cluster,
+    /// The servers, ascending.
+    pub servers: Vec<ServerView>,
+    /// True if pressing a server answers a question.
+    pub asks: bool,
+    /// The links that are not as most are.
+    pub links: Vec<LinkView>,
+    /// True if there are snapshots, or will be.
+    pub has_snapshots: bool,
+    /// The ends of the link that was clicked.
+    pub selected: Option<(NodeId, NodeId)>,
+    /// True if the network can be healed.
+    pub can_heal: bool,
+    /// The groups of a partition; empty while the network is whole.
+    pub groups: Vec<NodeSet>,
+    /// The selection of servers that is being composed.
+    pub composing: Option<Composer>,
+    /// The server that would join next.
+    pub next: Option<NodeId>,
+    /// Both quorums, while they decide together.
+    pub joint: Option<Joint>,
     /// The servers' names in an imported log.
     pub names: ServerNames,
     /// The values that an imported log does not state.
@@ -38,18 +62,36 @@ pub struct ClusterPanel {
 
 impl ClusterPanel {
     pub(crate) fn of(store: &Store, shown: &Observed<'_>) -> Self {
-        let mut panel = Self {
-            view: Cluster::of(store, shown),
-            names: ServerNames::of(store),
-            gaps: Gaps::of(&store.play),
-            ..Self::default()
-        };
+        let votes_needed = shown.majority.0 as u32;
+        let seen = shown.servers.iter().map(|server| servers::seen(store, server, votes_needed));
+        let mut panel =
+            Self { names: ServerNames::of(store), gaps: Gaps::of(&store.play), ..Self::default() };
 
         // An imported log has no world, and says nothing about the rest.
-        let Some(world) = shown.world else { return panel };
-        for server in world.servers() {
+        let Some(world) = shown.world else {
+            return Self { servers: seen.collect(), ..panel };
+        };
+
+        let question = QuestionView::current(store);
+        for (server, seen) in world.servers().iter().zip(seen) {
+            let answers = question.as_ref().and_then(|question| question.of_server(seen.id));
+            panel.servers.push(ServerView { answers, ..servers::view(store, server, seen) });
             panel.states.push((server.node().id(), ServerState::of(world, server)));
         }
+        panel.asks = panel.servers.iter().any(|server| server.answers.is_some());
+        panel.has_snapshots = world.settings().raft.snapshot_every > 0
+            || world.servers().iter().any(|server| server.node().snapshot().is_some());
+        panel.next = world.next_server();
+        panel.joint = servers::joint(world);
+
+        if let Some(Selection::Link(one, other)) = store.selected.what {
+            panel.selected = Some((one, other));
+        }
+        panel.composing = store.composing.as_ref().and_then(|_| Composer::of(store));
+
+        panel.links = marks::links(store);
+        panel.can_heal = world.allows(&LinkAct::Heal().into()).is_ok();
+        panel.groups = world.groups().to_vec();
         panel.clusters = separate_clusters(world);
         panel.sites = SiteDetails::of(store);
         panel.isolated = isolated(world);
@@ -58,10 +100,31 @@ impl ClusterPanel {
         panel
     }
 
+    /// The marks that are in the picture now, each once.
+    #[must_use]
+    pub fn marks(&self) -> Vec<Mark> {
+        let of_server = |server: &ServerView| {
+            let inbox = server.frozen.map(|_| Mark::Inbox);
+            [server.clock, server.disk, inbox]
+        };
+        let of_link = |link: &LinkView| {
+            let one_way = (link.cut.0 != link.cut.1).then_some(Mark::LinkOneWay);
+            [link.mark, one_way]
+        };
+        let servers = self.servers.iter().flat_map(of_server);
+        let mut marks = Vec::new();
+        for mark in servers.chain(self.links.iter().flat_map(of_link)).flatten() {
+            if !marks.contains(&mark) {
+                marks.push(mark);
+            }
+        }
+        marks
+    }
+
     /// The places of the servers in an area of this size.
     #[must_use]
     pub fn ring(&self, size: Size) -> Ring {
-        let servers = self.view.servers.iter().map(|server| server.id).collect();
+        let servers = self.servers.iter().map(|server| server.id).collect();
         Ring::with_sites(servers, &self.sites.settings, size)
     }
 

@@ -1,22 +1,38 @@
-//! The dialog in front of the page.
+//! Dialogs in front of the page.
 
-use crate::frame::Dialog;
+use crate::panel::keys;
+use crate::state::choice::Opening;
 use crate::state::store::Store;
-use crate::tools::share::view::Sharing;
-use crate::tools::views::Views;
+use crate::tools::course::view::Course;
+use crate::tools::share::view::ShareView;
+use std::rc::Rc;
 
-/// The open dialog.
+/// A dialog.
 #[derive(Clone, Debug, PartialEq)]
-pub struct DialogPanel {
-    /// The dialog, and its released contents.
-    pub view: Dialog,
-    /// The further contents of Share.
-    pub sharing: Sharing,
+pub enum Dialog {
+    /// The lessons.
+    Lessons(Box<Course>),
+    /// The link to this moment.
+    Share(Rc<ShareView>),
+    /// A text that the browser refused to copy.
+    Text(String),
+    /// The keys with their effects.
+    Help(Vec<(&'static str, String)>),
+    /// The branches.
+    Branches,
+    /// The controls that have no room in a phone's bar.
+    Menu,
 }
 
-impl DialogPanel {
-    pub(crate) fn of(store: &Store, tools: &mut Views) -> Option<Self> {
-        let view = tools.dialog.take().or_else(|| Dialog::of(store))?;
-        Some(Self { view, sharing: core::mem::take(&mut tools.sharing) })
+impl Dialog {
+    /// The open dialog, unless it belongs to a tool.
+    pub(crate) fn of(store: &Store) -> Option<Self> {
+        Some(match store.dialogs.open? {
+            Opening::Lessons | Opening::Share => return None,
+            Opening::Text => Self::Text(store.dialogs.refused.clone()),
+            Opening::Help => Self::Help(keys::help(store.language)),
+            Opening::Branches => Self::Branches,
+            Opening::Menu => Self::Menu,
+        })
     }
 }

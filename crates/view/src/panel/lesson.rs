@@ -1,6 +1,6 @@
 //! The panel with the open lesson. The stage shows the same values.
 
-use crate::frame::LessonView;
+use super::question::{GoalView, QuestionView};
 use crate::state::store::Store;
 use crate::state::user_code::exercise_after;
 use crate::tools::find::question::state::FIGURE_8;
@@ -10,8 +10,29 @@ use scenario::{Language, Word};
 /// The current note of a lesson, and the offers around it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonPanel {
-    /// The note, with its question or its goal.
-    pub view: LessonView,
+    /// The number of the note, from 1.
+    pub place: usize,
+    /// Of how many.
+    pub of: usize,
+    /// The title of the lesson.
+    pub title: String,
+    /// The text of the note; empty where only a question or a goal stands.
+    pub note: String,
+    /// The question of this note, or the one that it answers.
+    pub question: Option<QuestionView>,
+    /// The task of this note.
+    pub goal: Option<GoalView>,
+    /// The section to read next, at the last note; may be empty.
+    pub section: String,
+    /// True if the run is playing to the next note, so that this one is out of date.
+    pub is_passing: bool,
+    /// The lesson after this one, at the last note.
+    pub next_lesson: Option<&'static str>,
+    /// True if this is the last note.
+    pub is_last: bool,
+    /// True if the reader acted, and so left the lesson's run. They can return to it. During a task
+    /// the reader is meant to act.
+    pub is_left: bool,
     /// The words of Raft that the lesson uses here for the first time.
     pub words: Vec<Word>,
     /// The address of the exercise that comes after it.
@@ -30,11 +51,32 @@ impl LessonPanel {
     /// The open lesson, if there is one.
     #[must_use]
     pub fn of(store: &Store) -> Option<Self> {
-        let lesson = store.play.lesson()?;
+        let lesson = store.play.lesson().filter(|lesson| !lesson.is_closed)?;
+        let notes = &lesson.scenario.notes;
+        let note = notes.get(lesson.place)?;
+        let is_last = lesson.place + 1 == notes.len();
+        let goal = GoalView::of(store, lesson);
+        let section =
+            if is_last { lesson.scenario.teaching.section.clone() } else { String::new() };
+        let mut title = lesson.scenario.title.read(store.language);
+        if title.is_empty() && store.story.pace.is_some() {
+            title = scenario::say!(store.language, "watch-title");
+        }
+
         let is_embedded = store.embedded.is_some();
         let has_initial_logs = !store.timeline().world().settings().start.is_empty();
         Some(Self {
-            view: LessonView::of(store)?,
+            place: lesson.place + 1,
+            of: notes.len(),
+            title: title.to_owned(),
+            note: note.text.read(store.language).to_owned(),
+            question: QuestionView::of(store, lesson),
+            is_left: goal.is_none() && store.play.lesson_is_left(),
+            goal,
+            section,
+            is_passing: lesson.passage.is_some(),
+            is_last,
+            next_lesson: lesson.following(),
             words: new_words(lesson, store.language),
             exercise: lesson.name.and_then(exercise_after),
             fits_stage: store.fits_stage(),

@@ -1,8 +1,8 @@
 //! The panel with the log table.
 
 use super::names::ServerNames;
-use crate::frame::PropertyBadges;
-use crate::frame::table::Table;
+use crate::panel::PropertyBadges;
+use crate::panel::table::Table;
 use crate::state::store::Store;
 use crate::state::writes::NextWrite;
 use playback::Observed;

@@ -1,17 +1,82 @@
-//! The view model of each panel: everything that it draws, as plain values.
-//!
-//! A panel's type contains its released struct from `frame`, which cannot grow, and the values beside that. The page
-//! redraws a panel only if its value has changed.
+//! The view model of each panel: everything that it draws, as plain values. The page redraws a panel only if its
+//! value has changed. [`Motion`] is the part that moves between two records.
 
+pub(crate) mod badges;
+pub(crate) mod branches;
 pub(crate) mod card;
 pub(crate) mod chrome;
 pub(crate) mod client;
+pub(crate) mod clock;
 pub(crate) mod cluster;
+pub(crate) mod composer;
+pub(crate) mod conflicts;
+pub(crate) mod content;
 pub(crate) mod dialog;
 pub(crate) mod drawer;
+pub(crate) mod embed;
+pub(crate) mod entries;
+pub(crate) mod explanation;
+pub(crate) mod header;
+pub(crate) mod headline;
+pub(crate) mod key_modes;
+pub mod keys;
+pub(crate) mod lanes;
+pub(crate) mod leadership;
 pub(crate) mod lesson;
+pub(crate) mod listing;
+pub(crate) mod log_rows;
 pub(crate) mod logs;
+pub(crate) mod marks;
+pub(crate) mod menu_items;
+pub(crate) mod motion;
 pub(crate) mod names;
+pub(crate) mod notice;
+pub(crate) mod overview;
+pub(crate) mod overwritten;
+pub(crate) mod pair;
+pub(crate) mod pending;
+pub(crate) mod pins;
+pub(crate) mod question;
+pub(crate) mod requests;
 pub(crate) mod roles;
+pub(crate) mod servers;
+pub(crate) mod sites;
+pub(crate) mod table;
 pub(crate) mod timeline;
+pub(crate) mod tracks;
 pub(crate) mod why;
+
+pub use crate::tools::card::inspector::{Inspector, PeerView};
+pub use crate::tools::compare::view::{ChoosingView, CompareView, FirstView, PairView};
+pub use crate::tools::course::view::{ChapterRows, Course, LessonRow, NextLesson};
+pub use crate::tools::find::view::{FindView, FoundView, StepsView};
+pub use crate::tools::import::view::ClusterRow;
+pub use crate::tools::scenario::view::{Mistake, State, TextView, VerdictView};
+pub use crate::tools::settings::network::{DialView, NetworkView, TroubleView, WayCell, WayView};
+pub use crate::tools::settings::rules::{ChapterView, RuleRow, RulesView, Runs};
+pub use crate::tools::settings::view::{GroupView, RowView, SettingsView};
+pub use crate::tools::share::view::{FilmView, PageFile};
+pub use crate::tools::status::metrics::{Layer, MetricsView, Plot, Series};
+pub use crate::tools::status::view::StatusView;
+pub use badges::{Lamp, PropertyBadges};
+pub use branches::BranchView;
+pub use composer::Composer;
+pub use content::Content;
+pub use dialog::Dialog;
+pub use embed::EmbedView;
+pub use explanation::{Reason, Why};
+pub use header::Header;
+pub use log_rows::{Cell, LogRow, Volatile};
+pub use marks::{LinkView, Mark};
+pub use menu_items::{Item, MenuView, Row as MenuRow, Section as MenuSection};
+pub use motion::{Motion, Moving};
+pub use notice::NoticeView;
+pub use overview::{Lane, Overview};
+pub use pair::Names;
+pub use playback::messages::{
+    BrokenView, Concern, LeftOutView, LineView, LogFile, StepKind, StepView,
+};
+pub use question::{AimView, AnswerView, GoalView, QuestionView};
+pub use requests::{RequestState, RequestView};
+pub use servers::{Joint, ServerView};
+pub use tracks::{Band, BesideView, FlightView, MarkerKind, MarkerView, Piece};

@@ -10,8 +10,8 @@ use playback::internal::{Gaps, deciding_configuration};
 use raft::{NodeId, Term};
 use scenario::Language;
 use scenario::internal::counts::majority;
-use sim::internal::{self, TransitionCount};
-use sim::{Edge, RoleKind, Server, World};
+use sim::internal::TransitionCount;
+use sim::{Edge, RoleKind, Server, World, internal};
 
 /// The role diagram (Figure 4).
 #[derive(Clone, Debug, PartialEq)]

@@ -1,15 +1,22 @@
 //! The panel with the timeline.
 
+use super::branches::BranchView;
+use super::clock::ticks;
 use super::names::ServerNames;
-use crate::frame::leadership::Leadership;
-use crate::frame::{MarkerKind, MarkerView, TimelineView};
+use super::overview::Overview;
+use super::tracks::Band;
+use super::tracks::{Past, band, flights, markers, step_ticks};
+use crate::panel::leadership::Leadership;
+use crate::panel::tracks::{BesideView, FlightView};
+use crate::panel::{MarkerKind, MarkerView};
 use crate::state::player::Player;
 use crate::state::store::Store;
 use playback::Observed;
 use playback::internal::failover::{Period, bracket_label};
 use playback::internal::is_harmful;
-use sim::internal::{self, Stamped};
-use sim::{History, Mark, Note, Span};
+use sim::internal::Stamped;
+use sim::{History, Mark, Note, Span, Time, internal};
+use trace::internal::Details;
 
 /// The most lines of console output on the timeline.
 const MAX_CONSOLE_LINES: usize = 300;
@@ -17,8 +24,38 @@ const MAX_CONSOLE_LINES: usize = 300;
 /// The timeline, with its marks.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimelinePanel {
-    /// The tracks, the overview and the state of the player.
-    pub view: TimelineView,
+    /// The left edge.
+    pub from: Time,
+    /// The right edge.
+    pub to: Time,
+    /// The time up to which the run is known. Everything after the current moment is drawn paler.
+    pub end: Time,
+    /// The record that was reached.
+    pub record: u64,
+    /// True if the whole timeline is open over the panels.
+    pub is_stretched: bool,
+    /// True if the run is playing.
+    pub is_playing: bool,
+    /// The position on the scale of speeds, from 0 (1/1000) to 40 (10×): ten steps a decade.
+    pub speed: u8,
+    /// `1/20×`.
+    pub speed_label: String,
+    /// Elections, commits and faults: how many up to now, and how many are known.
+    pub jumps: [(usize, usize); 3],
+    /// One band a server, ascending.
+    pub bands: Vec<Band>,
+    /// The messages, as lines between bands.
+    pub flights: Vec<FlightView>,
+    /// Marks above the bands.
+    pub markers: Vec<MarkerView>,
+    /// Ticks of the axis: place and label.
+    pub ticks: Vec<(Time, String)>,
+    /// The branches, in the order of their making.
+    pub branches: Vec<BranchView>,
+    /// The whole run, and every branch of it.
+    pub overview: Overview,
+    /// The run beside this one, if two are compared.
+    pub beside: Option<BesideView>,
     /// The servers' names in an imported log.
     pub names: ServerNames,
     /// The server and the time of the selected step towards a violation.
@@ -46,17 +83,55 @@ pub struct LeaderBand {
 
 impl TimelinePanel {
     pub(crate) fn of(store: &Store, shown: &Observed<'_>, is_in_lab: bool) -> Self {
-        let view = TimelineView::of(store, shown);
+        let window = store.window;
+        let history = shown.history;
+        let until = store.seen_until();
+        let end = match store.play.log() {
+            Some(log) => log.trace.end(),
+            None => store.timeline().branch().end().min(until),
+        };
+        let seen = end.min(window.to());
+        let past = Past { history, record: shown.record, language: store.language };
+        let servers = match store.play.log() {
+            Some(log) => log.trace.servers().iter().map(|(id, _)| *id).collect(),
+            None => store.timeline().world().all(),
+        };
+        let is_run = shown.world.is_some();
+        let known_until = |id| {
+            let gone = store.open_trace().and_then(|it| it.gone_since(id));
+            gone.map_or(seen, |it| it.min(seen))
+        };
+        let markers = if is_run { markers(store, window) } else { past.markers(window) };
+
         let mut panel = Self {
-            repairs: view.markers.iter().map(|it| is_repair(it, store, shown.history)).collect(),
-            view,
+            from: window.from,
+            to: window.to(),
+            end,
+            record: shown.record,
+            is_stretched: store.layout.is_stretched,
+            is_playing: store.is_moving(),
+            speed: store.player.speed(),
+            speed_label: store.player.speed_label(),
+            jumps: past.jumps(),
+            bands: servers.iter().map(|id| band(id, history, window, known_until(id))).collect(),
+            flights: flights(history, window, if is_run { until } else { end }),
+            repairs: markers.iter().map(|it| is_repair(it, store, history)).collect(),
+            markers,
+            ticks: if store.layout.shows_steps {
+                step_ticks(store)
+            } else {
+                ticks(window.from, window.to(), 14)
+            },
+            branches: if is_run { BranchView::all(store) } else { Vec::new() },
+            overview: Overview::of(store),
+            beside: store.play.pair().and_then(|_| BesideView::of(store)),
             names: ServerNames::of(store),
             selected_step: selected_step(store, shown),
             console: Vec::new(),
             measured: None,
             band: None,
         };
-        if shown.world.is_none() {
+        if !is_run {
             return panel;
         }
 
@@ -64,7 +139,7 @@ impl TimelinePanel {
         panel.measured = bracket.map(|it| (it.period, bracket_label(it, store.language)));
         panel.console = console(store);
         if is_in_lab {
-            panel.band = Some(LeaderBand::of(store, shown.history, &panel.view));
+            panel.band = Some(LeaderBand::of(store, history, end));
         }
         panel
     }
@@ -72,21 +147,23 @@ impl TimelinePanel {
     /// The choices of the speed menu, with their labels. The current speed is among them.
     #[must_use]
     pub fn speeds(&self) -> Vec<(u8, String)> {
-        let current = self.view.speed;
+        let current = self.speed;
         let mut speeds: Vec<_> = Player::usual_speeds().filter(|it| it.0 != current).collect();
         let place = speeds.partition_point(|it| it.0 < current);
-        speeds.insert(place, (current, self.view.speed_label.clone()));
+        speeds.insert(place, (current, self.speed_label.clone()));
         speeds
     }
 }
 
 impl LeaderBand {
-    fn of(store: &Store, history: &History, view: &TimelineView) -> Self {
+    fn of(store: &Store, history: &History, end: Time) -> Self {
         let timeline = store.timeline();
         let other = timeline.beside().and_then(|(id, _)| timeline.branches().get(id.0));
         Self {
-            shown: Leadership::all(history, view),
-            compared: other.map(|it| Leadership::all(it.history(), view)).unwrap_or_default(),
+            shown: Leadership::all(history, store.window, end),
+            compared: other
+                .map(|it| Leadership::all(it.history(), store.window, end))
+                .unwrap_or_default(),
             has_lengths: !store.play.is_manual(),
         }
     }

@@ -1,6 +1,6 @@
 //! The panel that explains the run.
 
-use crate::frame::{BrokenView, Why};
+use crate::panel::{BrokenView, Why};
 use crate::state::store::Store;
 use crate::tools::algorithm::view::AlgorithmView;
 use crate::tools::story::view::StoryView;

@@ -1,16 +1,16 @@
 //! The view model of the puzzle screen.
 
-use super::LEVELS;
 use super::advice::Advice;
-use super::buttons::{self, MoveButton};
+use super::buttons::MoveButton;
 use super::hidden::hidden_state;
 use super::history::violation;
 use super::rescue::Rescue;
 use super::session::Session;
+use super::{LEVELS, buttons};
 use crate::drawing::ScreenSpeed;
-use crate::frame::listing::ListingView;
-use crate::frame::table::Table;
 use crate::panel::chrome::Chrome;
+use crate::panel::listing::ListingView;
+use crate::panel::table::Table;
 use crate::run::RunView;
 use crate::tools::algorithm::view::{Pointed, with_values, without_values};
 use listing::internal::{Handler, Row, State};

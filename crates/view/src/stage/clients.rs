@@ -1,10 +1,10 @@
 //! The clients above the stage: what each server was asked, and what it replied.
 
+use super::cluster::Stage;
 use super::focus;
 use super::lane::Lane;
-use super::scene::Scene;
 use super::step::Step;
-use crate::frame::{RequestState, client};
+use crate::panel::{RequestState, requests};
 use crate::state::store::Store;
 use crate::text::words::parts;
 use raft::{NodeId, RequestId};
@@ -27,13 +27,13 @@ pub struct Clients {
 impl Clients {
     pub(super) fn of(
         store: &Store,
-        scene: &Scene,
+        stage: &Stage,
         step: Step,
         violation: Option<Violation>,
     ) -> Self {
-        let language = scene.language;
+        let language = store.language;
         let [name, caption] = parts(say!(language, "stage-client-lane"));
-        let is_all_down = scene.stage.servers.iter().all(|it| it.lane == Lane::Down);
+        let is_all_down = stage.servers.iter().all(|it| it.lane == Lane::Down);
         let focus = focus::current(store);
 
         // That nobody can be asked may be the answer to a question.
@@ -46,8 +46,8 @@ impl Clients {
         };
 
         let cards = match focus {
-            Some(focus) => focused_cards(store, scene, step, &focus.requests),
-            None => cards(store, scene, step, violation),
+            Some(focus) => focused_cards(store, stage, step, &focus.requests),
+            None => cards(store, stage, step, violation),
         };
         Self { name, caption, cards, idle }
     }
@@ -69,7 +69,7 @@ pub struct ClientCard {
 /// One card for each server with a request that waits, has ended in this step, or is concerned by its violation.
 fn cards(
     store: &Store,
-    scene: &Scene,
+    stage: &Stage,
     step: Step,
     violation: Option<Violation>,
 ) -> Vec<ClientCard> {
@@ -80,7 +80,7 @@ fn cards(
     let all: Vec<&RequestLife> = ended.chain(world.pending()).filter(|it| is_of_data(it)).collect();
 
     let mut cards = Vec::new();
-    for server in scene.stage.servers.iter().map(|actor| actor.id) {
+    for server in stage.servers.iter().map(|actor| actor.id) {
         let mut shown: Vec<&RequestLife> = Vec::new();
         let mut last = None;
         for &request in all.iter().filter(|it| it.server == server) {
@@ -110,7 +110,7 @@ fn cards(
 }
 
 /// The cards of a walkthrough's step: its own requests, or without any, those that have no reply.
-fn focused_cards(store: &Store, scene: &Scene, step: Step, own: &[RequestId]) -> Vec<ClientCard> {
+fn focused_cards(store: &Store, stage: &Stage, step: Step, own: &[RequestId]) -> Vec<ClientCard> {
     let world = store.timeline().world();
     let mut requests: Vec<&RequestLife> = world.pending().collect();
     if own.is_empty() {
@@ -124,7 +124,7 @@ fn focused_cards(store: &Store, scene: &Scene, step: Step, own: &[RequestId]) ->
     }
 
     let mut cards = Vec::new();
-    for actor in &scene.stage.servers {
+    for actor in &stage.servers {
         let mut shown = requests.clone();
         shown.retain(|request| request.server == actor.id);
         cards.extend(card(store, actor.id, &shown));
@@ -153,7 +153,7 @@ const fn has_value(request: &RequestLife) -> bool {
 }
 
 fn card(store: &Store, server: NodeId, requests: &[&RequestLife]) -> Option<ClientCard> {
-    let mut views: Vec<_> = requests.iter().map(|it| client::view(store, it)).collect();
+    let mut views: Vec<_> = requests.iter().map(|it| requests::view(store, it)).collect();
     if views.len() <= 1 {
         let mut view = views.pop()?;
         if view.state == RequestState::Acknowledged && has_failed(requests[0]) {

@@ -4,7 +4,7 @@ use super::columns::Order;
 use super::flights::Flight;
 use super::lane::{Lane, column};
 use super::logs::{self, EntryView};
-use crate::frame::{Motion, Moving};
+use crate::panel::{Motion, Moving};
 use crate::state::plan::Plan;
 use playback::Playback;
 use raft::{Index, NodeId, Term};
@@ -53,8 +53,8 @@ pub struct Actor {
     pub next_row: Option<usize>,
     /// The ring around it.
     pub ring: Option<Ring>,
-    /// A few words below it; may be empty.
-    pub note: String,
+    /// The phrases below it.
+    pub notes: Vec<String>,
 }
 
 /// The meaning of a ring around a server.
@@ -104,7 +104,7 @@ impl Stage {
                 log: node.map(|node| logs::shown(world, node, plan, first)).unwrap_or_default(),
                 next_row: None,
                 ring: None,
-                note: String::new(),
+                notes: Vec::new(),
             }
         };
 
@@ -182,12 +182,10 @@ impl Stage {
 }
 
 impl Actor {
-    /// Adds words to those below it.
-    pub(super) fn add_note(&mut self, words: &str) {
-        if !self.note.is_empty() {
-            self.note += " · ";
-        }
-        self.note += words;
+    /// The phrases below it, as one line; may be empty.
+    #[must_use]
+    pub fn note(&self) -> String {
+        self.notes.join(" · ")
     }
 
     /// The number of its column, from 0, in the order of the servers' numbers.

@@ -5,7 +5,6 @@
 
 use super::cluster::{Actor, Ring};
 use super::clusters::Cluster;
-use super::details::StageDetails;
 use super::flights::Flight;
 use super::lane::Lane;
 use super::links::{LinkLine, legend_side};
@@ -94,7 +93,7 @@ pub enum ServerMark<'a> {
     /// A ring around the server.
     Ring(Ring),
     /// A few words below the server.
-    Note(&'a str),
+    Note(String),
     /// An entry or a snapshot.
     Entry(&'a EntryView, Vec<EntryMark>),
     /// A row without an entry.
@@ -124,22 +123,22 @@ pub enum EntryMark {
 
 /// The marks of a scene, from the back to the front.
 #[must_use]
-pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'a>> {
+pub fn marks(scene: &Scene) -> Vec<StageMark<'_>> {
     let stage = &scene.stage;
     let language = scene.language;
     let text = |line| language.say_of(line, &[("needed", &stage.needed), ("all", &stage.voters)]);
-    let clusters = details.clusters.as_deref().unwrap_or_default();
+    let clusters = scene.clusters.as_deref().unwrap_or_default();
     let mut all = Vec::new();
     for (lane, line) in [
         (Lane::Leader, key!("scene.role-leader")),
         (Lane::Candidate, key!("scene.role-candidate")),
         (Lane::Follower, key!("scene.role-follower")),
     ] {
-        if lane != Lane::Candidate || !details.hides_candidate_lane {
+        if lane != Lane::Candidate || !scene.hides_candidate_lane {
             all.push(StageMark::Lane(Some(lane), parts(&text(line))));
         }
     }
-    all.push(StageMark::Lane(None, log_heading(scene, details)));
+    all.push(StageMark::Lane(None, log_heading(scene)));
     for leader in stage.leaders() {
         let border = |cut: usize| cut as f32 * 100.0 / stage.plan.columns as f32;
         let column = stage.column_of(leader.id);
@@ -149,7 +148,7 @@ pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'
         let right = borders.filter(|cut| *cut > column).min().map_or(100.0, border);
         all.push(StageMark::Light(leader, [left, right]));
     }
-    if !details.hides_candidate_lane {
+    if !scene.hides_candidate_lane {
         for (arrow, line) in [
             (Arrow::Wins, wins(scene)),
             (Arrow::Campaigns, key!("scene.edge-stands")),
@@ -162,7 +161,7 @@ pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'
             ));
         }
     }
-    for link in &details.links.lines {
+    for link in &scene.links.lines {
         all.push(StageMark::Link(link));
     }
     for it in &stage.flights {
@@ -179,7 +178,7 @@ pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'
         all.push(indexes(scene, first));
     }
     for it in &stage.servers {
-        all.push(StageMark::Server(it, server(scene, details, it)));
+        all.push(StageMark::Server(it, server(scene, it)));
     }
     if !scene.hint.is_empty() {
         all.push(StageMark::LeaderPlaceholder(&scene.hint, true));
@@ -189,7 +188,7 @@ pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'
     for it in &scene.members {
         all.push(StageMark::Members(it));
     }
-    if let Some(legend) = &details.links.legend
+    if let Some(legend) = &scene.links.legend
         && let Some(is_right) = legend_side(stage)
     {
         all.push(StageMark::LinkLegend(legend, is_right));
@@ -201,17 +200,17 @@ pub fn marks<'a>(scene: &'a Scene, details: &'a StageDetails) -> Vec<StageMark<'
 }
 
 /// The name of the logs, which says if they are shortened, and the line below it.
-fn log_heading(scene: &Scene, details: &StageDetails) -> [String; 2] {
+fn log_heading(scene: &Scene) -> [String; 2] {
     let [mut name, mut caption] = parts(say!(scene.language, "scene.logs"));
-    if details.is_shortened {
+    if scene.is_shortened {
         name = say!(scene.language, "scene.logs-last", count = scene.stage.plan.rows);
     } else if scene.stage.first.is_some() {
         say!(scene.language, "scene.logs-terms").clone_into(&mut name);
     }
     let mut entries = scene.stage.servers.iter().flat_map(|actor| &actor.log);
-    if !details.involved.is_empty() && entries.any(|entry| entry.is_writing) {
+    if !scene.involved.is_empty() && entries.any(|entry| entry.is_writing) {
         say!(scene.language, "scene.logs-hatched").clone_into(&mut caption);
-    } else if !details.commit_indexes.is_empty() {
+    } else if !scene.commit_indexes.is_empty() {
         say!(scene.language, "scene.logs-dashed").clone_into(&mut caption);
     }
     [name, caption]
@@ -257,7 +256,7 @@ fn flight(flight: &Flight) -> Vec<FlightMark<'_>> {
     all
 }
 
-fn server<'a>(scene: &Scene, details: &'a StageDetails, actor: &'a Actor) -> Vec<ServerMark<'a>> {
+fn server<'a>(scene: &'a Scene, actor: &'a Actor) -> Vec<ServerMark<'a>> {
     let stage = &scene.stage;
     let language = scene.language;
     let mut all = Vec::new();
@@ -290,7 +289,7 @@ fn server<'a>(scene: &Scene, details: &'a StageDetails, actor: &'a Actor) -> Vec
         }
         Lane::Follower => all.push(ServerMark::Name),
         Lane::Down => {
-            let is_removed = details.removed.contains(actor.id);
+            let is_removed = scene.removed.contains(actor.id);
             let state = if is_removed {
                 say!(language, "stage-removed")
             } else {
@@ -301,21 +300,21 @@ fn server<'a>(scene: &Scene, details: &'a StageDetails, actor: &'a Actor) -> Vec
     }
     if let Some(ring) = actor.ring {
         all.push(ServerMark::Ring(ring));
-    } else if details.involved.contains(actor.id) && actor.lane != Lane::Down {
+    } else if scene.involved.contains(actor.id) && actor.lane != Lane::Down {
         // This ring says neither right nor wrong. Around a crashed server, it would take the place of its name.
         all.push(ServerMark::Ring(Ring::Asked));
     }
 
-    let listed = details.faults.iter().find(|it| it.server == actor.id);
-    let note = listed.map_or(&actor.note, |it| &it.label);
+    let listed = scene.faults.iter().find(|it| it.server == actor.id);
+    let note = listed.map_or_else(|| actor.note(), |it| it.label.clone());
     if !note.is_empty() {
         all.push(ServerMark::Note(note));
     }
 
-    let commit_index = details.commit_indexes.get(actor.place());
+    let commit_index = scene.commit_indexes.get(actor.place());
     for it in &actor.log {
         // A deleted entry stands in the row of its successor, which may be committed.
-        let is_deleted = it.conflicts && details.involved.contains(actor.id);
+        let is_deleted = it.conflicts && scene.involved.contains(actor.id);
         let is_committed =
             !is_deleted && commit_index.map_or(it.is_safe, |known| it.index <= *known);
         all.push(ServerMark::Entry(it, entry(scene, it, is_committed)));

@@ -34,7 +34,7 @@ pub(super) fn listed(world: &World, stage: &Stage, language: Language) -> Vec<Li
             _ => continue,
         };
 
-        let words = actor.note.replace(" · ", comma(language));
+        let words = actor.notes.join(comma(language));
         let text = format!("{}{}{words}", actor.id, colon(language));
         all.push(ListedFaults { server: actor.id, label, text });
     }

@@ -1,7 +1,7 @@
 //! The messages on the stage.
 
 use super::lane::{Lane, column};
-use crate::frame::Moving;
+use crate::panel::Moving;
 use raft::Term;
 use sim::{MessageId, MessageKind};
 

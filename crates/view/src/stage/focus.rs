@@ -51,7 +51,7 @@ pub(super) fn apply(focus: &StepFocus, stage: &mut Stage, world: &World, languag
         if let Some((_, candidate)) = focus.votes.iter().find(|(voter, _)| *voter == id)
             && actor.lane != Lane::Down
         {
-            actor.note = say!(language, "stage-voted", server = candidate);
+            actor.notes = vec![say!(language, "stage-voted", server = candidate)];
         }
     }
 }
@@ -81,6 +81,7 @@ fn show_deleted(actor: &mut Actor, entry: &Entry, first: Index, plan: Plan) {
     };
     let struck = EntryView {
         text,
+        command: entry.content.command(),
         index: entry.index,
         term: entry.term,
         conflicts: true,

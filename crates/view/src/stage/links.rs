@@ -2,8 +2,8 @@
 
 use super::cluster::{Actor, Stage};
 use super::lane::{Lane, column};
-use crate::frame::marks::{Direction, network_faults};
 use crate::geometry::text_width;
+use crate::panel::marks::{Direction, network_faults};
 use crate::text::words::{Language, parts};
 use raft::NodeId;
 use scenario::internal::typography::{colon, comma};

@@ -14,6 +14,8 @@ use sim::{Asked, Command, World};
 pub struct EntryView {
     /// `x = 1`; empty for a snapshot, and for an initial entry of which only the term is given.
     pub text: String,
+    /// The client's command, if it has one.
+    pub command: Option<Command>,
     /// The index; 0 for a snapshot.
     pub index: Index,
     /// The term.
@@ -54,7 +56,7 @@ pub(super) fn is_shortened(world: &World, plan: Plan, first: Option<Index>) -> b
 /// The commands of clients in a log, the newest first.
 fn newest_commands(node: &Node) -> impl Iterator<Item = (Index, &Entry)> {
     let log = node.log();
-    let first = crate::frame::logs::compacted(node).index.next();
+    let first = crate::panel::log_rows::compacted(node).index.next();
     let indexes = (first.0..=log.last_index().0).rev().map(Index);
     let entries = indexes.filter_map(|index| Some((index, log.entry(index)?)));
     entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)))
@@ -75,6 +77,7 @@ pub(super) fn shown(
     });
     let cell = |(index, entry): (Index, &Entry)| EntryView {
         text: text(world, node, (index, entry), command_style(plan)),
+        command: command(&entry.payload),
         index,
         term: entry.term,
         is_safe: is_committed(world, LogPosition { term: entry.term, index }),
@@ -84,7 +87,7 @@ pub(super) fn shown(
     };
 
     let log = node.log();
-    let compacted = crate::frame::logs::compacted(node);
+    let compacted = crate::panel::log_rows::compacted(node);
     let snapshot =
         EntryView { term: compacted.term, covers: 1, is_safe: true, ..EntryView::default() };
     if let Some(first) = first {
@@ -101,6 +104,11 @@ pub(super) fn shown(
     }
     last.reverse();
     last
+}
+
+fn command(payload: &Payload) -> Option<Command> {
+    let Payload::Command(bytes) = payload else { return None };
+    Asked::decode(bytes)?.command().cloned()
 }
 
 /// True if this leader will replace an entry. In Paxos mode, it keeps the same command under its own term.

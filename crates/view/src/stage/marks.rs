@@ -7,7 +7,7 @@ use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::{Index, NodeId, Role};
 use scenario::{Marked, Note, say};
-use sim::{MessageKind, World};
+use sim::{Command, MessageKind, World};
 
 /// Frames the entries that the sentence names, and gives a refusal its word.
 pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
@@ -19,8 +19,19 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
         })
     };
     for entry in stage.servers.iter_mut().flat_map(|actor| &mut actor.log) {
-        let put = format!("put {}", entry.text.replace(" = ", " "));
-        entry.is_lit = entry.text.contains('=') && (names(&entry.text) || names(&put));
+        entry.is_lit = match &entry.command {
+            Some(Command::Put { key, value }) => {
+                names(&entry.text) || names(&format!("put {key} {value}"))
+            }
+            Some(Command::Append { .. } | Command::CompareAndSet { .. }) => names(&entry.text),
+            Some(
+                Command::Get { .. }
+                | Command::Delete { .. }
+                | Command::Push { .. }
+                | Command::Query { .. },
+            )
+            | None => false,
+        };
     }
 
     let won_term = stage.leader().map(|leader| leader.term);
@@ -40,9 +51,9 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
 
         // Below a term's winner, the bare word would seem to be meant for that one.
         if refusal.kind == MessageKind::VoteDenial && won_term == Some(refusal.term) {
-            server.add_note(&say!(language, "stage-refuses-server", server = refusal.id.to));
+            server.notes.push(say!(language, "stage-refuses-server", server = refusal.id.to));
         } else {
-            server.add_note(say!(language, "stage-refuses"));
+            server.notes.push(say!(language, "stage-refuses").to_owned());
         }
     }
 }
@@ -59,10 +70,10 @@ pub(super) fn mark(stage: &mut Stage, lesson: &Lesson, note: &Note, world: &Worl
     }
     for actor in &mut stage.servers {
         for entry in &mut actor.log {
-            let put = entry.text.split_once('=');
-            let put = put.map(|(key, value)| Marked::Put(key.trim().into(), value.trim().into()));
-            entry.is_lit = marks.contains(&&Marked::Entry(actor.id, entry.index))
-                || put.is_some_and(|put| marks.contains(&&put));
+            entry.is_lit = marks.contains(&&Marked::Entry(actor.id, entry.index));
+            if let Some(Command::Put { key, value }) = &entry.command {
+                entry.is_lit |= marks.contains(&&Marked::Put(key.clone(), value.clone()));
+            }
         }
         let next = if marks.contains(&&Marked::Next(actor.id)) {
             next_index(world, actor.id)
@@ -86,8 +97,8 @@ pub(super) fn show_stores(stage: &mut Stage, play: &Playback, language: Language
         let running = play.timeline().world().server(actor.id).and_then(sim::Server::running);
         let values = running.iter().flat_map(|it| it.store().iter()).take(2);
         let values: Vec<String> = values.map(|(key, value)| format!("{key}={value}")).collect();
-        if !values.is_empty() && actor.note.is_empty() {
-            actor.note = say!(language, "stage-applied", values = values.join(" "));
+        if !values.is_empty() && actor.notes.is_empty() {
+            actor.notes = vec![say!(language, "stage-applied", values = values.join(" "))];
         }
     }
 }

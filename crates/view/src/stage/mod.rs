@@ -2,7 +2,7 @@
 //! each has a column, and its log stands below. A partition puts the columns of each group side by side.
 //!
 //! A [`Stage`] is the cluster at a moment, a [`Scene`] adds what can be clicked, and a [`Narration`] the
-//! text of a lesson. Those types are released, so newer values are in `StageDetails`. All places are shares of the picture, so that it fits every size without being
+//! text of a lesson. All places are shares of the picture, so that it fits every size without being
 //! measured.
 
 pub(crate) mod clients;

@@ -7,8 +7,10 @@ use super::lane::Lane;
 use super::logs::has;
 use super::marks::{light, mark, show_stores};
 use super::scene::{Kind, Scene};
-use crate::frame::headline::Headline;
-use crate::frame::{Client, GoalView, LessonView, QuestionView, client};
+use crate::panel::client::ClientPanel;
+use crate::panel::headline::Headline;
+use crate::panel::lesson::LessonPanel;
+use crate::panel::{GoalView, QuestionView, requests};
 use crate::state::details::NoteDetails;
 use crate::state::plan::Plan;
 use crate::state::staging::Screen;
@@ -47,13 +49,13 @@ pub struct Narration {
 #[derive(Clone, Copy)]
 pub(crate) struct Sources<'a> {
     pub(crate) is_embedded: bool,
-    pub(crate) lesson: Option<&'a LessonView>,
-    pub(crate) client: &'a Client,
+    pub(crate) lesson: Option<&'a LessonPanel>,
+    pub(crate) client: &'a ClientPanel,
 }
 
 impl Narration {
     /// The stage of this store; none while the lab's panels are shown.
-    pub(crate) fn ordered(store: &Store, sources: Sources<'_>, order: Order) -> Option<Self> {
+    pub(crate) fn of(store: &Store, sources: Sources<'_>) -> Option<Self> {
         let is_shown = store.embedded.is_some() || store.staging.screen != Screen::Lab;
         let has_room = store.timeline().world().servers().len() <= Plan::MAX_COLUMNS;
         if !is_shown || !has_room {
@@ -64,9 +66,9 @@ impl Narration {
         let play = &store.play;
         let language = store.language;
         let (scene, large) = if sources.is_embedded {
-            captioned_in(store, plan, order)
+            lit_by_caption(store, plan)
         } else {
-            (Scene::ordered(play, plan, order, language), String::new())
+            (Scene::ordered(play, plan, Order::ByGroup, language), String::new())
         };
         let scene = Scene { is_free: store.takes_faults(), ..scene };
         let [above, rest, status] = Default::default();
@@ -140,7 +142,13 @@ impl Narration {
         }
     }
 
-    fn narrate(&mut self, lesson: &Lesson, view: &LessonView, details: NoteDetails, store: &Store) {
+    fn narrate(
+        &mut self,
+        lesson: &Lesson,
+        view: &LessonPanel,
+        details: NoteDetails,
+        store: &Store,
+    ) {
         let play = &store.play;
         let language = self.scene.language;
         let asked = lesson.place.checked_sub(1).and_then(|place| lesson.question_at(place));
@@ -227,7 +235,7 @@ impl Narration {
                 actor.ring = Some(Ring::Wrong);
             }
             if answer.is_yours {
-                actor.note = say!(language, "stage-yours").to_owned();
+                actor.notes = vec![say!(language, "stage-yours").to_owned()];
             }
         }
     }
@@ -246,7 +254,7 @@ pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
 /// One sentence about this moment: that of the last note while nothing has changed since, or else the
 /// health of the cluster. The note after a question begins with its answer, which says nothing by itself.
 #[must_use]
-pub fn caption(play: &Playback, _stage: &Stage, language: Language) -> String {
+pub fn caption(play: &Playback, language: Language) -> String {
     let noted = current_note(play).map(|(_, note)| whole_sentence(note.text.read(language)));
     noted.filter(|it| !it.is_empty()).map(str::to_owned).unwrap_or_else(|| {
         StateReport::of_facts(&Health::of(play.timeline().world()), language).sentence
@@ -268,13 +276,15 @@ fn leadership(stage: &Stage, language: Language) -> String {
 /// The stage of an embed or a picture, and its caption. The entries that the caption names are highlighted.
 #[must_use]
 pub fn captioned(store: &Store, plan: Plan) -> (Scene, String) {
-    captioned_in(store, plan, Order::ByGroup)
+    let (mut scene, caption) = lit_by_caption(store, plan);
+    scene.add_figure_details(store);
+    (scene, caption)
 }
 
-fn captioned_in(store: &Store, plan: Plan, order: Order) -> (Scene, String) {
+fn lit_by_caption(store: &Store, plan: Plan) -> (Scene, String) {
     let play = &store.play;
     let language = store.language;
-    let mut scene = Scene::ordered(play, plan, order, language);
+    let mut scene = Scene::ordered(play, plan, Order::ByGroup, language);
     let Some((lesson, note)) = current_note(play) else {
         let sentence = match store.attempt() {
             Some(_) => turn_caption(store, &scene.stage),
@@ -283,7 +293,7 @@ fn captioned_in(store: &Store, plan: Plan, order: Order) -> (Scene, String) {
         return (scene, sentence);
     };
 
-    let caption = caption(play, &scene.stage, language);
+    let caption = caption(play, language);
     light(&mut scene.stage, &caption, language);
     mark(&mut scene.stage, lesson, note, play.timeline().world());
     (scene, caption)
@@ -317,7 +327,7 @@ fn turn_caption(store: &Store, stage: &Stage) -> String {
         Some((request, count))
     });
     if let Some((request, count)) = waiting.last() {
-        let command = client::view(store, request).text;
+        let command = requests::view(store, request).text;
         let copies = share(count, language);
         return say!(
             language,
@@ -354,7 +364,7 @@ fn rejection(store: &Store) -> Option<String> {
     if matches!(request.wish, ClientOperation::Change(_)) {
         return Some(say!(store.language, "task-rejected-change", server = server));
     }
-    let command = client::view(store, request).text;
+    let command = requests::view(store, request).text;
     Some(say!(store.language, "task-rejected", server = server, command = command))
 }
 
@@ -417,7 +427,7 @@ fn last_action(lesson: &Lesson, play: &Playback, language: Language) -> Option<S
 fn last_reply(
     lesson: &Lesson,
     play: &Playback,
-    client: &Client,
+    client: &ClientPanel,
     language: Language,
 ) -> Option<String> {
     let has_card = play.pins().iter().any(|pin| matches!(pin, Pin::Reply(_)))

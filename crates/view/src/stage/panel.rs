@@ -1,7 +1,5 @@
 //! The view model of the stage.
 
-use super::columns::Order;
-use super::details::StageDetails;
 use super::narration::{Narration, Sources};
 use crate::state::staging::Screen;
 use crate::state::store::Store;
@@ -14,8 +12,6 @@ use sim::internal;
 pub struct StagePanel {
     /// The picture and its text.
     pub narration: Narration,
-    /// The rest of the picture.
-    pub details: StageDetails,
     /// The ways in which the run has left Raft.
     pub modifications: Option<String>,
     /// The lines that a phone keeps for the notes; none if they need all that it can spare.
@@ -27,9 +23,9 @@ pub struct StagePanel {
 impl StagePanel {
     /// The stage, if it is shown.
     pub(crate) fn of(store: &Store, sources: Sources<'_>) -> Option<Self> {
-        let narration = Narration::ordered(store, sources, Order::ByGroup)?;
+        let mut narration = Narration::of(store, sources)?;
+        narration.scene.add_details(store);
         Some(Self {
-            details: StageDetails::of(store, &narration.scene),
             narration,
             modifications: stage_modifications(store),
             note_lines: note_lines(store),

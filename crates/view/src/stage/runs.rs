@@ -1,8 +1,8 @@
 //! The switch between the two runs of a lesson.
 
 use super::step::Step;
-use crate::frame::clock::span;
-use crate::frame::{Names, pair};
+use crate::panel::clock::span;
+use crate::panel::{Names, pair};
 use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Term;

@@ -1,22 +1,28 @@
 //! The stage with its words, and with what can be clicked on it.
 
+use super::clients::Clients;
 use super::cluster::{Actor, Ring, Stage};
+use super::clusters::Cluster;
 use super::columns::Order;
+use super::faults::ListedFaults;
 use super::lane::Lane;
+use super::links::{Links, legend_side};
 use super::measures::{LONG_COMMAND, WIDE_COMMAND};
 use super::members::Members;
+use super::runs::RunTab;
 use crate::geometry::shapes::TERM_COLOURS;
 use crate::state::plan::{Plan, cuts};
 use crate::text::words::Language;
 use core::fmt::Display;
 use playback::Playback;
-use playback::internal::fault_label;
-use playback::internal::{ServerState, removed_servers};
-use raft::{Index, NodeId};
+use playback::internal::{ServerState, fault_label, removed_servers};
+use playback::messages::entry::short;
+use raft::{Index, NodeId, NodeSet};
+use scenario::internal::typography::colon;
 use scenario::{key, say};
 use sim::internal::quorum::passes;
 use sim::internal::{EditTarget, ServerFault, edits_of, recoveries};
-use sim::{RoleKind, World};
+use sim::{Command, RoleKind, World};
 
 /// Everything that the component of the stage draws.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,6 +45,30 @@ pub struct Scene {
     pub is_free: bool,
     /// True if the network can be cut between two servers.
     pub can_cut: bool,
+    /// The commit index that each server knows, in the order of their numbers. Without them, an entry is filled once it is committed.
+    pub commit_indexes: Vec<Index>,
+    /// True if a log has more entries than are shown.
+    pub is_shortened: bool,
+    /// The faults of the network that a partition line cannot show.
+    pub links: Links,
+    /// The faults that are listed below the stage.
+    pub faults: Vec<ListedFaults>,
+    /// The sites, or the separate clusters after a forced recovery. None unless the run has either, so that their room is planned.
+    pub clusters: Option<Vec<Cluster>>,
+    /// True if the lesson has no use for the Candidate lane.
+    pub hides_candidate_lane: bool,
+    /// The former members.
+    pub removed: NodeSet,
+    /// The servers that the step of a walkthrough is about.
+    pub involved: NodeSet,
+    /// The requests of this step, if the lesson has a row for them.
+    pub clients: Option<Clients>,
+    /// The two runs of a lesson with a comparison.
+    pub runs: Option<[RunTab; 2]>,
+    /// The violation of this step: its title and its sentence.
+    pub violation: Option<[String; 2]>,
+    /// The label of the button that replays a violation without its edits.
+    pub replay: Option<&'static str>,
 }
 
 /// The one button.
@@ -79,7 +109,7 @@ pub enum Place {
 impl Scene {
     /// A stage on which nothing can be clicked.
     #[must_use]
-    pub const fn plain(stage: Stage, language: Language) -> Self {
+    pub fn plain(stage: Stage, language: Language) -> Self {
         Self {
             language,
             stage,
@@ -90,6 +120,18 @@ impl Scene {
             hides_majority: false,
             is_free: false,
             can_cut: false,
+            commit_indexes: Vec::new(),
+            is_shortened: false,
+            links: Links::default(),
+            faults: Vec::new(),
+            clusters: None,
+            hides_candidate_lane: false,
+            removed: NodeSet::EMPTY,
+            involved: NodeSet::EMPTY,
+            clients: None,
+            runs: None,
+            violation: None,
+            replay: None,
         }
     }
 
@@ -129,7 +171,7 @@ impl Scene {
             {
                 notes.push(say!(language, "scene.term", term = actor.term.0));
             }
-            actor.note = notes.join(" · ");
+            actor.notes = notes;
         }
 
         for flight in &mut stage.flights {
@@ -146,6 +188,19 @@ impl Scene {
         let cut = if 1 < self.stage.leaders().count() { self.stage.cuts.first() } else { None };
         let place = cut.map_or(place, |cut| Place::Cut(*cut));
         self.button = Some(Button { text, kind, place, address: None });
+    }
+
+    /// The lines below the stage: the faults that have no room on it.
+    #[must_use]
+    pub fn footnotes(&self) -> Vec<String> {
+        let mut lines: Vec<String> = self.faults.iter().map(|it| it.text.clone()).collect();
+        lines.extend(self.links.listed.clone());
+        if let Some(legend) = &self.links.legend
+            && legend_side(&self.stage).is_none()
+        {
+            lines.push(legend.join(colon(self.language)));
+        }
+        lines
     }
 
     /// True if a click on this server does something.
@@ -195,8 +250,8 @@ impl Scene {
             ("log", &log),
         ];
         let mut text = self.language.say_of(key, &values);
-        if !actor.note.is_empty() {
-            text = format!("{text}, {}", actor.note);
+        if !actor.notes.is_empty() {
+            text = format!("{text}, {}", actor.note());
         }
         if !self.is_free {
             return text;
@@ -226,8 +281,10 @@ impl Scene {
             say!(self.language, "scene.snapshot").to_owned()
         } else if saved.text.is_empty() {
             saved.term.0.to_string()
-        } else if saved.text_width() > LONG_COMMAND {
-            saved.text.replacen(" = ", "=", 1)
+        } else if let Some(put @ Command::Put { .. }) = &saved.command
+            && saved.text_width() > LONG_COMMAND
+        {
+            short(put)
         } else {
             saved.text.clone()
         }

@@ -24,16 +24,40 @@ pub enum Panel {
     Timeline,
     /// One that shares its place with others where there is no room for all.
     Tab(Tab),
+    /// The picture of a lesson, in an embed or a picture.
+    Stage,
+    /// The handler that ran, in an embed or a picture.
+    Algorithm,
     /// One that opens in the drawer.
     Tool(Tool),
 }
 
 impl Panel {
-    /// The two that never leave, then the tabs, then the tools.
+    /// The two that never leave, then the tabs, those of figures, and the tools.
     pub fn all() -> impl Iterator<Item = Self> {
         let tabs = Tab::ALL.iter().copied().map(Self::Tab);
         let tools = Tool::ALL.iter().copied().map(Self::Tool);
-        [Self::Cluster, Self::Timeline].into_iter().chain(tabs).chain(tools)
+        [Self::Cluster, Self::Timeline]
+            .into_iter()
+            .chain(tabs)
+            .chain([Self::Stage, Self::Algorithm])
+            .chain(tools)
+    }
+
+    /// The panel with this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::all().find(|panel| panel.id() == name)
+    }
+
+    /// The panel of the lab whose place this one takes. That is shown instead if the run does not fit this one.
+    #[must_use]
+    pub const fn place(self) -> Self {
+        match self {
+            Self::Stage => Self::Cluster,
+            Self::Algorithm => Self::Tab(Tab::Why),
+            Self::Cluster | Self::Timeline | Self::Tab(_) | Self::Tool(_) => self,
+        }
     }
 
     /// The name in addresses, classes and language files.
@@ -42,6 +66,8 @@ impl Panel {
         match self {
             Self::Cluster => "cluster",
             Self::Timeline => "timeline",
+            Self::Stage => "stage",
+            Self::Algorithm => "algorithm",
             Self::Tab(tab) => tab.id(),
             Self::Tool(tool) => tool.id(),
         }
@@ -153,27 +179,6 @@ pub enum Opening {
     Branches,
 }
 
-/// The forms in which a moment can be shared.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Shared {
-    /// The address alone.
-    #[default]
-    Link,
-    /// A link in Markdown.
-    Markdown,
-    /// A frame in another page.
-    Html,
-    /// A picture that plays by itself.
-    Moving,
-    /// The page and the run in one file.
-    Page,
-}
-
-impl Shared {
-    /// All of them.
-    pub const ALL: [Self; 5] = [Self::Link, Self::Markdown, Self::Html, Self::Moving, Self::Page];
-}
-
 /// A place that can receive the focus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
@@ -264,9 +269,10 @@ mod tests {
     #[test]
     fn every_panel_has_a_name_of_its_own_in_every_language() {
         for language in Language::ALL {
+            let places = || Panel::all().filter(|panel| panel.place() == *panel);
             let name = |panel: Panel| language.part("panel", panel.id(), 0);
-            let names: std::collections::BTreeSet<_> = Panel::all().map(name).collect();
-            assert_eq!(names.len(), Panel::all().count(), "{names:?}");
+            let names: std::collections::BTreeSet<_> = places().map(name).collect();
+            assert_eq!(names.len(), places().count(), "{names:?}");
             assert!(!names.contains(""), "{names:?}");
         }
     }

@@ -7,7 +7,6 @@ use crate::state::msg::Msg;
 use crate::state::player::{Player, Speed};
 use crate::text::decimal::decimal;
 use crate::text::words::{self, Language};
-use crate::tools::algorithm::state::ALGORITHM;
 use scenario::internal::Attempt;
 use sim::Time;
 use std::fmt;
@@ -21,10 +20,6 @@ pub struct Embed {
     pub(crate) names_panels: bool,
     /// True if the page around it gives it the height of its contents, so that it has room for another panel.
     pub(crate) has_auto_height: bool,
-    /// True if the stage is shown in the place of the cluster, which it falls back to.
-    pub(crate) has_stage: bool,
-    /// True if Why shows the algorithm.
-    pub(crate) has_algorithm: bool,
     /// The name of the algorithm's line at which it opens; may be empty.
     pub(crate) line: String,
     /// True if there are playback controls and a time line.
@@ -144,8 +139,13 @@ impl Embedded {
     /// Overrides the options that a task decides, if there is one.
     pub(crate) fn follow_task(&mut self) {
         let Some(attempt) = &self.attempt else { return };
+        let panels = if self.written.names_panels {
+            self.written.panels.clone()
+        } else {
+            vec![Panel::Stage]
+        };
         self.embed = Embed {
-            has_stage: self.written.has_stage || !self.written.names_panels,
+            panels,
             names_panels: true,
             has_controls: false,
             is_readonly: true,
@@ -188,8 +188,6 @@ impl Default for Embed {
             panels: vec![Panel::Cluster],
             names_panels: false,
             has_auto_height: false,
-            has_stage: false,
-            has_algorithm: false,
             line: String::new(),
             has_controls: true,
             is_readonly: false,
@@ -207,10 +205,10 @@ impl Default for Embed {
 }
 
 impl Embed {
-    /// The names of its options, apart from `line`.
-    pub const OPTIONS: [&'static str; 10] = [
+    /// The names of its options.
+    pub const OPTIONS: [&'static str; 11] = [
         "panels", "controls", "readonly", "autoplay", "loop", "start", "end", "speed", "theme",
-        "lang",
+        "lang", "line",
     ];
 
     /// The panels, in their order.
@@ -221,8 +219,18 @@ impl Embed {
 
     /// True if the stage is shown in the place of the cluster.
     #[must_use]
-    pub const fn has_stage(&self) -> bool {
-        self.has_stage
+    pub fn has_stage(&self) -> bool {
+        self.panels.contains(&Panel::Stage)
+    }
+
+    /// True if the algorithm is shown in the place of Why.
+    pub(crate) fn has_algorithm(&self) -> bool {
+        self.panels.contains(&Panel::Algorithm)
+    }
+
+    /// True if it shows Why, or the algorithm in its place.
+    pub(crate) fn has_why(&self) -> bool {
+        self.panels.contains(&Panel::Tab(Tab::Why)) || self.has_algorithm()
     }
 
     /// The start, if it differs from the link's moment.
@@ -282,8 +290,6 @@ impl Embed {
             "panels" => {
                 self.panels = panels(value)?;
                 self.names_panels = true;
-                self.has_stage = value.split([',', ' ']).any(|name| name == STAGE);
-                self.has_algorithm = value.split([',', ' ']).any(|name| name == ALGORITHM);
             }
             "auto-height" => self.has_auto_height = switch(value)?,
             "line" => value.clone_into(&mut self.line),
@@ -324,25 +330,14 @@ pub const fn autoplays(embed: &Embed) -> bool {
 #[doc(hidden)]
 pub const OUTCOME: &str = "end";
 
-/// The name of the stage among the panels.
-pub const STAGE: &str = "stage";
-
-/// The panel with this name. The stage and the algorithm are views of other panels.
-#[doc(hidden)]
-#[must_use]
-pub fn panel_named(name: &str) -> Option<Panel> {
-    match name {
-        STAGE => Some(Panel::Cluster),
-        ALGORITHM => Some(Panel::Tab(Tab::Why)),
-        _ => Panel::all().find(|panel| panel.id() == name),
-    }
-}
-
 /// `cluster,logs`: each once.
 fn panels(value: &str) -> Result<Vec<Panel>, String> {
     let mut panels: Vec<Panel> = Vec::new();
     for name in value.split([',', ' ']).filter(|name| !name.is_empty()) {
-        let panel = panel_named(name).filter(|panel| !panels.contains(panel)).ok_or_else(names)?;
+        let panel = Panel::named(name).ok_or_else(names)?;
+        if panels.iter().any(|other| other.place() == panel.place()) {
+            return Err(names());
+        }
         let is_tool = |panel: &Panel| matches!(panel, Panel::Tool(_));
         if is_tool(&panel) && panels.iter().any(is_tool) {
             return Err(names());
@@ -357,7 +352,7 @@ fn names() -> String {
         let those = Panel::all().filter(|panel| matches!(panel, Panel::Tool(_)) == is_tool);
         those.map(Panel::id).collect::<Vec<_>>().join(", ")
     };
-    format!("{}, {STAGE}, {ALGORITHM}; {} (1)", of(false), of(true))
+    format!("{}; {} (1)", of(false), of(true))
 }
 
 /// An attribute without a value is on.
@@ -428,8 +423,6 @@ mod tests {
         let panels = vec![Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tool(Tool::Settings)];
         let expected = Embed {
             shows_outcome: false,
-            has_stage: false,
-            has_algorithm: false,
             line: "read.confirm".into(),
             panels,
             names_panels: true,

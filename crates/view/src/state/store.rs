@@ -3,7 +3,7 @@
 //! Invariant: nothing here knows Yew, a browser or a clock; real time comes in as a message.
 
 use crate::geometry::folds::LogColumn;
-use crate::state::choice::{Panel, Tab, Theme};
+use crate::state::choice::{Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
@@ -462,7 +462,7 @@ impl Store {
     /// True if the screen has the panel Why.
     pub(crate) fn has_why(&self) -> bool {
         match &self.embedded {
-            Some(embedded) => embedded.embed.panels().contains(&Panel::Tab(Tab::Why)),
+            Some(embedded) => embedded.embed.has_why(),
             None => self.staging.screen == Screen::Lab,
         }
     }

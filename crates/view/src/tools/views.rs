@@ -6,19 +6,13 @@
 use super::algorithm::view::AlgorithmView;
 use super::card::inspector::Inspector;
 use super::card::view::CardView;
-use super::compare::trials::view::TrialsView;
-use super::find::question::model::Answers;
-use super::import::view::ImportView;
-use super::scenario::view::DraftView;
-use super::settings::sites::SitesView;
-use super::share::view::Sharing;
 use super::story::view::StoryView;
 use super::table::view::EditorView;
 use super::violation::view::ViolationView;
 use crate::drawing::{LanesDrawing, ScreenSpeed};
-use crate::frame::menu_items::MenuView;
-use crate::frame::table::Table;
-use crate::frame::{Content, Dialog};
+use crate::panel::menu_items::MenuView;
+use crate::panel::table::Table;
+use crate::panel::{Content, Dialog};
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use std::rc::Rc;
@@ -33,14 +27,8 @@ pub(crate) struct Views {
     pub(crate) inspector: Option<Inspector>,
     pub(crate) menu: Option<MenuView>,
     pub(crate) drawer: Option<Content>,
-    pub(crate) sites: Option<Rc<SitesView>>,
-    pub(crate) trials: Option<Rc<TrialsView>>,
-    pub(crate) draft: Option<Rc<DraftView>>,
     pub(crate) dialog: Option<Dialog>,
     pub(crate) editor: Option<Rc<EditorView>>,
-    pub(crate) answers: Option<Rc<Answers>>,
-    pub(crate) import: Option<Rc<ImportView>>,
-    pub(crate) sharing: Sharing,
     /// The function that draws the lanes of the log table. It is part of the card's download.
     pub(crate) draw_lanes: Option<fn(&Store, &Table, ScreenSpeed) -> LanesDrawing>,
 }

@@ -147,7 +147,7 @@ impl Store {
             self.player.choose_speed(speed);
         }
         self.follow_embed();
-        if embed.has_algorithm {
+        if embed.has_algorithm() {
             self.story.wants_records = Some(true);
         }
         self.open_at_line();
@@ -198,7 +198,9 @@ impl Store {
         }
         self.drawer.tool = embed.panels.iter().find_map(|panel| match panel {
             Panel::Tool(tool) => Some(*tool),
-            Panel::Cluster | Panel::Timeline | Panel::Tab(_) => None,
+            Panel::Cluster | Panel::Timeline | Panel::Tab(_) | Panel::Stage | Panel::Algorithm => {
+                None
+            }
         });
         self.plan_stage();
         self.leave_stage_if_needed();
@@ -513,7 +515,7 @@ mod tests {
     #[test]
     fn the_note_is_that_of_the_moment_at_the_start_and_while_playing() {
         let run = "raft-scenario 1\nat 400ms\nnote First.\nat 1.5s\nnote Second.\nend 3s";
-        let note = |store: &Store| Page::of_one_run(store).lesson.unwrap().view.note.clone();
+        let note = |store: &Store| Page::of_one_run(store).lesson.unwrap().note.clone();
         assert_eq!(note(&embedded("?embed&panels=lesson&start=1s", run)), "First.");
         assert_eq!(note(&embedded("?embed&panels=lesson&start=1.5s", run)), "Second.");
         let mut playing = embedded("?embed&panels=lesson&autoplay&speed=1", run);

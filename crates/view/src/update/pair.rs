@@ -1,6 +1,6 @@
 //! Playing a second run beside the one that is shown.
 
-use crate::frame::Names;
+use crate::panel::Names;
 use crate::state::choice::Tool;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
@@ -50,7 +50,7 @@ impl Store {
         if self.past.unsaved > self.past.dismissed_unsaved {
             self.past.dismissed_unsaved = self.past.unsaved;
         } else {
-            self.notices.dismissed_warning = crate::frame::pair::warning(&self.play, self.language);
+            self.notices.dismissed_warning = crate::panel::pair::warning(&self.play, self.language);
         }
     }
 

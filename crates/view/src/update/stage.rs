@@ -40,7 +40,7 @@ impl Store {
         // The player of a step's picture has the stage of the lesson view.
         let embedded = if self.figure_note().is_some() { None } else { self.embedded.as_ref() };
         match embedded {
-            Some(embedded) if embedded.embed.has_stage => {
+            Some(embedded) if embedded.embed.has_stage() => {
                 self.staging.plan = match self.play.lesson() {
                     // The plan of a task does not depend on the clicks so far.
                     Some(lesson) if embedded.attempt.is_some() => Plan::of(&lesson.scenario),

@@ -1,6 +1,6 @@
 //! The player's side of a violation's explanation: whether it is open, and who names the property.
 
-use crate::frame::BrokenView;
+use crate::panel::BrokenView;
 use crate::state::store::Store;
 use scenario::say;
 

@@ -6,9 +6,9 @@ use raft::{Rule, RuleSet};
 use scenario::corpus;
 use sim::{Property, Run, Script, Time, Violation};
 use std::fmt::Write;
-use view::frame::StepView;
 use view::internal::{Page, ViolationMsg};
 use view::msg::Msg;
+use view::panel::StepView;
 use view::store::Store;
 
 /// The rows about the first violation of a property, or of any, the oldest first.

@@ -166,7 +166,7 @@ fn an_overwrite_is_foreseen_outside_standard_raft() {
     let lines = "servers 5; raft paxos on; at 0ms timeout S1; at 400ms put x 1; \
         at 700ms partition S1 S2 | S3 S4 S5; at 800ms put x 2 to S1; at 1500ms heal; end 1501ms";
     let client = Page::of(&mut at_end(lines), false).run.client;
-    let hint = client.hint(&client.view.requests[0]).cloned();
+    let hint = client.hint(&client.requests[0]).cloned();
     assert!(hint.as_ref().is_some_and(|it| it.ends_with("will be overwritten")), "{hint:?}");
 }
 

@@ -11,10 +11,10 @@ fn write(store: &mut Store, text: &str) {
 }
 
 fn has_old_draft(store: &mut Store) -> bool {
-    if Page::of(store, false).drawer.and_then(|it| it.draft.clone()).is_none() {
+    if Page::of(store, false).drawer.and_then(crate::support::draft).is_none() {
         store.dispatch(Msg::OpenTool(Tool::Text));
     }
-    Page::of(store, false).drawer.and_then(|it| it.draft.clone()).is_some_and(|it| it.has_old_draft)
+    Page::of(store, false).drawer.and_then(crate::support::draft).is_some_and(|it| it.has_old_draft)
 }
 
 fn restore(store: &mut Store) -> Option<String> {

@@ -54,7 +54,7 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     let page = Page::of(&mut store, true);
     assert!(page.chrome.header.raft.contains("1 edit") && !page.chrome.header.is_standard);
     for shown in [
-        format!("{:?}", page.run.timeline.view.markers),
+        format!("{:?}", page.run.timeline.markers),
         format!("{:?}", page.pending),
         format!("{:?}", Teller::default().news(&store, None)),
     ] {
@@ -76,7 +76,7 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
     let world = store.timeline().world();
     assert_eq!((world.now(), world.broken().len(), edits(world).len()), (Time::ms(7), 0, 0));
     assert!(
-        Page::of_one_run(&store).run.timeline.view.to < Time::ms(100),
+        Page::of_one_run(&store).run.timeline.to < Time::ms(100),
         "the steps fill the timeline"
     );
     let notice = Page::of_one_run(&store).chrome.notice.unwrap().text;
@@ -154,12 +154,9 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     }
 
     let mut lesson = open_any(&scenario::print(&store.scenario()));
-    let stage_details = Page::of(&mut lesson, true).stage.unwrap().details;
-    assert!(
-        format!("{stage_details:?}").contains("This follows from the edit"),
-        "{stage_details:?}"
-    );
-    assert_eq!(stage_details.replay, Some("Replay without the edit"));
+    let scene = Page::of(&mut lesson, true).stage.unwrap().narration.scene;
+    assert!(format!("{scene:?}").contains("This follows from the edit"), "{scene:?}");
+    assert_eq!(scene.replay, Some("Replay without the edit"));
 
     let modifications = Page::of(&mut lesson, true).stage.unwrap().modifications.unwrap();
     assert_eq!(modifications, "1 edit · S2→S3 voteGranted: false → true");
@@ -171,7 +168,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     assert_eq!(lesson.timeline().world().broken(), []);
 
     lesson.dispatch(Msg::Undo);
-    assert_eq!(Page::of(&mut lesson, true).stage.unwrap().details, stage_details);
+    assert_eq!(Page::of(&mut lesson, true).stage.unwrap().narration.scene, scene);
 }
 
 #[test]

@@ -2,8 +2,9 @@
 
 use sim::Time;
 use view::embed::Embed;
-use view::internal::{FigureMsg, Page, TaskRequest, TaskView};
+use view::internal::{FigureMsg, Page, TaskView};
 use view::msg::{Msg, Press};
+use view::queries::{Asked, Question};
 use view::store::Store;
 use view::words::Language;
 
@@ -20,8 +21,8 @@ fn embed(options: &str, run: &str) -> Store {
 }
 
 fn press(store: &mut Store, button: usize) -> Result<(), String> {
-    let request = TaskRequest { id: 1, ask: "press".into(), with: button.to_string() };
-    store.dispatch(Msg::Figure(request.msg(store).expect("a request")?));
+    let request = Asked { id: 1, ask: Question::Press, with: button.to_string() };
+    store.dispatch(request.msg(store)?.expect("a message"));
     Ok(())
 }
 
@@ -273,7 +274,7 @@ fn start_again_and_a_link_give_the_same_task_and_another_run_has_none() {
     let page = Page::of(&mut store, false);
     assert!(
         !page.chrome.embed.as_ref().unwrap().has_task
-            && page.chrome.embed.as_ref().unwrap().view.has_controls
+            && page.chrome.embed.as_ref().unwrap().has_controls
     );
 }
 
@@ -347,7 +348,7 @@ fn the_stage_shows_a_lease_exactly_while_it_serves_reads() {
         let is_served =
             scenario::holds("request 1 acknowledged", store.timeline().world()).unwrap();
         let stage = Page::of(&mut store, false).stage.unwrap().narration.scene.stage;
-        assert_eq!(stage.servers[0].note.contains("lease"), is_served, "{ms}");
+        assert_eq!(stage.servers[0].note().contains("lease"), is_served, "{ms}");
         seen.push(is_served);
     }
     assert!(seen.contains(&true) && seen.contains(&false));
@@ -368,7 +369,7 @@ fn the_reply_to_the_first_click_is_shown() {
     let mut store = embed("", &text("stale-read"));
     press(&mut store, 1).unwrap();
     rest(&mut store);
-    let cards = Page::of(&mut store, false).stage.unwrap().details.clients.unwrap().cards;
+    let cards = Page::of(&mut store, false).stage.unwrap().narration.scene.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[1].request.contains("x = 9"), "{cards:?}");
 }
 
@@ -384,16 +385,16 @@ fn the_player_of_a_step_has_its_details_and_a_scrubber_that_spans_its_clip() {
         rest(&mut played);
 
         let [shown, played] = [shown, played].map(|mut store| Page::of(&mut store, false));
-        let scrubber = &played.chrome.embed.as_ref().unwrap().view;
+        let scrubber = &played.chrome.embed.as_ref().unwrap();
         assert_eq!((scrubber.from, scrubber.to), (start, end));
         let [shown, played] = [shown, played].map(|page| {
             let stage = page.stage.clone().unwrap().narration.scene.stage;
             let notes: Vec<_> =
-                stage.servers.into_iter().map(|it| (it.note, it.next_row, it.log)).collect();
+                stage.servers.into_iter().map(|it| (it.note(), it.next_row, it.log)).collect();
             (
                 stage.plan,
                 notes,
-                page.stage.as_ref().unwrap().details.hides_candidate_lane,
+                page.stage.as_ref().unwrap().narration.scene.hides_candidate_lane,
                 page.run.pinned,
             )
         });
@@ -408,7 +409,7 @@ fn a_stale_value_is_shown_beside_a_pending_read() {
         press(&mut store, button).unwrap();
         rest(&mut store);
     }
-    let cards = Page::of(&mut store, false).stage.unwrap().details.clients.unwrap().cards;
+    let cards = Page::of(&mut store, false).stage.unwrap().narration.scene.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[0].outcome.contains("stale"), "{cards:?}");
 }
 

@@ -6,9 +6,9 @@ use raft::Rule;
 use sim::{Property, Time};
 use view::choice::Tool;
 use view::finder::{Fault, Finder, Mix, News, SearchOptions, Share, Task};
-use view::frame::{Content, FindView, FoundView};
 use view::internal::{Effect, FindMsg, Page};
 use view::msg::Msg;
+use view::panel::{Content, FindView, FoundView};
 use view::store::Store;
 use view::words::Language;
 
@@ -17,14 +17,14 @@ fn open_greeting() -> Store {
 }
 
 fn view(store: &Store) -> FindView {
-    match Page::of_one_run(store).drawer.expect("a drawer").view.content.clone() {
-        Content::Find(view) => view,
-        Content::Settings(_)
+    match Page::of_one_run(store).drawer.expect("a drawer").content.clone() {
+        Content::Find(view, _) => view,
+        Content::Settings(..)
         | Content::Network(_)
         | Content::Rules(_)
         | Content::Text(_)
         | Content::Status(_)
-        | Content::Compare(_)
+        | Content::Compare(..)
         | Content::Log(_) => panic!("another tool"),
     }
 }

@@ -28,7 +28,7 @@ fn the_first_conflict_keeps_its_commands_and_the_whole_suffix_is_marked() {
             store.dispatch(Msg::SetLogWidth(width));
             let table = table(&mut store);
             let slot = table.columns.iter().position(|it| (it.first, it.last) == (42, 42)).unwrap();
-            for (number, row) in (1..).zip(&table.logs.rows) {
+            for (number, row) in (1..).zip(&table.rows) {
                 let label = &row.cells[slot].as_ref().unwrap().label;
                 assert_eq!(label, if number <= 2 { "old=1" } else { "noop" });
                 for (position, cell) in row.cells.iter().flatten().enumerate() {

@@ -141,7 +141,7 @@ fn a_pending_request_says_its_fate() {
         ("no-noop-read", "commits an entry of its own term; no result in the next 3 s"),
     ] {
         let client = Page::of(&mut cluster(name), false).run.client;
-        let hint = client.hint(&client.view.requests[0]).cloned();
+        let hint = client.hint(&client.requests[0]).cloned();
         assert!(hint.as_ref().is_some_and(|it| it.ends_with(fate)), "{name}: {hint:?}");
     }
 }

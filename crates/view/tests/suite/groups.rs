@@ -1,14 +1,13 @@
 //! The stage draws any partition as groups.
 
 use crate::support::at_end;
-use view::internal::{StageDetails, StageMark, captioned, marks};
+use view::internal::{StageMark, captioned, marks};
 use view::stage::{Plan, Scene, Stage};
 
-fn stage_of(lines: &str) -> (Scene, StageDetails) {
+fn stage_of(lines: &str) -> Scene {
     let store = at_end(lines);
     let (scene, _) = captioned(&store, Plan::small(0));
-    let details = StageDetails::of_figure(&store, &scene);
-    (scene, details)
+    scene
 }
 
 /// The stage from left to right: `S1 S5 | S2 S3 S4`.
@@ -45,9 +44,9 @@ fn every_split_of_five_servers_and_a_sample_of_nine_has_only_borders() {
             let split = groups.join(" | ");
             let lines =
                 format!("servers {servers}; at 0us partition {split}; at 0us timeout S2; end 4ms");
-            let (scene, details) = stage_of(&lines);
+            let scene = stage_of(&lines);
             assert_eq!(drawn(&scene.stage), split);
-            assert_eq!((details.links.lines.len(), details.links.legend), (0, None), "{split}");
+            assert_eq!((scene.links.lines.len(), scene.links.legend), (0, None), "{split}");
 
             // No message crosses a border.
             assert_eq!(scene.stage.flights.len(), usize::from(servers) - 1);
@@ -64,14 +63,13 @@ fn every_split_of_five_servers_and_a_sample_of_nine_has_only_borders() {
 #[test]
 fn a_site_keeps_its_bracket_and_a_cut_within_a_group_keeps_its_line() {
     let sites = "site east S1 S2; site west S3 S4; site north S5; rtt all 20ms";
-    let (scene, details) =
-        stage_of(&format!("{sites}; at 0us isolate west; at 0us cut S1->S5; end 2ms"));
+    let scene = stage_of(&format!("{sites}; at 0us isolate west; at 0us cut S1->S5; end 2ms"));
     assert_eq!(drawn(&scene.stage), "S1 S2 S5 | S3 S4");
 
     let brackets: Vec<_> =
-        details.clusters.iter().flatten().map(|it| (&*it.name, it.columns.clone())).collect();
+        scene.clusters.iter().flatten().map(|it| (&*it.name, it.columns.clone())).collect();
     assert_eq!(brackets, [("east", 0..2), ("north", 2..3), ("west", 3..5)]);
-    let faults: Vec<_> = details.links.lines.iter().map(|line| line.fault.as_deref()).collect();
+    let faults: Vec<_> = scene.links.lines.iter().map(|line| line.fault.as_deref()).collect();
     assert_eq!(faults, [Some("S1 → S5 cut")]);
 }
 
@@ -79,11 +77,9 @@ fn a_site_keeps_its_bracket_and_a_cut_within_a_group_keeps_its_line() {
 fn the_legend_of_the_links_moves_below_a_stage_with_a_leader_on_each_side() {
     let start = "at 0us timeout S1; at 100ms partition S1 S5 | S2 S3 S4; at 120ms timeout S4";
     for (end, is_on_stage) in [(125, true), (200, false)] {
-        let (scene, details) =
-            stage_of(&format!("{start}; at {end}ms set network loss 1%; end {end}ms"));
-        let has_legend =
-            marks(&scene, &details).iter().any(|it| matches!(it, StageMark::LinkLegend(..)));
-        assert_eq!((has_legend, details.footnotes(&scene).is_empty()), (is_on_stage, is_on_stage));
+        let scene = stage_of(&format!("{start}; at {end}ms set network loss 1%; end {end}ms"));
+        let has_legend = marks(&scene).iter().any(|it| matches!(it, StageMark::LinkLegend(..)));
+        assert_eq!((has_legend, scene.footnotes().is_empty()), (is_on_stage, is_on_stage));
     }
 }
 
@@ -95,8 +91,7 @@ fn the_released_constructor_keeps_each_server_in_the_column_of_its_number() {
 
 #[test]
 fn a_few_cuts_without_room_for_labels_are_drawn_and_listed() {
-    let (scene, details) =
-        stage_of("at 0us cut S2->S1; at 0us cut S3->S1; at 0us cut S1<->S4; end 2ms");
-    assert_eq!(details.links.lines.len(), 3);
-    assert_eq!(details.footnotes(&scene), ["S2 → S1 cut, S3 → S1 cut, S1 ↔ S4 cut"]);
+    let scene = stage_of("at 0us cut S2->S1; at 0us cut S3->S1; at 0us cut S1<->S4; end 2ms");
+    assert_eq!(scene.links.lines.len(), 3);
+    assert_eq!(scene.footnotes(), ["S2 → S1 cut, S3 → S1 cut, S1 ↔ S4 cut"]);
 }

@@ -386,12 +386,12 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
     ] {
         let mut store = open_at(&format!("{FIVE}{faults}\nend 2s"), 450);
         let page = Page::of(&mut store, false);
-        assert_eq!(page.run.cluster.view.servers[0].cut_off, is_cut_off, "{faults}");
+        assert_eq!(page.run.cluster.servers[0].cut_off, is_cut_off, "{faults}");
     }
 }
 
 /// The recent records, which Why lists where it has no algorithm to show.
-fn records(store: &mut Store) -> Vec<view::frame::Why> {
+fn records(store: &mut Store) -> Vec<view::panel::Why> {
     store.dispatch(view::msg::Msg::Story(view::internal::StoryMsg::ShowRecords(true)));
     Page::with_viewers(store, &view::internal::Viewers::default(), false).run.why.records.to_vec()
 }
@@ -408,7 +408,7 @@ fn a_timer_that_changed_nothing_is_no_event() {
 #[test]
 fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
     let mut store = open_at(&format!("{FIVE}end 2s"), 500);
-    let start = |store: &mut Store| Page::of(store, false).run.timeline.view.from;
+    let start = |store: &mut Store| Page::of(store, false).run.timeline.from;
     store.dispatch(Msg::Act(set_manual(true).expect("a setting")));
     assert_eq!(start(&mut store), Time::ZERO);
     store.dispatch(Msg::Act(put(Target::Leader, "y")));

@@ -48,7 +48,7 @@ fn a_restart_and_a_heal_are_no_harm_before_and_after_they_happen() {
     for ms in [2_000, 100] {
         seek(store, ms);
         let panel = Page::of(store, false).run.timeline;
-        let markers = panel.view.markers.iter().zip(&panel.repairs);
+        let markers = panel.markers.iter().zip(&panel.repairs);
         let repairs: Vec<_> = markers.filter(|it| *it.1).map(|it| it.0.label.as_str()).collect();
         assert_eq!(repairs, ["S1 restarts", "heal"]);
     }
@@ -88,7 +88,7 @@ fn no_entry_conflicts_with_a_leader_of_an_earlier_term() {
             "at 0us timeout S1; at 200ms partition S1 S5; at 210ms put x 1; at 220ms timeout S3; {lines}"
         );
         let logs = Page::of(&mut at_end(&run), false).run.logs;
-        let rows = logs.table.logs.rows.iter();
+        let rows = logs.table.rows.iter();
         let marked = rows.filter(|row| row.cells.iter().flatten().any(|cell| cell.conflicts));
         marked.map(|row| row.id.number()).collect::<Vec<_>>()
     };

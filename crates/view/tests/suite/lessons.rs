@@ -4,25 +4,25 @@
 use crate::support::open_any;
 use raft::NodeId;
 use sim::ServerAct;
+use std::rc::Rc;
 use view::choice::Opening;
-use view::frame::{Course, Dialog, LessonView};
-use view::internal::{CourseMsg, Effect, Page, ScenarioMsg};
-use view::keys::{self, Situation};
+use view::internal::{CourseMsg, Effect, LessonPanel, Page, ScenarioMsg};
 use view::msg::Msg;
+use view::panel::{Course, Dialog};
 use view::store::Store;
 
-fn lesson(store: &Store) -> LessonView {
-    Page::of_one_run(store).lesson.expect("a lesson is open").view.clone()
+fn lesson(store: &Store) -> LessonPanel {
+    LessonPanel::of(store).expect("a lesson is open")
 }
 
 fn course(store: &mut Store) -> Course {
     store.dispatch(Msg::Open(Opening::Lessons));
-    let Some(Dialog::Lessons(course)) = Page::of_one_run(store).dialog.map(|it| it.view.clone())
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(store).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
     store.dispatch(Msg::Close);
-    course
+    *course
 }
 
 fn play(store: &mut Store) {
@@ -55,15 +55,11 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
             };
             assert!(question.answers.iter().all(|answer| !answer.is_right), "{name}: no hint");
             let page = Page::of_one_run(&store);
-            let now = page.run.timeline.view.end;
-            assert!(
-                page.run.timeline.view.markers.iter().all(|marker| marker.time <= now),
-                "{name}"
-            );
+            let now = page.run.timeline.end;
+            assert!(page.run.timeline.markers.iter().all(|marker| marker.time <= now), "{name}");
             assert!(
                 page.run
                     .timeline
-                    .view
                     .bands
                     .iter()
                     .all(|band| { band.pieces.iter().all(|piece| piece.to <= now) })
@@ -97,10 +93,10 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     };
     let store = at_question();
     let cluster = Page::of_one_run(&store).run.cluster;
-    assert!(cluster.view.asks);
-    let places: Vec<_> = cluster.view.servers.iter().map(|server| server.answers).collect();
+    assert!(cluster.asks);
+    let places: Vec<_> = cluster.servers.iter().map(|server| server.answers).collect();
     assert_eq!(places, [None, Some(0), Some(1), Some(2), Some(3)]);
-    let key = |key: &str| keys::message(key, &Situation::of(&store));
+    let key = |key: &str| crate::support::meaning(key, &store);
     assert_eq!(key("5"), Some(Msg::Answer(3)));
     assert_eq!(key("1"), None, "S1 is no answer");
     let mut passed = at_question();
@@ -110,7 +106,7 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let phrases = open_any("lesson/why-consensus");
     let mut phrases = phrases;
     next(&mut phrases);
-    let second = keys::message("2", &Situation::of(&phrases));
+    let second = crate::support::meaning("2", &phrases);
     assert_eq!(second, Some(Msg::Answer(1)));
 }
 
@@ -141,7 +137,7 @@ fn a_goal_is_reached_by_the_readers_acts_and_can_be_begun_again() {
     store.dispatch(Msg::StartAgain);
     let again = lesson(&store);
     assert_eq!((again.place, again.goal.unwrap().faults), (last, 0));
-    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
     store.dispatch(Msg::PlayOrPause);
     (0..60).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
     assert!(lesson(&store).goal.unwrap().reached.is_none(), "no act of the first attempt is left");
@@ -192,13 +188,13 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     assert_eq!(lesson(&later).note, "A.");
     later.dispatch(Msg::Open(Opening::Lessons));
     later.dispatch(Msg::Course(CourseMsg::DropOwn(0)));
-    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(|it| it.view.clone())
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
     assert_eq!((course.own.len(), course.dropped.as_deref()), (0, Some("Mine")));
     later.dispatch(Msg::Course(CourseMsg::PutBackOwn));
-    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(|it| it.view.clone())
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };

@@ -4,9 +4,9 @@ use crate::support::{act, open, press, server};
 use proptest::prelude::*;
 use sim::internal::set_manual;
 use sim::{MessageAct, ServerAct, Several, Span, Time};
-use view::frame::Motion;
 use view::internal::{Page, Pending};
 use view::msg::Msg;
+use view::panel::Motion;
 use view::store::Store;
 use view::words::Language;
 
@@ -53,7 +53,7 @@ fn steps_are_listed_without_times_and_have_notes() {
     assert_eq!(store.timeline().world().leader(), Some(server(1)));
     let page = Page::of_one_run(&store);
     assert_eq!(
-        (page.lesson.unwrap().view.note.as_str(), page.run.timeline.view.jumps[2]),
+        (page.lesson.unwrap().note.as_str(), page.run.timeline.jumps[2]),
         ("S1 leads.", (0, 0))
     );
     store.dispatch(Msg::StepBack);
@@ -186,7 +186,7 @@ fn an_entry_on_a_majority_of_the_voters_stays_committed_when_they_crash() {
         at 500ms crash S1\nat 500ms crash S2\n",
     );
     store.dispatch(Msg::Seek(Time::ms(600)));
-    let cells = &Page::of_one_run(&store).run.logs.table.logs.rows[0].cells;
+    let cells = &Page::of_one_run(&store).run.logs.table.rows[0].cells;
     let committed: Vec<bool> = cells.iter().flatten().map(|it| it.is_committed).collect();
     assert_eq!(committed, [true; 4]);
 }

@@ -57,7 +57,7 @@ fn names(store: &mut Store, number: u8) -> [String; 2] {
     store.dispatch(Msg::Select(server(number)));
     let page = Page::of_one_run(store);
     let shown =
-        page.run.cluster.view.servers.iter().find(|it| it.id == server(number)).expect("a server");
+        page.run.cluster.servers.iter().find(|it| it.id == server(number)).expect("a server");
     let in_ring = run_view(store).cluster.state_name(shown, Language::ENGLISH);
     [in_ring.to_owned(), page.run.card.inspector.expect("a card").state]
 }

@@ -6,9 +6,9 @@ use raft::{NodeId, Rule};
 use scenario::Change;
 use sim::{Amount, ServerAct, Setting, Time};
 use view::choice::Tool;
-use view::frame::{CompareView, Content, PairView, RuleRow};
 use view::internal::{CompareMsg, Page, SettingsMsg};
 use view::msg::Msg;
+use view::panel::{CompareView, Content, PairView, RuleRow};
 use view::store::Store;
 
 /// S5 is alone from 600 ms to 1 s.
@@ -40,14 +40,14 @@ fn tell(store: &mut Store, msgs: impl IntoIterator<Item = Msg>) {
 }
 
 fn view(store: &Store) -> CompareView {
-    match Page::of_one_run(store).drawer.expect("a drawer").view.content.clone() {
-        Content::Compare(view) => view,
-        Content::Settings(_)
+    match Page::of_one_run(store).drawer.expect("a drawer").content.clone() {
+        Content::Compare(view, _) => view,
+        Content::Settings(..)
         | Content::Network(_)
         | Content::Rules(_)
         | Content::Text(_)
         | Content::Status(_)
-        | Content::Find(_)
+        | Content::Find(..)
         | Content::Log(_) => panic!("another tool"),
     }
 }
@@ -103,7 +103,7 @@ fn either_run_is_shown_and_what_is_done_happens_in_both() {
     let crash = ServerAct::Crash(NodeId::new(2).unwrap());
     tell(&mut store, [Msg::Act(crash.into()), Msg::Seek(Time::ms(1_200))]);
     let down = |store: &Store| {
-        let servers = Page::of_one_run(store).run.cluster.view.servers.clone();
+        let servers = Page::of_one_run(store).run.cluster.servers.clone();
         servers.iter().filter(|server| server.standing == sim::RoleKind::Down).count()
     };
     let digest = |store: &Store| store.timeline().world().digest();
@@ -168,8 +168,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log").unwrap();
     tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Settings(SettingsMsg::ShowRule(rule))]);
     let row = |store: &Store| -> RuleRow {
-        let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().view.content.clone()
-        else {
+        let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().content.clone() else {
             panic!()
         };
         rules
@@ -203,7 +202,7 @@ fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
         ("Compare with Servers 3", None, true)
     );
     tell(&mut store, [Msg::Compare(CompareMsg::Start), Msg::Seek(Time::ms(1_500)), TURN]);
-    assert_eq!(Page::of_one_run(&store).run.cluster.view.servers.len(), 3);
+    assert_eq!(Page::of_one_run(&store).run.cluster.servers.len(), 3);
     // Nobody can be cut off who is not there.
     let left_out = pair(&store).left_out;
     assert!(left_out[0].starts_with("Servers 3 skipped partition"), "{left_out:?}");
@@ -351,8 +350,7 @@ fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
     let lines = "seed 7; at 300ms set rules off keeps-vote; at 500ms set rules off keeps-vote commits; end 1s";
     let store = compared_from_start(lines, |store| {
         store.dispatch(Msg::OpenTool(Tool::Rules));
-        let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().view.content.clone()
-        else {
+        let Content::Rules(rules) = Page::of_one_run(store).drawer.unwrap().content.clone() else {
             panic!()
         };
         let mut rows = rules.chapters.iter().flat_map(|chapter| &chapter.rules);

@@ -4,7 +4,6 @@ use crate::support::{act, open, server, sharing};
 use scenario::{Pin, Variable};
 use sim::{ServerAct, Time};
 use view::choice::{Opening, Tool};
-use view::frame::Dialog;
 use view::internal::{Page, ScenarioMsg, ShareMsg};
 use view::msg::Msg;
 use view::stage::Screen;
@@ -13,10 +12,7 @@ use view::store::Store;
 fn shared(store: &mut Store, choices: &[Msg]) -> Store {
     store.dispatch(Msg::Open(Opening::Share));
     choices.iter().for_each(|it| drop(store.dispatch(it.clone())));
-    let Some(Dialog::Share { said, .. }) = Page::of_one_run(store).dialog.map(|it| it.view.clone())
-    else {
-        panic!("no dialog")
-    };
+    let said = crate::support::sharing(store).exports.url;
     store.dispatch(Msg::Close);
     open(&said)
 }
@@ -140,8 +136,7 @@ fn drafts_survive_a_reload() {
     let mut other = reloaded(&store);
     let page = Page::of(&mut other, false);
     assert!(
-        sharing(&other).has_draft
-            && page.drawer.as_ref().is_some_and(|it| it.view.tool == Tool::Text)
+        sharing(&other).has_draft && page.drawer.as_ref().is_some_and(|it| it.tool == Tool::Text)
     );
     assert_eq!(
         (other.visit().draft, page.chrome.note.map(|it| it.0)),

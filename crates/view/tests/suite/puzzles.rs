@@ -274,7 +274,7 @@ fn the_share_link_of_a_level_opens_as_a_puzzle_and_that_of_its_run_in_the_lab() 
 
         let lab_link = rest(&mut session).lab_link;
         assert_eq!(puzzle_fragment(&lab_link), None);
-        assert!(Page::of_one_run(&open(&lab_link)).run.timeline.view.to < sim::Time::ms(5_000));
+        assert!(Page::of_one_run(&open(&lab_link)).run.timeline.to < sim::Time::ms(5_000));
     }
 }
 

@@ -32,7 +32,7 @@ fn search(store: &mut Store, msg: SearchMsg, ms: f64) {
 fn views(store: &mut Store) -> Vec<SearchView> {
     Page::of(store, false)
         .drawer
-        .and_then(|it| it.answers.clone())
+        .and_then(crate::support::answers)
         .expect("the panel")
         .searches
         .clone()
@@ -242,7 +242,7 @@ fn figure_8_can_lose_its_entry_at_c_but_not_at_e() {
     store.dispatch(Msg::Search(SearchMsg::Figure8(false)));
     let fate = Page::of(&mut store, false)
         .drawer
-        .and_then(|it| it.answers.clone())
+        .and_then(crate::support::answers)
         .expect("the panel")
         .fate
         .clone();
@@ -272,7 +272,7 @@ fn a_vote_in_flight_can_elect_a_server_that_the_logs_would_not() {
     store.dispatch(Msg::Seek(Time::ms(7)));
     store.dispatch(Msg::EditTable(Edit::Select(server(1), 1)));
     let answers =
-        Page::of(&mut store, false).drawer.and_then(|it| it.answers.clone()).expect("the panel");
+        Page::of(&mut store, false).drawer.and_then(crate::support::answers).expect("the panel");
     assert!(
         answers
             .election
@@ -400,7 +400,7 @@ fn undo_returns_from_a_counterexample_to_its_question() {
         assert!(effects.iter().any(|it| matches!(it, Effect::Search(Some(_)))));
         store.dispatch(Msg::Undo);
         assert!(store.timeline().branch().script().acts.is_empty());
-        let branches = Page::of_one_run(&store).run.timeline.view.branches.clone();
+        let branches = Page::of_one_run(&store).run.timeline.branches.clone();
         assert_eq!(branches.iter().filter(|it| it.label == "Original run").count(), 1);
     }
 }
@@ -438,6 +438,6 @@ fn q_asks_about_a_server_whose_log_is_empty() {
     let effects = crate::support::press(&mut store, "q");
     assert!(effects.contains(&view::store::Effect::Focus(view::choice::Place::Drawer)));
     let answers =
-        Page::of(&mut store, false).drawer.and_then(|it| it.answers.clone()).expect("the tool");
+        Page::of(&mut store, false).drawer.and_then(crate::support::answers).expect("the tool");
     assert!(answers.election.as_ref().is_some_and(|it| it.0.starts_with("S3 can be elected")));
 }

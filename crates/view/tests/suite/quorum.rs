@@ -7,9 +7,9 @@ use raft::NodeId;
 use scenario::{Aim, Language};
 use sim::RoleKind;
 use view::choice::{Theme, Tool};
-use view::frame::Content;
 use view::internal::Page;
 use view::msg::Msg;
+use view::panel::Content;
 use view::stage::Stage;
 use view::store::Store;
 
@@ -28,7 +28,7 @@ fn open_at(lines: &str, ms: u64) -> Store {
 fn status(mut store: Store, name: &str) -> String {
     store.dispatch(Msg::Select(NodeId::new(1).unwrap()));
     store.dispatch(Msg::OpenTool(Tool::Status));
-    let content = Page::of_one_run(&store).drawer.unwrap().view.content.clone();
+    let content = Page::of_one_run(&store).drawer.unwrap().content.clone();
     let Content::Status(Some(status)) = content else { panic!("{content:?}") };
     status.facts.into_iter().find(|(fact, _)| *fact == name).unwrap().1
 }
@@ -62,7 +62,7 @@ fn a_goal_counts_the_half_that_lacks_its_majority() {
 #[test]
 fn a_candidate_without_its_old_majority_lacks_a_vote() {
     let store = open_at(&format!("{JOINT}at 600ms timeout S2\n"), 700);
-    let server = &Page::of_one_run(&store).run.cluster.view.servers[1];
+    let server = &Page::of_one_run(&store).run.cluster.servers[1];
     assert_eq!(
         (server.standing, server.votes.len(), server.votes_needed),
         (RoleKind::Candidate, 2, 3)

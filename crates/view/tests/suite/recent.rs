@@ -20,7 +20,6 @@ impl Tab {
     }
 
     fn send(&mut self, msg: Msg) {
-        let msg = msg.into();
         let is_undo = matches!(msg, Msg::Undo);
         self.store.dispatch(msg);
         let now = self.runs.iter().map(|run| run.changed_at).max().unwrap_or(0) + 1;

@@ -2,9 +2,9 @@
 
 use raft::NodeId;
 use view::choice::{MenuOf, Theme};
-use view::frame::{MenuRow, MenuView};
 use view::internal::Page;
 use view::msg::Msg;
+use view::panel::{MenuRow, MenuView};
 use view::store::Store;
 use view::words::Language;
 
@@ -59,7 +59,7 @@ fn a_write_is_lost_only_if_no_running_server_has_committed_it() {
     let mut store = Store::open("https://a.example/", &text, Language::ENGLISH, Theme::System);
     let mut outcome = |ms| {
         store.dispatch(Msg::Seek(sim::Time::ms(ms)));
-        let requests = Page::of_one_run(&store).run.client.view.requests.clone();
+        let requests = Page::of_one_run(&store).run.client.requests.clone();
         requests.into_iter().find(|it| it.text == "put y 2").expect("the write").outcome
     };
     assert_eq!(outcome(1_400), "acknowledged, then lost");
@@ -73,7 +73,7 @@ fn two_writes_at_one_index_and_term_are_each_in_one_history() {
         at 1.1s restart S2\nat 1.5s crash S3\nat 1.6s put y 3\nat 1.7s restart S3\nend 2.2s";
     let mut store = Store::open("https://a.example/", text, Language::ENGLISH, Theme::System);
     store.dispatch(Msg::Seek(sim::Time::ms(2_100)));
-    let requests = Page::of_one_run(&store).run.client.view.requests.clone();
+    let requests = Page::of_one_run(&store).run.client.requests.clone();
     let outcome = |text| &requests.iter().find(|it| it.text == text).expect("the write").outcome;
     assert_eq!(outcome("put x 1"), "acknowledged");
     assert_eq!([outcome("put y 2"), outcome("put y 3")], ["acknowledged in one history"; 2]);

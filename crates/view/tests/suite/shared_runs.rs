@@ -28,7 +28,7 @@ fn embedded(query: &str, run: &str) -> Store {
 
 /// The runs that others see: from the link, the offline file, the element and the code block.
 fn received(store: &Store) -> [Store; 4] {
-    let exports = sharing(store).exports.unwrap();
+    let exports = sharing(store).exports;
     let (_, element) = exports.html.split_once("src=\"https://a.example/#").unwrap();
     let (options, text) =
         exports.block.strip_prefix("```raft\n# embed: ").unwrap().split_once('\n').unwrap();

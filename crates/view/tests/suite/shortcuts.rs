@@ -3,10 +3,10 @@
 use crate::support::{open, server};
 use sim::Time;
 use view::choice::{Composed, MenuOf};
-use view::frame::Item;
 use view::internal::Page;
-use view::keys::{Situation, TABLE};
+use view::keys::TABLE;
 use view::msg::Msg;
+use view::panel::Item;
 
 #[test]
 fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
@@ -23,12 +23,12 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
         MenuOf::Link(server(1), server(2)),
     ] {
         store.dispatch(Msg::Menu(of));
-        let sections = Situation::of(&store).menu.expect("a menu").sections;
+        let sections = Page::of_one_run(&store).run.card.menu.expect("a menu").sections;
         items.extend(sections.into_iter().flat_map(|it| it.rows).flat_map(|it| it.items));
     }
     store.dispatch(Msg::Menu(MenuOf::Nothing));
     store.dispatch(Msg::Compose(Composed::Several));
-    items.extend(Situation::of(&store).composing.expect("a composer").makes);
+    items.extend(Page::of_one_run(&store).run.cluster.composing.clone().expect("a composer").makes);
 
     let same = [
         ("c", "Crash"),
@@ -62,9 +62,7 @@ fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
         items.find(|it| it.label.starts_with("Add S4")).expect("a new server").message.clone(),
     );
     assert_eq!(Page::of_one_run(&store).chrome.header.servers, 4);
-    store.dispatch(
-        view::keys::message("Escape", &view::keys::Situation::of(&store)).expect("a key"),
-    );
+    store.dispatch(crate::support::meaning("Escape", &store).expect("a key"));
     assert_eq!(Page::of_one_run(&store).run.card.menu, None);
 }
 
@@ -76,7 +74,7 @@ fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
     let mut store = open("lesson/cut-off-leader");
     store.dispatch(Msg::Screen(Screen::Stage));
     let msg = |store: &view::store::Store, key, is_embedded| {
-        Keystroke { key, store, is_embedded }.msg(Page::of_one_run(store).run.card.menu.as_ref())
+        Keystroke { key, store, menu: None, is_embedded }.msg()
     };
     assert_eq!(msg(&store, "PageDown", false), Some(Msg::Advance));
     assert_eq!(msg(&store, "w", false), Some(Msg::Screen(Screen::Present)));

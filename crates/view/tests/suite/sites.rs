@@ -38,8 +38,8 @@ fn a_site_fails_with_one_click_one_row_one_marker_and_one_undo() {
         let rows = |page: &Page| page.run.why.story.as_ref().expect("a story").rows.len();
         assert_eq!(rows(&after), rows(&before) + 1, "{label}");
         assert_eq!(
-            after.run.timeline.view.markers.len(),
-            before.run.timeline.view.markers.len() + 1,
+            after.run.timeline.markers.len(),
+            before.run.timeline.markers.len() + 1,
             "{label}"
         );
         assert!(
@@ -92,7 +92,7 @@ fn settings_build_a_deployment_and_keep_it_through_a_mistake() {
         store.dispatch(Msg::Sites(typed(field, wrong)));
         let view = Page::of(&mut store, false)
             .drawer
-            .and_then(|it| it.sites.clone())
+            .and_then(crate::support::sites)
             .expect("the section");
         let mut inputs = view.sites.iter().flatten().chain(&view.round_trips);
         assert!(

@@ -69,7 +69,7 @@ fn a_press_on_a_server_answers_and_the_right_ones_get_a_ring() {
         rings(&store),
         [None, Some(Ring::Right), Some(Ring::Right), Some(Ring::Wrong), None]
     );
-    assert_eq!(told(&store).scene.stage.servers[3].note, "your answer");
+    assert_eq!(told(&store).scene.stage.servers[3].note(), "your answer");
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn the_acts_of_a_step_are_named_one_at_a_time() {
 #[test]
 fn terms_and_stores_are_shown_where_the_text_speaks_of_them() {
     let note =
-        |name, step, place: usize| told(&after(name, step)).scene.stage.servers[place].note.clone();
+        |name, step, place: usize| told(&after(name, step)).scene.stage.servers[place].note();
     assert_eq!(note("back-from-isolation", 1, 2), "term 6");
     assert_eq!([1, 3].map(|step| note("way-of-a-command", step, 1)), ["", "applied: x=1"]);
 }
@@ -211,11 +211,10 @@ fn joint_consensus_has_its_room_from_the_first_step_and_counts_both_lists() {
 fn the_picture_does_not_tell_the_majority_while_a_question_asks_for_a_number() {
     let wins = |steps| {
         let stage = Page::of_one_run(&after("clean-election", steps)).stage.unwrap();
-        let condition =
-            marks(&stage.narration.scene, &stage.details).into_iter().find_map(|mark| {
-                let StageMark::Arrow(Arrow::Wins, condition, _) = mark else { return None };
-                Some(condition)
-            });
+        let condition = marks(&stage.narration.scene).into_iter().find_map(|mark| {
+            let StageMark::Arrow(Arrow::Wins, condition, _) = mark else { return None };
+            Some(condition)
+        });
         condition.unwrap()
     };
     assert_eq!([wins(3), wins(4)], ["gets enough votes", "gets 3 of 5 votes"]);

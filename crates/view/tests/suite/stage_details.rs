@@ -5,7 +5,7 @@ use crate::support::open_any;
 use raft::Index;
 use scenario::{Language, lessons};
 use view::choice::Tool;
-use view::internal::{Claim, Edit, Keystroke, Page, ScenarioMsg, StageDetails, StageMark, marks};
+use view::internal::{Claim, Edit, Page, ScenarioMsg, StageMark, marks};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Store;
@@ -27,10 +27,10 @@ fn at(name: &str, step: usize) -> Store {
     store
 }
 
-fn stage_details(store: &mut Store) -> StageDetails {
+fn stage_details(store: &mut Store) -> view::stage::Scene {
     let page = Page::of(store, false);
     assert!(page.stage.is_some(), "it is in the lesson view");
-    page.stage.unwrap().details
+    page.stage.unwrap().narration.scene
 }
 
 fn is_second_run(store: &mut Store) -> bool {
@@ -43,9 +43,7 @@ fn cards(name: &str, step: usize) -> Vec<String> {
 }
 
 fn press(store: &mut Store, key: &str) {
-    let msg = Keystroke { key, store, is_embedded: false }
-        .msg(Page::of_one_run(store).run.card.menu.as_ref())
-        .unwrap();
+    let msg = crate::support::meaning(key, store).unwrap();
     store.dispatch(msg);
 }
 
@@ -223,7 +221,7 @@ fn a_forced_recovery_shows_each_cluster_and_what_each_server_knows() {
     let known = stage_details(&mut at("forced-recovery", 1)).commit_indexes;
     assert_eq!([known[0], known[3], known[4]], [Index(3), Index(2), Index(2)]);
     let page = Page::of(&mut at("forced-recovery", 5), false);
-    let clusters = page.stage.as_ref().unwrap().details.clusters.clone().unwrap();
+    let clusters = page.stage.as_ref().unwrap().narration.scene.clusters.clone().unwrap();
     let clusters = clusters.iter().map(|it| (&*it.name, it.columns.clone()));
     assert_eq!(
         clusters.collect::<Vec<_>>(),
@@ -238,7 +236,7 @@ fn a_forced_recovery_shows_each_cluster_and_what_each_server_knows() {
             .stage
             .servers
             .iter()
-            .all(|it| it.note.is_empty())
+            .all(|it| it.note().is_empty())
     );
 }
 
@@ -247,7 +245,7 @@ fn a_shortened_log_says_so_and_figure_7_is_whole() {
     let heading = |name, step| {
         let page = Page::of(&mut at(name, step), false);
         let scene = page.stage.clone().unwrap().narration.scene;
-        marks(&scene, &page.stage.as_ref().unwrap().details).into_iter().find_map(|mark| {
+        marks(&scene).into_iter().find_map(|mark| {
             let StageMark::Lane(None, [name, _]) = mark else { return None };
             Some(name)
         })
@@ -290,7 +288,7 @@ fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
     store.dispatch(Msg::Scenario(ScenarioMsg::Present));
     assert_eq!(store.screen(), Screen::Present);
     press(&mut store, "Escape");
-    assert!(Page::of(&mut store, false).drawer.and_then(|it| it.draft.clone()).is_some());
+    assert!(Page::of(&mut store, false).drawer.and_then(crate::support::draft).is_some());
 
     store.dispatch(Msg::Screen(Screen::Present));
     press(&mut store, "Escape");
@@ -332,7 +330,7 @@ fn an_embed_draws_the_client_of_its_moment() {
 #[test]
 fn an_embed_of_the_first_run_never_shows_the_note_about_the_second() {
     let mut store = embedded("?embed&panels=lesson&start=5.3s", "lesson/lossy-link");
-    let note = Page::of(&mut store, false).lesson.as_ref().map(|it| it.view.clone()).unwrap().note;
+    let note = Page::of(&mut store, false).lesson.map(|it| (*it).clone()).unwrap().note;
     assert!(note.starts_with("S3 won again"), "{note}");
 }
 
@@ -363,7 +361,7 @@ fn followers_whose_terms_share_a_colour_name_them() {
         "raft-scenario 1\nservers 3\nmanual on\nterm S1 2\nterm S2 12\nterm S3 3\nnote A.",
     );
     let servers = Page::of(&mut store, false).stage.unwrap().narration.scene.stage.servers;
-    let notes: Vec<_> = servers.iter().map(|it| it.note.as_str()).collect();
+    let notes: Vec<_> = servers.iter().map(|it| it.note()).collect();
     assert_eq!(notes, ["term 2", "term 12", ""]);
 }
 
@@ -387,11 +385,11 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
     let number = "Look.\nask How many?\nright 2\nwrong 1";
     let cases: [(&str, &str, &str, IsShown); 6] = [
         ("store", "S2 applies the entry.", "The same timeout applies to every follower.", |it| {
-            scene(it).stage.servers[1].note == "applied: x=1"
+            scene(it).stage.servers[1].note() == "applied: x=1"
         }),
         ("index", "See index 2.", "Look.", |it| scene(it).stage.first.is_some()),
         ("candidates", "Each has a vote.", "Look.", |it| {
-            !it.stage.as_ref().unwrap().details.hides_candidate_lane
+            !it.stage.as_ref().unwrap().narration.scene.hides_candidate_lane
         }),
         ("reply", "The client is done.", "Look.", |it| {
             !it.stage.as_ref().unwrap().narration.status.is_empty()
@@ -436,8 +434,8 @@ fn step_of(address: &str) -> view::stage::Scene {
 
 #[test]
 fn a_follower_rejects_only_until_it_accepts() {
-    assert_eq!(step_of("lesson/conflicting-logs;step.3").stage.servers[0].note, "rejects");
-    assert_eq!(step_of("lesson/conflicting-logs;step.5").stage.servers[0].note, "");
+    assert_eq!(step_of("lesson/conflicting-logs;step.3").stage.servers[0].note(), "rejects");
+    assert_eq!(step_of("lesson/conflicting-logs;step.5").stage.servers[0].note(), "");
 }
 
 #[test]

@@ -18,8 +18,8 @@ fn pages(lines: &str) -> Vec<(String, Page)> {
     loop {
         store.dispatch(Msg::Story(StoryMsg::ResumeWatching(pages.len())));
         let page = Page::of(&mut store, false);
-        let lesson = page.lesson.as_ref().map(|it| it.view.clone()).expect("a step");
-        pages.push((lesson.note, page));
+        let lesson = page.lesson.clone().map(|it| (*it).clone()).expect("a step");
+        pages.push((lesson.note.clone(), page));
         if lesson.is_last {
             return pages;
         }
@@ -51,7 +51,7 @@ fn cells(stage: &Stage, is_wanted: impl Fn(&EntryView) -> bool) -> Vec<(u8, u64)
 fn the_voters_of_a_winner_are_not_shown_rejecting_its_rival() {
     let steps = steps(CLICKS);
     let (_, stage) = find(&steps, "S1 won term 1 with S2 and S5");
-    assert_eq!([&stage.servers[1].note, &stage.servers[4].note], ["voted S1"; 2]);
+    assert_eq!([stage.servers[1].note(), stage.servers[4].note()], ["voted S1"; 2]);
     assert!(stage.flights.iter().all(|flight| flight.id.from.number() == 1));
 }
 
@@ -102,7 +102,7 @@ fn the_text_of_a_random_step_names_its_voters_and_its_marked_writes() {
     for seed in 0..scale::count(150).max(30) {
         for (text, stage) in steps(&random_cluster(seed)) {
             for actor in &stage.servers {
-                if let Some((_, candidate)) = actor.note.split_once("voted ") {
+                if let Some((_, candidate)) = actor.note().split_once("voted ") {
                     let is_told = text.contains(&format!("{candidate} won"))
                         && text.contains(&actor.id.to_string());
                     assert!(
@@ -154,7 +154,7 @@ fn a_server_whose_removal_was_lost_is_no_new_voter() {
     );
     let servers = &find(&steps, "S2 won term 2").1.servers;
     assert!(
-        servers[0].note.starts_with("Voter") && servers[3].note.contains("Removed"),
+        servers[0].note().starts_with("Voter") && servers[3].note().contains("Removed"),
         "{servers:?}"
     );
 }
@@ -177,7 +177,8 @@ fn a_step_draws_its_own_request_and_no_other() {
             .stage
             .as_ref()
             .unwrap()
-            .details
+            .narration
+            .scene
             .clients
             .as_ref()
             .expect("a row of clients");
@@ -201,8 +202,16 @@ fn the_client_row_has_the_outcome_that_the_text_tells() {
         ("crash S1; at 510ms put x 1 to S1", "not possible", "request not sent"),
     ] {
         let pages = pages(&format!("{start} {lines}; end 2s"));
-        let clients =
-            find(&pages, words).1.stage.as_ref().unwrap().details.clients.as_ref().expect("a row");
+        let clients = find(&pages, words)
+            .1
+            .stage
+            .as_ref()
+            .unwrap()
+            .narration
+            .scene
+            .clients
+            .as_ref()
+            .expect("a row");
         assert_eq!(clients.cards.first().map_or(clients.idle, |it| &it.outcome), outcome);
     }
 }

@@ -5,9 +5,14 @@ pub(crate) mod clusters;
 use raft::NodeId;
 use sim::internal::wait_until;
 use sim::{Act, ClientAct, Command, Span, Target, Time, World};
+use std::rc::Rc;
 use view::choice::{Opening, Theme};
-use view::internal::{Effect, Headline, Keystroke, Page, RunView, Sharing};
+use view::internal::{
+    Answers, DrawerPanel, Effect, Headline, Keystroke, Page, RunView, ShareView, SitesView,
+    TrialsView,
+};
 use view::msg::Msg;
+use view::panel::{Content, Dialog, TextView};
 use view::store::Store;
 use view::words::Language;
 
@@ -39,10 +44,14 @@ pub(crate) fn server(number: u8) -> NodeId {
     NodeId::new(number).expect("a server")
 }
 
+/// The message for a key.
+pub(crate) fn meaning(key: &str, store: &Store) -> Option<Msg> {
+    let menu = Page::of_one_run(store).run.card.menu;
+    Keystroke { key, store, menu: menu.as_ref(), is_embedded: false }.msg()
+}
+
 pub(crate) fn press(store: &mut Store, key: &str) -> Vec<Effect> {
-    let msg = Keystroke { key, store, is_embedded: false }
-        .msg(Page::of_one_run(store).run.card.menu.as_ref());
-    store.dispatch(msg.expect("a key with a meaning"))
+    store.dispatch(meaning(key, store).expect("a key with a meaning"))
 }
 
 pub(crate) fn play(world: &mut World, ms: u64) {
@@ -87,10 +96,36 @@ pub(crate) fn run_view(store: &Store) -> RunView {
 }
 
 /// The contents that the Share dialog has now.
-pub(crate) fn sharing(store: &Store) -> Sharing {
+pub(crate) fn sharing(store: &Store) -> ShareView {
     let mut store = store.clone();
     if Page::of(&mut store, false).dialog.is_none() {
         store.dispatch(Msg::Open(Opening::Share));
     }
-    Page::of(&mut store, false).dialog.expect("the dialog").sharing.clone()
+    let dialog = Page::of(&mut store, false).dialog.expect("the dialog");
+    let Dialog::Share(view) = &*dialog else { panic!("{dialog:?}") };
+    ShareView::clone(view)
+}
+
+/// The sites in Settings.
+pub(crate) fn sites(drawer: Rc<DrawerPanel>) -> Option<SitesView> {
+    let Content::Settings(_, view) = &drawer.content else { return None };
+    Some(SitesView::clone(view))
+}
+
+/// The comparison over many runs.
+pub(crate) fn trials(drawer: Rc<DrawerPanel>) -> Option<TrialsView> {
+    let Content::Compare(_, Some(view)) = &drawer.content else { return None };
+    Some(TrialsView::clone(view))
+}
+
+/// The questions about this moment.
+pub(crate) fn answers(drawer: Rc<DrawerPanel>) -> Option<Answers> {
+    let Content::Find(_, view) = &drawer.content else { return None };
+    Some(Answers::clone(view))
+}
+
+/// The scenario editor.
+pub(crate) fn draft(drawer: Rc<DrawerPanel>) -> Option<TextView> {
+    let Content::Text(view) = &drawer.content else { return None };
+    Some(TextView::clone(view))
 }

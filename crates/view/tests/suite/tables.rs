@@ -102,7 +102,7 @@ fn no_entry_is_called_safe_while_a_rule_is_off() {
         edit(&mut store, Edit::Select(server(1), 1));
         Page::of(&mut store, false)
             .drawer
-            .and_then(|it| it.answers.clone())
+            .and_then(crate::support::answers)
             .unwrap()
             .fate
             .clone()

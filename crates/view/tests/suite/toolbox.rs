@@ -68,11 +68,9 @@ fn a_tool_that_arrives_late_shows_the_same_page() {
 #[test]
 fn a_visit_keeps_the_work_of_a_tool_that_never_arrives() {
     let draft = Msg::Scenario(ScenarioMsg::Write("half a".into()));
-    for (words, msg) in [
-        ("", draft.into()),
-        (";edit", Msg::EditTable(Edit::Key("1".into()))),
-        (";search", Msg::Fit),
-    ] {
+    for (words, msg) in
+        [("", draft), (";edit", Msg::EditTable(Edit::Key("1".into()))), (";search", Msg::Fit)]
+    {
         let mut whole = open_with_tools(&format!("servers=3&at=1s{words}"), ToolSet::all().toolbox);
         whole.dispatch(msg);
         let mut bare = open_with_tools("", Toolbox::default());

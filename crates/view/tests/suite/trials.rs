@@ -38,7 +38,7 @@ fn send(store: &mut Store, msg: Msg) -> usize {
 fn study(store: &mut Store) -> StudyView {
     Page::of(store, false)
         .drawer
-        .and_then(|it| it.trials.clone())
+        .and_then(crate::support::trials)
         .expect("the tool")
         .study
         .clone()
@@ -137,7 +137,7 @@ fn manual_mode_gets_a_reason_until_it_is_undone() {
     assert!(
         Page::of(&mut store, false)
             .drawer
-            .and_then(|it| it.trials.clone())
+            .and_then(crate::support::trials)
             .unwrap()
             .obstacle
             .clone()
@@ -185,7 +185,7 @@ fn a_text_with_a_scaled_profile_is_refused_until_one_click_corrects_it() {
         let acts = store.timeline().branch().script().acts.clone();
 
         assert_eq!(send(&mut store, Msg::Trials(TrialsMsg::Show(true))), 0);
-        let trials = Page::of(&mut store, false).drawer.unwrap().trials.clone().unwrap();
+        let trials = Page::of(&mut store, false).drawer.and_then(crate::support::trials).unwrap();
         assert!(trials.study.is_none() && trials.obstacle.clone().unwrap().contains("are scaled"));
         assert_eq!(trials.correction.as_deref(), Some("Use profile consul-1.20"));
 

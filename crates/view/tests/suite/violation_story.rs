@@ -5,9 +5,9 @@ use crate::support::{at_end, open_any};
 use raft::Rule;
 use scenario::corpus;
 use sim::{Property, Time};
-use view::frame::StepKind;
 use view::internal::{AlgorithmMsg, Page, Purpose, StoryMsg, ViolationMsg, ViolationView};
 use view::msg::Msg;
+use view::panel::StepKind;
 use view::store::Store;
 
 /// Votes for a log that is behind, with `up-to-date-log` disabled by an action, at the violation.
@@ -80,7 +80,7 @@ fn only_the_selected_row_is_marked() {
         let selected: Vec<_> = rows.iter().filter(|it| it.is_here).map(|it| it.record).collect();
         assert_eq!(selected, [row.record]);
 
-        let servers = Page::of_one_run(&store).run.cluster.view.servers.clone();
+        let servers = Page::of_one_run(&store).run.cluster.servers.clone();
         let marked = servers.iter().filter(|it| it.concern.is_some()).map(|it| it.id);
         assert_eq!(marked.collect::<Vec<_>>(), Vec::from_iter(row.server), "{}", row.headline);
     }

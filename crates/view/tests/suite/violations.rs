@@ -335,7 +335,6 @@ fn a_snapshot_is_drawn_with_its_own_term_even_if_the_log_has_another() {
         .run
         .logs
         .table
-        .logs
         .rows
         .iter()
         .map(|it| it.snapshot)

@@ -27,7 +27,7 @@ fn page(store: &mut Store) -> Page {
 }
 
 fn note(store: &mut Store) -> String {
-    page(store).lesson.as_ref().map(|it| it.view.clone()).expect("a step").note
+    page(store).lesson.map(|it| (*it).clone()).expect("a step").note
 }
 
 fn digest(store: &Store) -> impl PartialEq + std::fmt::Debug + use<> {
@@ -215,8 +215,8 @@ fn no_later_row_answers_a_question() {
 fn the_timeline_of_a_link_shows_its_actions_and_its_moment() {
     for ms in [100, 1_600, 2_300, 6_000, 60_000] {
         let timeline = page(&mut recipient(LOST_WRITE, ms)).run.timeline;
-        assert!(timeline.view.from <= Time::ms(ms.min(400)), "{ms}");
-        assert!(timeline.view.to >= Time::ms(ms.max(1_400)), "{ms}");
+        assert!(timeline.from <= Time::ms(ms.min(400)), "{ms}");
+        assert!(timeline.to >= Time::ms(ms.max(1_400)), "{ms}");
     }
 }
 

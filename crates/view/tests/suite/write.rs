@@ -13,7 +13,7 @@ fn offers(store: &mut Store) -> [String; 2] {
     let page = Page::of(store, false);
     [
         page.run.logs.controls.next_write.clone().expect("a button").command,
-        page.run.client.view.input.clone(),
+        page.run.client.input.clone(),
     ]
 }
 
@@ -49,7 +49,7 @@ fn write_names_its_server_only_while_two_lead() {
     store.dispatch(Msg::Select(server(1)));
     for target in [None, Some(server(1))] {
         store.dispatch(Msg::Write(target));
-        let sent_to = Page::of(&mut store, false).run.client.view.requests[0].server;
+        let sent_to = Page::of(&mut store, false).run.client.requests[0].server;
         assert_eq!(Some(sent_to), target.or(next.named_leader()));
     }
 }
@@ -62,7 +62,7 @@ fn a_command_of_another_store_gets_one_suggestion() {
         let mut store = at_end("end 500ms");
         store.dispatch(Msg::Type(typed.into()));
         store.dispatch(Msg::Send);
-        let error = Page::of(&mut store, false).run.client.view.error.clone().unwrap();
+        let error = Page::of(&mut store, false).run.client.error.clone().unwrap();
         assert!(error.ends_with(&format!("Did you mean “{meant}”?")), "{error}");
     }
 }

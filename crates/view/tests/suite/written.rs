@@ -2,16 +2,17 @@
 
 use crate::support::{act, open_any, seek, server};
 use sim::{ServerAct, Time};
+use std::rc::Rc;
 use view::choice::{Opening, Tool};
-use view::frame::{Content, Dialog};
 use view::internal::{Edit, Page, ScenarioMsg, SettingsMsg};
 use view::msg::Msg;
+use view::panel::{Content, Dialog};
 use view::store::Store;
 
 /// The text in the editor.
 fn text(store: &Store) -> String {
     let drawer = Page::of_one_run(store).drawer.expect("a drawer");
-    let Content::Text(view) = drawer.view.content.clone() else { panic!("another tool") };
+    let Content::Text(view) = drawer.content.clone() else { panic!("another tool") };
     view.text
 }
 
@@ -38,7 +39,7 @@ fn comments_survive_an_action_undo_a_reload_and_share() {
 
     reloaded.dispatch(Msg::Open(Opening::Share));
     assert!(
-        matches!(Page::of_one_run(&reloaded).dialog.map(|it| it.view.clone()), Some(Dialog::Share { text, .. }) if text == own)
+        matches!(Page::of_one_run(&reloaded).dialog.map(Rc::unwrap_or_clone), Some(Dialog::Share(view)) if view.text == own)
     );
 }
 

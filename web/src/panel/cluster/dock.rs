@@ -6,8 +6,8 @@ use raft::NodeId;
 use scenario::say;
 use sim::internal::quorum::{Count, Group};
 use std::rc::Rc;
-use view::frame::{self, Joint};
-use view::internal::{CardView, Subject};
+use view::internal::{CardView, ClusterPanel, Subject};
+use view::panel::Joint;
 use view::words::Language;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub(crate) fn dock(
     card: Option<&Rc<CardView>>,
     legend: &Html,
-    cluster: &frame::Cluster,
+    cluster: &ClusterPanel,
     is_log: bool,
     tools: &Tools,
     language: Language,

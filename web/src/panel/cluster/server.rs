@@ -6,10 +6,10 @@ use crate::panel::drawing::Drawing;
 use crate::panel::{role_class, shape, term_class};
 use raft::NodeId;
 use view::choice::{Composed, MenuOf};
-use view::frame::ServerView;
 use view::geometry::{Round, translate};
 use view::internal::drawing::ServerDrawing;
 use view::msg::Msg;
+use view::panel::ServerView;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -43,7 +43,7 @@ impl Drawing for Server {
         let msg = if composed.is_some() {
             Msg::SwitchSide(id)
         } else {
-            server.answers.map_or(menu.clone(), |answer| Msg::Answer(answer))
+            server.answers.map_or(menu.clone(), Msg::Answer)
         };
         let click_msg =
             if msg == menu && !server.is_selected { Msg::Select(id) } else { msg.clone() };

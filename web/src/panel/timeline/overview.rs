@@ -8,10 +8,10 @@ use sim::Sorted;
 use std::fmt::Write as _;
 use std::rc::Rc;
 use view::choice::Opening;
-use view::frame::{self, Lane};
 use view::geometry::{Lanes, Point, Round, Size, text_width, translate};
 use view::internal::TimelinePanel;
 use view::msg::Msg;
+use view::panel::Lane;
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub(crate) struct Props {
 /// The rest of the timeline changes more often, and is not drawn here.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        self.timeline.view.overview == other.timeline.view.overview
+        self.timeline.overview == other.timeline.overview
             && (self.size, self.language) == (other.size, other.language)
             && self.dispatch == other.dispatch
     }
@@ -44,7 +44,7 @@ impl PartialEq for Props {
 /// The strip. Its frame is the window, and can be dragged; beside it a click moves it there.
 #[component]
 pub(crate) fn Overview(Props { timeline, size, language, dispatch }: &Props) -> Html {
-    let overview = &timeline.view.overview;
+    let overview = &timeline.overview;
     let lanes = Lanes::of(overview.lanes.len(), overview.to, *size);
     let strip = use_node_ref();
     let from = lanes.x(overview.window.0);
@@ -205,7 +205,7 @@ fn press(strip: &NodeRef, lanes: Lanes, dispatch: &Dispatch) -> Callback<Pointer
 fn drag(
     strip: &NodeRef,
     lanes: Lanes,
-    overview: &frame::Overview,
+    overview: &view::panel::Overview,
     dispatch: &Dispatch,
 ) -> Callback<PointerEvent> {
     let strip = strip.clone();

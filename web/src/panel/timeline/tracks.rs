@@ -5,10 +5,11 @@ use crate::panel::button::{on_click, on_key_press};
 use crate::panel::drawing::{Drawing, drawn};
 use crate::panel::shape;
 use scenario::say;
-use view::frame::{MarkerKind, MarkerView, TimelineView};
 use view::geometry::{Round, Tracks};
+use view::internal::TimelinePanel;
 use view::internal::drawing::{Shape, TimelineDrawing};
 use view::msg::Msg;
+use view::panel::{MarkerKind, MarkerView};
 use view::words::Language;
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ pub(crate) const VEIL: &str = "veil";
 
 pub(super) fn draw(
     drawing: TimelineDrawing,
-    timeline: &TimelineView,
+    timeline: &TimelinePanel,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {

@@ -25,7 +25,7 @@ pub(crate) fn transport(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let (playing, label) = if panel.view.is_playing {
+    let (playing, label) = if panel.is_playing {
         (PAUSE, say!(language, "pause"))
     } else {
         (FORWARD, say!(language, "play"))
@@ -65,7 +65,7 @@ fn speed_menu(
 
     // An option that the user has chosen ignores its attribute from then on, so the selected one is a new element.
     let options = panel.speeds().into_iter().map(|(speed, label)| {
-        let selected = speed == panel.view.speed;
+        let selected = speed == panel.speed;
         html! { <option key={format!("{speed} {selected}")} value={speed.to_string()} {selected}>{ label }</option> }
     });
 

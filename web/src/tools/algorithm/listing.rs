@@ -8,11 +8,11 @@ use crate::panel::button::{button, on_click};
 use crate::panel::listing::{facts, line_class, line_text};
 use crate::panel::reason::paragraph;
 use scenario::say;
-use view::frame::Reason;
 use view::internal::{
     AlgorithmMsg, AlgorithmView, Handler, LineView, ListingView, Purpose, SettingsMsg, State,
 };
 use view::msg::Msg;
+use view::panel::Reason;
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -7,8 +7,8 @@ use crate::panel::button::sign_button;
 use crate::panel::walk::walk;
 use scenario::say;
 use view::choice::MenuOf;
-use view::frame::{MenuSection, MenuView};
 use view::msg::Msg;
+use view::panel::{MenuSection, MenuView};
 use view::words::Language;
 use yew::prelude::*;
 

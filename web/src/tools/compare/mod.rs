@@ -9,8 +9,8 @@ use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use crate::workers::Pool;
 use std::cell::RefCell;
-use view::frame::Content;
 use view::internal::Effect;
+use view::panel::Content;
 use view::store::Store;
 use view::words::Language;
 use yew::{Html, html};
@@ -23,8 +23,8 @@ pub(super) struct Compare {
 impl Tool for Compare {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Drawer(drawer) = slot else { return None };
-        let Content::Compare(view) = &drawer.view.content else { return None };
-        let content = match &drawer.trials {
+        let Content::Compare(view, trials) = &drawer.content else { return None };
+        let content = match trials {
             Some(trials) => trials::compare(view, trials, language, dispatch),
             None => panel::one_run(view, language, dispatch),
         };

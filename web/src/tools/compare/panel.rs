@@ -3,9 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use scenario::{Change, say};
-use view::frame::{ChoosingView, CompareView, FirstView, PairView};
 use view::internal::{CompareMsg, SettingsMsg};
 use view::msg::Msg;
+use view::panel::{ChoosingView, CompareView, FirstView, PairView};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

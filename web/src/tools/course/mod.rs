@@ -4,7 +4,7 @@ mod dialog;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
-use view::frame::Dialog;
+use view::panel::Dialog;
 use view::words::Language;
 use yew::Html;
 
@@ -13,7 +13,7 @@ pub(super) struct Course;
 impl Tool for Course {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Dialog { panel, .. } = slot else { return None };
-        let Dialog::Lessons(view) = &panel.view else { return None };
+        let Dialog::Lessons(view) = &panel else { return None };
         Some(dialog::course(view, language, dispatch))
     }
 }

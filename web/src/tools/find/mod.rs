@@ -10,8 +10,8 @@ use crate::dispatch::Dispatch;
 use crate::workers::Pool;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::frame::Content;
 use view::internal::Effect;
+use view::panel::Content;
 use view::store::Store;
 use view::words::Language;
 use workers::Search;
@@ -26,8 +26,8 @@ pub(super) struct Find {
 impl Tool for Find {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Drawer(drawer) = slot else { return None };
-        let Content::Find(view) = &drawer.view.content else { return None };
-        Some(panel::find(view, drawer.answers.as_deref(), language, dispatch))
+        let Content::Find(view, answers) = &drawer.content else { return None };
+        Some(panel::find(view, answers, language, dispatch))
     }
 
     fn perform(&self, effect: &Effect, _: &Store, dispatch: &Dispatch) {

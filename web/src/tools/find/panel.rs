@@ -8,16 +8,16 @@ use scenario::internal::typography::colon;
 use scenario::say;
 use sim::Property;
 use view::finder::{Fault, SearchOptions, Share};
-use view::frame::{FindView, FoundView, StepsView};
 use view::internal::{Answers, FindMsg};
 use view::msg::Msg;
+use view::panel::{FindView, FoundView, StepsView};
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 pub(crate) fn find(
     view: &FindView,
-    asked: Option<&Answers>,
+    asked: &Answers,
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
@@ -53,8 +53,8 @@ pub(crate) fn find(
     html! {
         <>
             <div class="drawer-body find">
-                <div>{ for asked.map(|it| answers(it, language, dispatch)) }</div>
-                if asked.is_some_and(|it| it.election.is_none() && it.searches.len() == 1) {
+                <div>{ answers(asked, language, dispatch) }</div>
+                if asked.election.is_none() && asked.searches.len() == 1 {
                     <p class="hint">{ say!(language, "search-hint-entry") }</p>
                 }
                 <h3

@@ -12,9 +12,9 @@ use crate::screen::DroppedFile;
 use crate::single_file;
 use files::Follower;
 use std::cell::RefCell;
-use view::frame::{Content, PageFile};
 use view::internal::Effect;
 use view::msg::Msg;
+use view::panel::{Content, PageFile};
 use view::store::Store;
 use view::words::Language;
 use yew::Html;
@@ -27,8 +27,8 @@ pub(super) struct Import {
 impl Tool for Import {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Drawer(drawer) = slot else { return None };
-        let Content::Log(view) = &drawer.view.content else { return None };
-        Some(panel::own_log(view, drawer.import.as_ref()?, language, dispatch))
+        let Content::Log(view) = &drawer.content else { return None };
+        Some(panel::own_log(view, language, dispatch))
     }
 
     fn perform(&self, effect: &Effect, store: &Store, dispatch: &Dispatch) {

@@ -5,27 +5,22 @@ use super::files;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::say;
-use view::frame::{ClusterRow, LeftOutView, LogFile, LogView};
 use view::internal::{DateOrder, ImportMsg, ImportView, Unit};
 use view::msg::Msg;
+use view::panel::{ClusterRow, LeftOutView, LogFile};
 use view::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub(crate) fn own_log(
-    view: &LogView,
-    import: &ImportView,
-    language: Language,
-    dispatch: &Dispatch,
-) -> Html {
+pub(crate) fn own_log(view: &ImportView, language: Language, dispatch: &Dispatch) -> Html {
     let show_first = Msg::ShowBroken(0);
     html! {
         <>
             <div class="drawer-body trace">
-                { chooser(view.file.as_ref(), import.follows, language, dispatch) }
-                if !import.clusters.is_empty() { { clusters(&import.clusters, language, dispatch) } }
-                if let Some(it) = &import.report { { diagnosis(it, language, dispatch) } }
+                { chooser(view.file.as_ref(), view.follows, language, dispatch) }
+                if !view.clusters.is_empty() { { clusters(&view.clusters, language, dispatch) } }
+                if let Some(it) = &view.report { { diagnosis(it, language, dispatch) } }
                 if let Some(file) = &view.file {
                     { understood(file, language, dispatch) }
                 } else {

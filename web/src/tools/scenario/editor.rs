@@ -7,9 +7,9 @@ use crate::panel::button::{button, on_click};
 use crate::ports;
 use scenario::say;
 use view::choice::Opening;
-use view::frame::{State, TextView, VerdictView};
-use view::internal::{DraftView, ScenarioMsg};
+use view::internal::ScenarioMsg;
 use view::msg::Msg;
+use view::panel::{State, TextView, VerdictView};
 use view::words::Language;
 use web_sys::{DragEvent, HtmlInputElement};
 use yew::prelude::*;
@@ -17,14 +17,13 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) view: TextView,
-    pub(super) draft: DraftView,
     pub(super) language: Language,
     pub(super) dispatch: Dispatch,
 }
 
 #[component]
 pub(super) fn Editor(props: &Props) -> Html {
-    let Props { view, draft, dispatch, .. } = props;
+    let Props { view, dispatch, .. } = props;
     let language = props.language;
     let handle = (*use_state(Handle::default)).clone();
     let input = input(dispatch);
@@ -42,13 +41,13 @@ pub(super) fn Editor(props: &Props) -> Html {
         Some(it) => reveal(&handle, it.line, it.column),
         None => on_click(dispatch, msg),
     };
-    let problems = problems(view, draft);
+    let problems = problems(view);
     let tool = |label, msg| button("plain", label, msg, dispatch);
     let items =
         problems.iter().zip(0..).map(|(it, index)| problem(it, index, &handle, language, dispatch));
-    let hint = if draft.is_outdated {
+    let hint = if view.is_outdated {
         say!(language, "editor-outdated")
-    } else if !draft.is_current {
+    } else if !view.is_current {
         say!(language, "editor-not-run")
     } else {
         say!(language, "editor-hint")
@@ -69,7 +68,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                             { tool(say!(language, "copy-trace"), Msg::Scenario(ScenarioMsg::CopyTrace)) }
                         </div>
                     </details>
-                    if draft.has_old_draft {
+                    if view.has_old_draft {
                         { button("small", say!(language, "draft-restore"), Msg::Scenario(ScenarioMsg::RestoreDraft), dispatch) }
                     }
                 </div>
@@ -83,7 +82,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                 if !problems.is_empty() {
                     <ul class="mistakes" aria-label={say!(language, "mistakes")}>{ for items }</ul>
                 }
-                if draft.is_current {
+                if view.is_current {
                     <Task text={view.text.clone()} {language} is_folded=true>
                         if !view.verdicts.is_empty() {
                             <p key={view.tally.clone()} class="tally">{ &view.tally }</p>
@@ -97,7 +96,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                 if view.is_draft {
                     { button("", say!(language, "reread"), Msg::Scenario(ScenarioMsg::Reread), dispatch) }
                 }
-                if draft.is_lesson {
+                if view.is_lesson {
                     <button onclick={unless_wrong(Msg::Scenario(ScenarioMsg::Present))}>
                         { say!(language, "stage-present") }
                     </button>
@@ -130,7 +129,7 @@ fn input(dispatch: &Dispatch) -> Callback<Input> {
 }
 
 /// The errors, at the indexes that `Msg::Scenario(ScenarioMsg::Correct)` expects, and then the warnings.
-fn problems(view: &TextView, draft: &DraftView) -> Vec<Problem> {
+fn problems(view: &TextView) -> Vec<Problem> {
     let errors = view.mistakes.iter().map(|it| Problem {
         line: it.line,
         column: it.column,
@@ -141,7 +140,7 @@ fn problems(view: &TextView, draft: &DraftView) -> Vec<Problem> {
         is_error: true,
         fix: it.correction.clone(),
     });
-    let warnings = draft.warnings.iter().map(|(line, message)| Problem {
+    let warnings = view.warnings.iter().map(|(line, message)| Problem {
         line: *line,
         column: 1,
         message: message.clone(),

@@ -7,7 +7,7 @@ pub(super) mod task;
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use editor::Editor;
-use view::frame::Content;
+use view::panel::Content;
 use view::words::Language;
 use yew::{Html, html};
 
@@ -16,12 +16,10 @@ pub(super) struct Scenario;
 impl Tool for Scenario {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Drawer(drawer) = slot else { return None };
-        let Content::Text(view) = &drawer.view.content else { return None };
-        let draft = drawer.draft.as_deref()?;
+        let Content::Text(view) = &drawer.content else { return None };
         Some(html! {
             <Editor
                 view={view.clone()}
-                draft={draft.clone()}
                 {language}
                 dispatch={dispatch.clone()}
             />

@@ -9,7 +9,7 @@ mod switch;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
-use view::frame::Content;
+use view::panel::Content;
 use view::words::Language;
 use yew::Html;
 
@@ -18,9 +18,9 @@ pub(super) struct Settings;
 impl Tool for Settings {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Drawer(drawer) = slot else { return None };
-        match &drawer.view.content {
-            Content::Settings(view) => {
-                Some(general::settings(view, drawer.sites.as_ref()?, language, dispatch))
+        match &drawer.content {
+            Content::Settings(view, sites) => {
+                Some(general::settings(view, sites, language, dispatch))
             }
             Content::Network(view) => Some(network::network(view, language, dispatch)),
             Content::Rules(view) => Some(rules::rules(view, language, dispatch)),

@@ -11,9 +11,7 @@ use crate::{ports, single_file};
 use scenario::internal::typography::colon;
 use scenario::say;
 use std::rc::Rc;
-use view::choice::Shared;
-use view::frame::FilmView;
-use view::internal::{Exports, ShareMsg, Sharing, StoryMsg};
+use view::internal::{ShareMsg, ShareView, StoryMsg};
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;
@@ -23,15 +21,8 @@ const MAX_LINK_LENGTH: usize = 2_000;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) sharing: Sharing,
-    pub(super) exports: Rc<Exports>,
-    /// The run as a scenario.
-    pub(super) text: String,
-    /// The animation with its Markdown, while it is chosen.
-    pub(super) film: Option<(FilmView, String)>,
+    pub(super) view: Rc<ShareView>,
     pub(super) picture: Rc<Picture>,
-    /// True if a lesson is shared from its beginning; none for any other run.
-    pub(super) begins: Option<bool>,
     /// True if user code runs, for which embeds and files have no engine.
     pub(super) is_foreign: bool,
     pub(super) engine: String,
@@ -54,23 +45,24 @@ enum EmbedForm {
 
 #[component]
 pub(super) fn ShareDialog(props: &Props) -> Html {
-    let Props { sharing, exports, picture, language, dispatch, .. } = props;
+    let Props { view, picture, language, dispatch, .. } = props;
+    let exports = &view.exports;
     let link_form = use_state_eq(|| LinkForm::Url);
     let embed_form = use_state_eq(|| EmbedForm::Block);
     let length = exports.url.len();
     let is_local = exports.is_local();
     html! {
         <div class="share">
-            if sharing.has_draft {
+            if view.has_draft {
                 <p class="is-modified" role="alert">{ say!(language, "share-draft") }</p>
             }
             if MAX_LINK_LENGTH < length {
                 <p class="is-modified">{ say!(language, "link-long", length = length) }</p>
             }
             if is_local { { files(props) } }
-            if let Some((film, markdown)) = &props.film {
+            if let Some(film) = &view.film {
                 { picture_forms(props) }
-                { moving(film, &picture.svg, film_link(markdown, *language), *language, dispatch) }
+                { moving(film, &picture.svg, film_link(&exports.animation, *language), *language, dispatch) }
             } else {
                 <div class="share-columns">
                     { link(props, &link_form) }
@@ -78,20 +70,21 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
                     if !props.is_foreign { { embed(props, &embed_form) } }
                 </div>
             }
-            if sharing.has_walkthrough && props.film.is_none() { { walkthrough(*language, dispatch) } }
+            if view.has_walkthrough && view.film.is_none() { { walkthrough(*language, dispatch) } }
             if !is_local { { files(props) } }
         </div>
     }
 }
 
 fn link(props: &Props, form: &UseStateHandle<LinkForm>) -> Html {
-    let Props { sharing, exports, language, dispatch, .. } = props;
+    let Props { view, language, dispatch, .. } = props;
+    let exports = &view.exports;
     let language = *language;
     let (text, label, action) = match **form {
         LinkForm::Url => (&exports.url, say!(language, "link"), say!(language, "copy-link")),
         LinkForm::Markdown => (&exports.markdown, "Markdown", say!(language, "copy-link")),
         LinkForm::Text => {
-            (&props.text, say!(language, "scenario-text"), say!(language, "copy-text"))
+            (&props.view.text, say!(language, "scenario-text"), say!(language, "copy-text"))
         }
     };
     let forms = [
@@ -108,25 +101,25 @@ fn link(props: &Props, form: &UseStateHandle<LinkForm>) -> Html {
                 <p class="hint">{ say!(language, "link-hint") }</p>
             }
             <div class="preview is-options">
-                if props.begins.is_none() && sharing.in_lab.is_none() {
+                if view.is_from_start.is_none() && view.in_lab.is_none() {
                     { preview(props.picture.link.as_ref(), say!(language, "link")) }
                 }
                 <p>
                     { &exports.opens }
                 </p>
-                if let Some(begins) = props.begins {
+                if let Some(begins) = view.is_from_start {
                     <div class="forms" role="group" aria-label={say!(language, "share-from")}>
                         { choice("", say!(language, "share-begin"), begins, Msg::Share(ShareMsg::FromStart(true)), dispatch) }
                         { choice("", say!(language, "share-moment"), !begins, Msg::Share(ShareMsg::FromStart(false)), dispatch) }
                     </div>
                 }
-                if let Some(in_lab) = sharing.in_lab {
+                if let Some(in_lab) = view.in_lab {
                     <div class="forms" role="group" aria-label={say!(language, "share-view")}>
                         { choice("", say!(language, "share-lab"), in_lab, Msg::Share(ShareMsg::InLab(true)), dispatch) }
                         { choice("", say!(language, "share-stage"), !in_lab, Msg::Share(ShareMsg::InLab(false)), dispatch) }
                     </div>
                 }
-                { article(sharing, &exports.folder, language) }
+                { article(view, &exports.folder, language) }
             </div>
             <CopyField
                 {label}
@@ -156,8 +149,8 @@ fn walkthrough(language: Language, dispatch: &Dispatch) -> Html {
 }
 
 /// The address of the lesson's static page, if this build has one.
-fn article(sharing: &Sharing, home: &str, language: Language) -> Html {
-    let (Some(folder), Some(lesson)) = (ports::course_folder(language), sharing.lesson) else {
+fn article(view: &ShareView, home: &str, language: Language) -> Html {
+    let (Some(folder), Some(lesson)) = (ports::course_folder(language), view.lesson) else {
         return Html::default();
     };
     let text = format!("{home}{folder}{lesson}.html");
@@ -190,11 +183,11 @@ fn still(props: &Props) -> Html {
     }
 }
 
-fn picture_forms(Props { film, language, dispatch, .. }: &Props) -> Html {
+fn picture_forms(Props { view, language, dispatch, .. }: &Props) -> Html {
     html! {
         <div class="forms" role="group" aria-label={say!(language, "share-picture")}>
-            { choice("", "PNG", film.is_none(), Msg::Share(ShareMsg::Form(Shared::Link)), dispatch) }
-            { choice("", say!(language, "film"), film.is_some(), Msg::Share(ShareMsg::Form(Shared::Moving)), dispatch) }
+            { choice("", "PNG", view.film.is_none(), Msg::Share(ShareMsg::Animate(false)), dispatch) }
+            { choice("", say!(language, "film"), view.film.is_some(), Msg::Share(ShareMsg::Animate(true)), dispatch) }
         </div>
     }
 }
@@ -216,7 +209,8 @@ fn film_link(markdown: &str, language: Language) -> Html {
 }
 
 fn embed(props: &Props, form: &UseStateHandle<EmbedForm>) -> Html {
-    let Props { exports, picture, language, .. } = props;
+    let Props { view, picture, language, .. } = props;
+    let exports = &view.exports;
     let language = *language;
     let name = say!(language, "share-embed");
     let (text, hint) = match **form {
@@ -231,7 +225,7 @@ fn embed(props: &Props, form: &UseStateHandle<EmbedForm>) -> Html {
         <section aria-label={name}>
             <h3>{ name }</h3>
             <p key={hint} class="hint">{ hint }</p>
-            <Task text={props.text.clone()} {language}>{ preview(picture.embed.as_ref(), name) }</Task>
+            <Task text={props.view.text.clone()} {language}>{ preview(picture.embed.as_ref(), name) }</Task>
             <CopyField
                 label={name}
                 text={text.clone()}
@@ -282,17 +276,17 @@ fn switch<T: Copy + PartialEq + 'static>(
 /// The downloads, and the version. Where links are local, a file is the way to share a run.
 fn files(props: &Props) -> Html {
     let language = props.language;
-    let is_local = props.exports.is_local();
+    let is_local = props.view.exports.is_local();
     let save_page = {
-        let exports = props.exports.clone();
+        let view = Rc::clone(&props.view);
         let dispatch = props.dispatch.clone();
         move |_: MouseEvent| {
             let dispatch = dispatch.clone();
-            single_file::save(&exports.page, move || dispatch.emit(Msg::NotSaved));
+            single_file::save(&view.exports.page, move || dispatch.emit(Msg::NotSaved));
         }
     };
     let name = format!("{}.raft", props.picture.name);
-    let text = props.text.clone();
+    let text = props.view.text.clone();
     let save_text = move |_: MouseEvent| ports::save(&name, &text, "text/plain");
     html! {
         <div class={classes!("share-files", is_local.then_some("is-first"))}>

@@ -8,9 +8,9 @@ use scenario::say;
 use sim::Time;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab, Theme};
-use view::frame::FilmView;
 use view::internal::ShareMsg;
 use view::msg::Msg;
+use view::panel::FilmView;
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -33,9 +33,12 @@ pub(super) fn moving(
     };
     let says = |panel: Panel| match panel {
         Panel::Tab(Tab::Why) => say!(language, "film-captions"),
-        Panel::Cluster | Panel::Timeline | Panel::Tab(_) | Panel::Tool(_) => {
-            language.part("panel", panel.id(), 0)
-        }
+        Panel::Cluster
+        | Panel::Timeline
+        | Panel::Tab(_)
+        | Panel::Stage
+        | Panel::Algorithm
+        | Panel::Tool(_) => language.part("panel", panel.id(), 0),
     };
     let panel = |panel: Panel| {
         let is_on = film.panels.contains(&panel);

@@ -10,8 +10,9 @@ use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use dialog::ShareDialog;
 use std::cell::RefCell;
-use view::frame::Dialog;
+use std::rc::Rc;
 use view::internal::Page;
+use view::panel::Dialog;
 use view::store::Store;
 use view::words::Language;
 use yew::{Html, html};
@@ -24,17 +25,11 @@ pub(super) struct Share {
 impl Tool for Share {
     fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
         let Slot::Dialog { panel, engine, has_user_code } = slot else { return None };
-        let Dialog::Share { text, film, .. } = &panel.view else { return None };
-        let sharing = &panel.sharing;
-        let exports = sharing.exports.clone()?;
+        let Dialog::Share(view) = panel else { return None };
         Some(html! {
             <ShareDialog
-                sharing={sharing.clone()}
-                text={text.clone()}
-                film={film.clone().map(|it| (it, exports.animation.clone()))}
-                {exports}
+                view={Rc::clone(view)}
                 picture={self.drawn.borrow().picture()?}
-                begins={sharing.is_from_start}
                 is_foreign={has_user_code}
                 engine={engine.to_owned()}
                 {language}
@@ -44,8 +39,6 @@ impl Tool for Share {
     }
 
     fn prepare(&self, page: &Page, store: &Store) {
-        let dialog = page.dialog.as_ref();
-        let is_from_start = dialog.is_some_and(|it| it.sharing.is_from_start == Some(true));
-        self.drawn.borrow_mut().follow(dialog.map(|it| &it.view), is_from_start, store);
+        self.drawn.borrow_mut().follow(page.dialog.as_deref(), store);
     }
 }

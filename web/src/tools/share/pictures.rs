@@ -4,9 +4,9 @@ use picture::Passage;
 use std::rc::Rc;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab};
-use view::frame::Dialog;
 use view::internal::{Chrome, StoryMsg, file_name};
 use view::msg::Msg;
+use view::panel::Dialog;
 use view::stage::{Plan, Screen};
 use view::store::Store;
 
@@ -37,12 +37,13 @@ pub(super) struct Picture {
 
 impl Drawn {
     /// Draws the picture of the dialog, unless it is there already.
-    pub(crate) fn follow(&mut self, dialog: Option<&Dialog>, is_from_start: bool, store: &Store) {
-        let Some(Dialog::Share { film, .. }) = dialog else {
+    pub(crate) fn follow(&mut self, dialog: Option<&Dialog>, store: &Store) {
+        let Some(Dialog::Share(view)) = dialog else {
             self.0 = None;
             return;
         };
-        let choices = Choices { film: film.as_ref().map(|it| it.film.clone()), is_from_start };
+        let is_from_start = view.is_from_start == Some(true);
+        let choices = Choices { film: view.film.as_ref().map(|it| it.film.clone()), is_from_start };
         if self.0.as_ref().is_some_and(|(drawn, _)| *drawn == choices) {
             return;
         }

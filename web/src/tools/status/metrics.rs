@@ -4,10 +4,10 @@ use crate::dispatch::Dispatch;
 use crate::panel::term_class;
 use scenario::say;
 use sim::Span;
-use view::frame::{MetricsView, Plot, Series};
 use view::geometry::plot::HEIGHT;
 use view::geometry::{Round, plot};
 use view::msg::Msg;
+use view::panel::{MetricsView, Plot, Series};
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -58,7 +58,7 @@ struct Drawn {
 impl Drawn {
     fn plot(&self, plot: &Plot) -> Html {
         let mut below = Vec::new();
-        let layer = |layer: &view::frame::Layer| {
+        let layer = |layer: &view::panel::Layer| {
             let series = layer.series;
             let path = if series.is_line() {
                 plot::line(&layer.values, plot.top)

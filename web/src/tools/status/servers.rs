@@ -5,8 +5,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::term_class;
 use scenario::{Word, say};
-use view::frame::StatusView;
 use view::msg::Msg;
+use view::panel::StatusView;
 use view::words::Language;
 use yew::prelude::*;
 

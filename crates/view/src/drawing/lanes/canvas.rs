@@ -3,9 +3,9 @@
 use crate::drawing::cell::CellMark;
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
-use crate::frame::table::{GAP, Table};
 use crate::geometry::strip::Strip;
 use crate::geometry::{Anchor, Point, Rect};
+use crate::panel::table::{GAP, Table};
 use core::ops::Range;
 use raft::{Index, NodeId};
 use scenario::{Language, say};

@@ -178,7 +178,7 @@ pub(super) fn draw_committed(canvas: &mut Canvas, commit_index: Index) {
     canvas.draw(Shape::group(shapes).marked(Mark::CommittedRange));
 
     // Words beside a short bracket could be taken for those of the uncommitted entry there.
-    if gap == 0.0 && canvas.lane.shapes.len() == 1 && commit_index >= canvas.table.logs.last {
+    if gap == 0.0 && canvas.lane.shapes.len() == 1 && commit_index >= canvas.table.last {
         canvas.remark(vec![word.to_owned()], edges.end, Colour::Muted);
     }
 }

@@ -3,8 +3,8 @@
 use super::{FONT, first_of_colour};
 use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
-use crate::frame::leadership::Leadership;
 use crate::geometry::{Point, Rect, Round, Scale};
+use crate::panel::leadership::Leadership;
 use playback::clock::span;
 use raft::Term;
 use scenario::{Language, say};

@@ -4,9 +4,9 @@ use super::{FONT, Plot};
 use crate::drawing::mark::Mark;
 use crate::drawing::paint::Colour;
 use crate::drawing::shape::Shape;
-use crate::frame::{MarkerKind, MarkerView};
 use crate::geometry::{Point, place_labels};
 use crate::panel::timeline::TimelinePanel;
+use crate::panel::{MarkerKind, MarkerView};
 
 /// The look of one marker, besides its kind.
 struct Look<'a> {
@@ -20,7 +20,7 @@ struct Look<'a> {
 impl Plot {
     /// The markers, each with its position among the timeline's. Their lines start at `guide_top`.
     pub(super) fn markers(&self, panel: &TimelinePanel, guide_top: f64) -> Vec<(usize, Shape)> {
-        let all = &panel.view.markers;
+        let all = &panel.markers;
         let mut markers: Vec<_> = all.iter().enumerate().collect();
         markers.retain(|(_, marker)| !is_in_band(marker, panel));
 

@@ -1,7 +1,7 @@
 //! The choice of the shown event, and its replay.
 
 use super::state::{Replayed, Subject};
-use crate::frame::why::{is_idle_timer, step_records};
+use crate::panel::explanation::{is_idle_timer, step_records};
 use crate::state::store::Store;
 use listing::internal::{Handler, Listing};
 use raft::NodeId;

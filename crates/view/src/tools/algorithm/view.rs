@@ -2,9 +2,9 @@
 
 use super::facts;
 use super::state::{Replayed, Subject};
-use crate::frame::Reason;
-use crate::frame::listing::{LineView, ListingView};
 use crate::geometry::diagram::RolePair;
+use crate::panel::Reason;
+use crate::panel::listing::{LineView, ListingView};
 use crate::state::store::Store;
 use listing::internal::{Handler, LineId, Listing, Row, State};
 use playback::clock;

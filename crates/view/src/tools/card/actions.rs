@@ -2,7 +2,7 @@
 //! it is not possible.
 
 use super::menu::MenuBuilder;
-use crate::frame::menu_items::Item;
+use crate::panel::menu_items::Item;
 use raft::{NodeId, Timer};
 use scenario::say;
 use sim::{

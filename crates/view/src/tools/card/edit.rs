@@ -5,8 +5,7 @@ use crate::state::store::Store;
 use playback::internal::ServerState;
 use scenario::internal::did_in;
 use scenario::internal::typography::join;
-use scenario::why_not;
-use scenario::{Language, by_weight, explain_violation, say};
+use scenario::{Language, by_weight, explain_violation, say, why_not};
 use sim::internal::{EditTarget, Field, edits_of};
 use sim::{Act, MessageAct, World};
 

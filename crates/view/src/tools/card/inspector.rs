@@ -1,7 +1,7 @@
 //! The inspector: the fields of the selection by the paper's names, and acts on it.
 
 use super::site::sites;
-use crate::frame::clock::clock;
+use crate::panel::clock::clock;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;

@@ -1,8 +1,8 @@
 //! The menu of a server, message or link: the possible actions, and the reason for each that is not
 //! possible.
 
-use crate::frame::clock::clock;
-use crate::frame::menu_items::{Item, MenuView, Row, Section};
+use crate::panel::clock::clock;
+use crate::panel::menu_items::{Item, MenuView, Row, Section};
 use crate::state::choice::{Composed, MenuOf};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;

@@ -11,7 +11,7 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::drawing::LanesDrawing;
-use crate::frame::menu_items::MenuView;
+use crate::panel::menu_items::MenuView;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;

@@ -1,13 +1,13 @@
 //! The card: the state of one server, message or link, its main actions, and the others inside it.
 
-use super::edit::{self, Editable, Editing};
+use super::edit::{Editable, Editing};
 use super::groups::CardRow;
-use super::inspector::{self, Inspector, PeerView};
+use super::inspector::{Inspector, PeerView};
 use super::menu::MenuBuilder;
-use super::site;
-use crate::frame::clock::span;
-use crate::frame::entries::{CarriedEntry, carried};
-use crate::frame::menu_items::{Item, MenuView, Row};
+use super::{edit, inspector, site};
+use crate::panel::clock::span;
+use crate::panel::entries::{CarriedEntry, carried};
+use crate::panel::menu_items::{Item, MenuView, Row};
 use crate::state::choice::Composed;
 use crate::state::msg::Msg;
 use crate::state::selection::{CardSection, Selection};
@@ -256,7 +256,7 @@ impl CardView {
         let state = if is_partitioned {
             say!(store.language, "cut-off").to_owned()
         } else {
-            crate::frame::marks::link(store, one, other).map(|link| link.label).unwrap_or_default()
+            crate::panel::marks::link(store, one, other).map(|link| link.label).unwrap_or_default()
         };
 
         let actions = offer.main_link_actions(one, other);

@@ -6,12 +6,11 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::frame::Content;
+use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
-use std::rc::Rc;
 use trials::view::TrialsView;
 use view::CompareView;
 
@@ -47,10 +46,8 @@ impl Handler for Compare {
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.shown_tool() == Some(Tool::Compare) {
-        let view = CompareView::of(store);
-        views.drawer = Some(Content::Compare(view));
-        if store.embedded.is_none() {
-            views.trials = Some(Rc::new(TrialsView::of(store)));
-        }
+        let is_in_lab = store.embedded.is_none();
+        let trials = if is_in_lab { Some(Box::new(TrialsView::of(store))) } else { None };
+        views.drawer = Some(Content::Compare(CompareView::of(store), trials));
     }
 }

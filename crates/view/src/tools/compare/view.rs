@@ -1,8 +1,8 @@
 //! Two runs side by side: the choice of a difference, and what came of it.
 
 use super::state::CompareState;
-use crate::frame::clock;
-use crate::frame::pair::{Names, not_done, renumbered, runs, skipped};
+use crate::panel::clock;
+use crate::panel::pair::{Names, not_done, renumbered, runs, skipped};
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::internal::{change_names, run_names};

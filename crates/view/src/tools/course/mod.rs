@@ -5,7 +5,7 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::frame::Dialog;
+use crate::panel::Dialog;
 use crate::state::choice::Opening;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
@@ -36,6 +36,6 @@ impl Handler for Course {
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.dialogs.open == Some(Opening::Lessons) {
-        views.dialog = Some(Dialog::Lessons(CourseView::of(store)));
+        views.dialog = Some(Dialog::Lessons(Box::new(CourseView::of(store))));
     }
 }

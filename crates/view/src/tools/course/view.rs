@@ -2,8 +2,8 @@
 
 use crate::state::store::Store;
 use scenario::internal::heading;
-use scenario::lessons::{self, Lesson};
-use scenario::say;
+use scenario::lessons::Lesson;
+use scenario::{lessons, say};
 
 /// The list of lessons.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,14 +8,13 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::frame::Content;
+use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use crate::tools::find::state::FindMsg;
 use question::model::Answers;
-use std::rc::Rc;
 use view::FindView;
 
 #[derive(Debug)]
@@ -56,7 +55,6 @@ impl Handler for Find {
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.shown_tool() == Some(Tool::Find) {
-        views.drawer = Some(Content::Find(FindView::of(store)));
-        views.answers = Some(Rc::new(Answers::of(store)));
+        views.drawer = Some(Content::Find(FindView::of(store), Answers::of(store)));
     }
 }

@@ -1,6 +1,6 @@
 //! The find tool: a search for the shortest run that breaks without a rule.
 
-use crate::frame::clock;
+use crate::panel::clock;
 use crate::state::store::Store;
 use crate::tools::find::finder::SearchOptions;
 use crate::tools::find::state::RandomSearch;

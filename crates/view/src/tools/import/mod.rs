@@ -5,14 +5,13 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::frame::Content;
+use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use crate::tools::import::state::ImportMsg;
-use std::rc::Rc;
-use view::{ImportView, LogView};
+use view::ImportView;
 
 #[derive(Debug)]
 pub(super) struct Import;
@@ -42,7 +41,6 @@ impl Handler for Import {
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.shown_tool() == Some(Tool::Log) {
-        views.drawer = Some(Content::Log(LogView::of(store)));
-        views.import = Some(Rc::new(ImportView::of(store)));
+        views.drawer = Some(Content::Log(Box::new(ImportView::of(store))));
     }
 }

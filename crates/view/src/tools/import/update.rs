@@ -207,7 +207,7 @@ mod tests {
         ];
         store.dispatch(Msg::Import(ImportMsg::Load(Load::Open(files, Vec::new(), None))));
         let view = ImportView::of(&store);
-        let of = |row: &crate::frame::ClusterRow| (row.is_shown, row.broken.is_some());
+        let of = |row: &crate::panel::ClusterRow| (row.is_shown, row.broken.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
@@ -264,21 +264,18 @@ mod tests {
             store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log)));
             store.dispatch(Msg::SeekRecord(u64::MAX));
             let page = crate::page::Page::of(&mut store, false);
-            let leader = &page.run.cluster.view.servers[0];
+            let leader = &page.run.cluster.servers[0];
             assert_eq!(leader.standing != sim::RoleKind::Leader, is_lost);
             assert_eq!(page.run.cluster.gaps.role.contains(leader.id), is_lost);
             assert_eq!(page.chrome.header.raft.contains("no leader"), is_lost);
-            assert_eq!(
-                page.run.timeline.view.bands[0].pieces[0].to < page.run.timeline.view.end,
-                is_lost
-            );
+            assert_eq!(page.run.timeline.bands[0].pieces[0].to < page.run.timeline.end, is_lost);
             assert_eq!(
                 (page.run.cluster.gaps.commit.len(), page.run.cluster.gaps.term.len()),
                 (2, 0)
             );
             store.dispatch(Msg::SeekRecord(2));
             assert_eq!(
-                Page::of_one_run(&store).run.cluster.view.servers[0].standing,
+                Page::of_one_run(&store).run.cluster.servers[0].standing,
                 sim::RoleKind::Leader
             );
         }

@@ -7,31 +7,16 @@ use scenario::say;
 use std::rc::Rc;
 use trace::internal::Details;
 
+/// The least that a line says.
+const EXAMPLE: &str = r#"{"t":711,"node":3,"role":"leader","term":2}"#;
+
 /// The drawer of a log.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LogView {
+pub struct ImportView {
     /// The file that is shown, if one is.
     pub file: Option<LogFile>,
     /// The format in one sentence, with an example.
     pub format: String,
-}
-
-/// The least that a line says.
-const EXAMPLE: &str = r#"{"t":711,"node":3,"role":"leader","term":2}"#;
-
-impl LogView {
-    pub(crate) fn of(store: &Store) -> Self {
-        let language = store.language;
-        Self {
-            file: store.play.log().map(|log| LogFile::of(log, language)),
-            format: say!(language, "log-format", example = EXAMPLE),
-        }
-    }
-}
-
-/// The parts of the drawer that the released [`LogView`] lacks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ImportView {
     /// True if the log is read on while it grows; none if the browser cannot do that.
     pub follows: Option<bool>,
     /// The clusters of the log, if it has several.
@@ -42,7 +27,10 @@ pub struct ImportView {
 
 impl ImportView {
     pub(super) fn of(store: &Store) -> Self {
+        let language = store.language;
         Self {
+            file: store.play.log().map(|log| LogFile::of(log, language)),
+            format: say!(language, "log-format", example = EXAMPLE),
             follows: store.import.follows,
             clusters: cluster_rows(store),
             report: LogReport::of(store),

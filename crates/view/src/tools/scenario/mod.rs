@@ -6,14 +6,13 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::frame::Content;
+use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use crate::tools::scenario::state::ScenarioMsg;
-use std::rc::Rc;
-use view::{DraftView, TextView};
+use view::TextView;
 
 #[derive(Debug)]
 pub(super) struct Scenario;
@@ -62,6 +61,5 @@ impl Handler for Scenario {
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     if store.shown_tool() == Some(Tool::Text) {
         views.drawer = Some(Content::Text(TextView::of(store)));
-        views.draft = Some(Rc::new(DraftView::of(store)));
     }
 }

@@ -19,11 +19,6 @@ pub struct TextView {
     pub tally: String,
     /// The state of each expectation, failed ones first.
     pub verdicts: Vec<VerdictView>,
-}
-
-/// The parts of the editor that the released [`TextView`] lacks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DraftView {
     /// True if the current run is the one that the text describes.
     pub is_current: bool,
     /// True if the run has changes that the text lacks.
@@ -34,21 +29,6 @@ pub struct DraftView {
     pub has_old_draft: bool,
     /// The doubts about actions and the failed expectations, each with its line.
     pub warnings: Vec<(u32, String)>,
-}
-
-impl DraftView {
-    pub(crate) fn of(store: &Store) -> Self {
-        let is_current = store.scenario.draft.as_ref().is_none_or(|it| it.is_applied);
-        let judged = if is_current { store.scenario.judged.as_ref() } else { None };
-        let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
-        Self {
-            is_current,
-            is_outdated: store.scenario.draft.as_ref().is_some_and(|it| it.is_outdated),
-            is_lesson: has_notes && store.embedded.is_none(),
-            has_old_draft: !store.past.drafts.is_empty(),
-            warnings: judged.map(|it| it.warnings.clone()).unwrap_or_default(),
-        }
-    }
 }
 
 /// Something that is wrong with a scenario.
@@ -112,12 +92,21 @@ impl TextView {
         if draft.is_some_and(|it| !it.is_applied) {
             tally = join([&tally, say!(language, "verdict-stale")]);
         }
+
+        let is_current = draft.is_none_or(|it| it.is_applied);
+        let warnings = if is_current { judged.map(|it| it.warnings.clone()) } else { None };
+        let has_notes = store.play.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
         Self {
             text: draft.map_or_else(run, |draft| draft.text.clone()),
             is_draft: draft.is_some(),
             mistakes,
             tally,
             verdicts,
+            is_current,
+            is_outdated: draft.is_some_and(|it| it.is_outdated),
+            is_lesson: has_notes && store.embedded.is_none(),
+            has_old_draft: !store.past.drafts.is_empty(),
+            warnings: warnings.unwrap_or_default(),
         }
     }
 }

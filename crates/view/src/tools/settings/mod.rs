@@ -9,7 +9,7 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::frame::Content;
+use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
@@ -19,7 +19,6 @@ use network::NetworkView;
 use rules::RulesView;
 use sites::SitesView;
 use state::RuleList;
-use std::rc::Rc;
 use view::SettingsView;
 
 #[derive(Debug)]
@@ -75,11 +74,8 @@ impl Handler for Settings {
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.shown_tool() == Some(Tool::Settings) {
-        views.sites = Some(Rc::new(SitesView::of(store)));
-    }
     views.drawer = Some(match store.shown_tool() {
-        Some(Tool::Settings) => Content::Settings(SettingsView::of(store)),
+        Some(Tool::Settings) => Content::Settings(SettingsView::of(store), SitesView::of(store)),
         Some(Tool::Network) => Content::Network(Box::new(NetworkView::of(store))),
         Some(Tool::Rules) => Content::Rules(RulesView::of(store)),
         _ => return,

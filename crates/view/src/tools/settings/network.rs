@@ -1,6 +1,6 @@
 //! The network tool: the reachability of servers, and the properties of each link.
 
-use crate::frame::marks::{self, Mark};
+use crate::panel::marks::{self, Mark};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::settings::state::SettingsMsg;

@@ -1,6 +1,6 @@
 //! The rules tool: the rules by chapter, their counts in this run, and those that can be off.
 
-use crate::frame::clock;
+use crate::panel::clock;
 use crate::state::choice::Listed;
 use crate::state::store::Store;
 use crate::text::words::Language;

@@ -10,8 +10,10 @@ use crate::state::store::Store;
 use playback::Opening;
 use raft::NodeId;
 use scenario::{Claim, say};
-use sim::{Amount, LinkAct, Mutability, Script, Setting, SettingAct, Settings, Span};
-use sim::{InitialLogs, LinkSelector, RandomFaults, Sites, Time, TroubleAct};
+use sim::{
+    Amount, InitialLogs, LinkAct, LinkSelector, Mutability, RandomFaults, Script, Setting,
+    SettingAct, Settings, Sites, Span, Time, TroubleAct,
+};
 
 /// The time before the first action at which a run is shown.
 const BEFORE_AN_ACT: Time = Time::ms(100);

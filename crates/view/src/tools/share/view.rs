@@ -1,8 +1,7 @@
 //! The contents of the Share dialog.
 
 use super::animation::AnimationOptions;
-use crate::frame::clock::clock;
-use crate::state::choice::Shared;
+use crate::panel::clock::clock;
 use crate::state::embed::Start;
 use crate::state::plan::Plan;
 use crate::state::store::Store;
@@ -10,7 +9,6 @@ use crate::text::file_name;
 use crate::tools::algorithm::view::AlgorithmView;
 use scenario::say;
 use sim::Time;
-use std::rc::Rc;
 
 /// A moving picture that is to be shared.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,11 +34,15 @@ pub struct PageFile {
     pub log: Option<(String, String)>,
 }
 
-/// The parts of the Share dialog that its released type lacks.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sharing {
-    /// The run in each form, while the dialog is open.
-    pub exports: Option<Rc<Exports>>,
+/// The contents of the Share dialog.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ShareView {
+    /// The run in each form.
+    pub exports: Exports,
+    /// The run as a scenario.
+    pub text: String,
+    /// The animation, while it is chosen.
+    pub film: Option<FilmView>,
     /// True if the link leads to the beginning of the open lesson; none if that is no choice.
     pub is_from_start: Option<bool>,
     /// True if the link opens in the lab; none if the stage cannot show the run.
@@ -53,8 +55,30 @@ pub struct Sharing {
     pub lesson: Option<&'static str>,
 }
 
-pub(super) fn film(store: &Store) -> Option<FilmView> {
-    if store.share.form != Shared::Moving {
+impl ShareView {
+    pub(super) fn of(store: &Store) -> Self {
+        let has_beginning =
+            store.editor.is_none() && !store.is_asking() && store.play.first_fragment().is_some();
+        let has_screens = store.fits_stage() && !store.is_task();
+        let is_on_own_run =
+            !store.play.lesson_is_left() && store.code().is_none() && store.editor.is_none();
+        let draft = store.scenario.draft.as_ref();
+
+        Self {
+            exports: Exports::of(store),
+            text: store.text_of(&store.scenario()),
+            film: film(store),
+            is_from_start: if has_beginning { Some(store.shares_beginning()) } else { None },
+            in_lab: if has_screens { Some(store.shares_lab()) } else { None },
+            has_draft: draft.is_some_and(|it| !it.is_applied || it.is_outdated),
+            has_walkthrough: store.has_walkthrough(),
+            lesson: if is_on_own_run { store.play.lesson().and_then(|it| it.name) } else { None },
+        }
+    }
+}
+
+fn film(store: &Store) -> Option<FilmView> {
+    if !store.share.is_animated {
         return None;
     }
     let film = store.share.animation.clone()?;
@@ -206,16 +230,6 @@ impl Exports {
     #[must_use]
     pub fn is_local(&self) -> bool {
         is_local(&self.url)
-    }
-
-    /// The text of this form.
-    pub(super) fn text(&self, form: Shared) -> &str {
-        match form {
-            Shared::Link | Shared::Page => &self.url,
-            Shared::Markdown => &self.markdown,
-            Shared::Moving => &self.animation,
-            Shared::Html => &self.html,
-        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The cluster over time, in small plots: as much of it as the timeline shows, up to now.
 
-use crate::frame::clock::{moment_of, span};
 use crate::geometry::shapes::TERM_COLOURS;
+use crate::panel::clock::{moment_of, span};
 use crate::state::store::Store;
 use crate::text::words::Language;
 use playback::internal::failover::percentile_rank;

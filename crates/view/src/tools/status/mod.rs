@@ -4,7 +4,7 @@ pub(crate) mod metrics;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::frame::Content;
+use crate::panel::Content;
 use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};

@@ -1,12 +1,11 @@
 //! A server's full status.
 
-use crate::frame::clock::span;
-use crate::frame::cluster::waiting_for;
+use crate::panel::clock::span;
+use crate::panel::servers::waiting_for;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::tools::status::metrics::MetricsView;
-use playback::internal::ServerState;
-use playback::internal::{fault_label, network_labels};
+use playback::internal::{ServerState, fault_label, network_labels};
 use playback::messages::entry;
 use raft::{NodeId, NodeSet, Role, Rule, Term};
 use scenario::internal::counts::share;

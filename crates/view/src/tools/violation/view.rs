@@ -1,6 +1,6 @@
 //! The view model of a violation's explanation.
 
-use crate::frame::{BrokenView, StepView};
+use crate::panel::{BrokenView, StepView};
 use crate::state::store::Store;
 use playback::internal::causes;
 use scenario::say;

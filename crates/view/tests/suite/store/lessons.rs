@@ -1,6 +1,7 @@
 //! Lessons, and a reader's own scenario.
 
 use super::*;
+use std::rc::Rc;
 use view::internal::{ScenarioMsg, ShareMsg};
 
 #[test]
@@ -9,29 +10,23 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
     for lesson in scenario::lessons::ALL {
         let mut store = open(&format!("#lesson/{}", lesson.name));
         let first = Page::of_one_run(&store).lesson.expect("a lesson");
-        assert_eq!(first.view.place, 1);
+        assert_eq!(first.place, 1);
         assert!(!store.is_moving());
-        for place in 2..=first.view.of {
+        for place in 2..=first.of {
             store.dispatch(Msg::NextNote);
             play(&mut store, 8_000);
             assert!(!store.is_moving(), "{}: arrived at note {place}", lesson.name);
-            assert_eq!(
-                Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place),
-                Some(place)
-            );
+            assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), Some(place));
         }
         store.dispatch(Msg::PreviousNote);
-        assert_eq!(
-            Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place),
-            Some(first.view.of - 1)
-        );
-        let up = Page::of_one_run(&store).run.cluster.view.servers.clone().into_iter();
+        assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), Some(first.of - 1));
+        let up = Page::of_one_run(&store).run.cluster.servers.clone().into_iter();
         let up = up.rev().find(|server| server.standing != RoleKind::Down).expect("a server is up");
         store.dispatch(Msg::Act(ServerAct::Crash(up.id).into()));
-        assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.view.is_left));
+        assert!(Page::of_one_run(&store).lesson.is_some_and(|lesson| lesson.is_left));
         store.dispatch(Msg::NextNote);
         let back = Page::of_one_run(&store).lesson.expect("the lesson");
-        assert!(!back.view.is_left && back.view.place == first.view.of);
+        assert!(!back.is_left && back.place == first.of);
     }
 }
 
@@ -41,16 +36,16 @@ fn another_branch_ends_the_passage_of_a_lesson() {
     store.dispatch(Msg::Seek(Time::ms(300)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
     let branches: Vec<_> =
-        Page::of_one_run(&store).run.timeline.view.branches.iter().map(|one| one.id).collect();
+        Page::of_one_run(&store).run.timeline.branches.iter().map(|one| one.id).collect();
     store.dispatch(Msg::PreviousNote);
     store.dispatch(Msg::NextNote);
     play(&mut store, 320);
     store.dispatch(Msg::Branch(branches[1]));
     assert!(!store.is_moving());
-    let place = Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place);
+    let place = Page::of_one_run(&store).lesson.map(|lesson| lesson.place);
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 30_000);
-    assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.view.place), place);
+    assert_eq!(Page::of_one_run(&store).lesson.map(|lesson| lesson.place), place);
 }
 
 #[test]
@@ -61,8 +56,8 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
         store.dispatch(Msg::Tick(16.0));
     }
     store.dispatch(Msg::Open(Opening::Share));
-    let link = |store: &Store| match Page::of_one_run(store).dialog.map(|it| it.view.clone()) {
-        Some(Dialog::Share { said, .. }) => said,
+    let link = |store: &Store| match Page::of_one_run(store).dialog.map(Rc::unwrap_or_clone) {
+        Some(Dialog::Share(view)) => view.exports.url.clone(),
         other => panic!("{other:?}"),
     };
     assert_eq!(open(&link(&store)).timeline().now(), store.timeline().now());
@@ -80,7 +75,7 @@ fn a_lesson_is_shared_at_the_shown_moment_unless_one_chooses_its_beginning() {
     store.dispatch(Msg::Open(Opening::Share));
     store.dispatch(view::msg::Msg::Share(ShareMsg::FromStart(true)));
     let begins = open(link(&store).split('#').next_back().expect("a link"));
-    assert_eq!(Page::of_one_run(&begins).lesson.map(|it| it.view.place), Some(1));
+    assert_eq!(Page::of_one_run(&begins).lesson.map(|it| it.place), Some(1));
 }
 
 #[test]
@@ -91,7 +86,7 @@ fn nothing_behind_a_question_is_seen_before_it_is_answered() {
         lesson.teaching.questions[0].moment.at
     };
     let last =
-        |store: &Store| Page::of_one_run(store).run.timeline.view.markers.last().map(|it| it.time);
+        |store: &Store| Page::of_one_run(store).run.timeline.markers.last().map(|it| it.time);
     assert!(last(&store).is_none_or(|time| time <= asks), "{:?}", last(&store));
     store.dispatch(Msg::Fit);
     assert!(last(&store).is_none_or(|time| time <= asks), "{:?}", last(&store));
@@ -107,9 +102,9 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
             store
         })
         .dialog
-        .map(|it| it.view.clone())
+        .map(Rc::unwrap_or_clone)
         {
-            Some(Dialog::Share { text, .. }) => text,
+            Some(Dialog::Share(view)) => view.text.clone(),
             _ => panic!("{after}: no dialog"),
         };
         for words in ["title Mine", "note First.", "expect finally S1 is down"] {
@@ -131,7 +126,7 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
         let mut store = open(WRITTEN);
         store.dispatch(Msg::NextNote);
         store.dispatch(Msg::NextNote);
-        assert!(Page::of_one_run(&store).lesson.expect("a lesson").view.is_last);
+        assert!(Page::of_one_run(&store).lesson.expect("a lesson").is_last);
         store
     };
     let mut closed = written();
@@ -142,13 +137,13 @@ fn the_readers_own_scenario_keeps_its_words_whatever_is_done() {
     closed.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
     keeps(&closed, "an act");
     closed.dispatch(Msg::Open(Opening::Lessons));
-    let Some(Dialog::Lessons(course)) = Page::of_one_run(&closed).dialog.map(|it| it.view.clone())
+    let Some(Dialog::Lessons(course)) = Page::of_one_run(&closed).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
     assert_eq!(course.closed.as_deref(), Some("Your scenario: Mine"));
     closed.dispatch(Msg::ReopenLesson);
-    assert_eq!(Page::of_one_run(&closed).lesson.expect("it is back").view.note, "Last.");
+    assert_eq!(Page::of_one_run(&closed).lesson.expect("it is back").note, "Last.");
     let mut acted = written();
     acted.dispatch(Msg::Seek(Time::ms(450)));
     acted.dispatch(Msg::Act(ServerAct::Crash(server(2)).into()));
@@ -165,24 +160,19 @@ fn every_mistake_is_shown_and_corrected_by_a_press() {
     store.dispatch(Msg::OpenTool(Tool::Text));
     let text = "raft-scenario 1\nservers 3\nat 1,5s kill S1\nat 2 heal\nat 2100 heal\n";
     store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.to_owned())));
-    let view = |store: &Store| match Page::of_one_run(store)
-        .drawer
-        .expect("a drawer")
-        .view
-        .content
-        .clone()
-    {
-        Content::Text(text) => text,
-        Content::Settings(_)
-        | Content::Network(_)
-        | Content::Rules(_)
-        | Content::Status(_)
-        | Content::Find(_)
-        | Content::Compare(_)
-        | Content::Log(_) => {
-            panic!("another tool")
-        }
-    };
+    let view =
+        |store: &Store| match Page::of_one_run(store).drawer.expect("a drawer").content.clone() {
+            Content::Text(text) => text,
+            Content::Settings(..)
+            | Content::Network(_)
+            | Content::Rules(_)
+            | Content::Status(_)
+            | Content::Find(..)
+            | Content::Compare(..)
+            | Content::Log(_) => {
+                panic!("another tool")
+            }
+        };
     let mistakes = view(&store).mistakes;
     assert_eq!(mistakes.iter().map(|it| it.line).collect::<Vec<_>>(), [3, 4, 5]);
     assert_eq!(mistakes[0].correction.as_deref(), Some("Change to 1.5s"));

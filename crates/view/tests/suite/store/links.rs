@@ -1,7 +1,7 @@
 //! Links, addresses and reloads.
 
 use super::*;
-use view::internal::HistoryStep;
+use view::internal::{HistoryStep, ShareView};
 
 #[test]
 fn a_link_opens_at_the_same_moment_of_the_same_run() {
@@ -15,18 +15,15 @@ fn a_link_opens_at_the_same_moment_of_the_same_run() {
     store.dispatch(Msg::Seek(Time(1_500_001)));
     store.dispatch(Msg::Open(Opening::Share));
     let link = store.visit().fragment;
-    let Some(Dialog::Share { said: url, text, .. }) =
-        Page::of_one_run(&store).dialog.map(|it| it.view.clone())
-    else {
-        panic!("no dialog");
-    };
+    let ShareView { exports, text, .. } = crate::support::sharing(&store);
+    let url = exports.url;
     assert_eq!(url, format!("{ADDRESS}#{link}"));
     assert!(text.contains(&format!("crash {leader}")), "{text}");
 
     let opened = open(&format!("#{link}"));
     let (ours, theirs) = (Page::of_one_run(&store), Page::of_one_run(&opened));
     assert_eq!(theirs.chrome.header.engine, ours.chrome.header.engine);
-    assert_eq!(theirs.run.logs.table.logs, ours.run.logs.table.logs);
+    assert_eq!(theirs.run.logs.table, ours.run.logs.table);
     assert_eq!(Motion::of(&opened), Motion::of(&store));
     assert!(theirs.chrome.notice.is_none());
     assert!(!opened.is_moving());
@@ -41,15 +38,15 @@ fn a_reload_finds_every_branch_with_its_name_and_the_moment() {
     store.dispatch(Msg::Seek(Time::ms(500)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
     store.dispatch(Msg::Seek(Time(1_234_567)));
-    let first = Page::of_one_run(&store).run.timeline.view.branches[0].id;
+    let first = Page::of_one_run(&store).run.timeline.branches[0].id;
     store.dispatch(Msg::Rename(first, " what if S5 stays up ".into()));
     store.dispatch(Msg::Select(server(3)));
     let again = visited_again(&store);
     let (ours, theirs) = (Page::of_one_run(&store), Page::of_one_run(&again));
     assert_eq!(theirs.chrome.header.engine, ours.chrome.header.engine);
-    assert_eq!(theirs.run.timeline.view.branches, ours.run.timeline.view.branches);
-    assert!(theirs.run.timeline.view.branches[0].label.contains("what if S5 stays up"));
-    assert_eq!(theirs.run.timeline.view.markers, ours.run.timeline.view.markers);
+    assert_eq!(theirs.run.timeline.branches, ours.run.timeline.branches);
+    assert!(theirs.run.timeline.branches[0].label.contains("what if S5 stays up"));
+    assert_eq!(theirs.run.timeline.markers, ours.run.timeline.markers);
     assert_eq!(theirs.run.card.inspector, ours.run.card.inspector);
     assert_eq!(theirs.chrome.header.undo, ours.chrome.header.undo);
     assert_eq!(Motion::of(&again), Motion::of(&store));
@@ -64,7 +61,7 @@ fn a_reload_finds_the_lesson_at_its_note() {
     play(&mut store, 8_000);
     let again = visited_again(&store);
     assert_eq!(Page::of_one_run(&again).lesson, Page::of_one_run(&store).lesson);
-    assert_eq!(Page::of_one_run(&again).lesson.map(|lesson| lesson.view.place), Some(2));
+    assert_eq!(Page::of_one_run(&again).lesson.map(|lesson| lesson.place), Some(2));
 }
 
 #[test]
@@ -88,14 +85,12 @@ fn a_lesson_survives_its_link_with_its_notes_and_what_the_reader_did() {
         Page::of_one_run(&store).chrome.header.engine
     );
     assert!(
-        Page::of_one_run(&shared)
-            .lesson
-            .is_some_and(|lesson| lesson.view.is_left && lesson.view.place == 2)
+        Page::of_one_run(&shared).lesson.is_some_and(|lesson| lesson.is_left && lesson.place == 2)
     );
     shared.dispatch(Msg::NextNote);
     let back = Page::of_one_run(&shared);
-    assert!(back.lesson.is_some_and(|lesson| !lesson.view.is_left && lesson.view.place == 3));
-    assert_ne!(back.run.cluster.view.servers[3].standing, RoleKind::Down);
+    assert!(back.lesson.is_some_and(|lesson| !lesson.is_left && lesson.place == 3));
+    assert_ne!(back.run.cluster.servers[3].standing, RoleKind::Down);
 }
 
 #[test]
@@ -131,7 +126,7 @@ fn a_link_opens_with_its_moment_on_the_timeline() {
     let mut store = led();
     store.dispatch(Msg::Seek(Time::ms(12_345)));
     let timeline = Page::of_one_run(&open(&store.visit().fragment)).run.timeline;
-    assert!(timeline.view.from <= Time::ms(12_345) && Time::ms(12_345) < timeline.view.to);
+    assert!(timeline.from <= Time::ms(12_345) && Time::ms(12_345) < timeline.to);
 }
 
 #[test]
@@ -169,7 +164,7 @@ fn what_a_sentence_puts_behind_a_link_does_not_break_it() {
 fn an_address_in_words_cannot_keep_the_page_from_being_there() {
     let mut store = open("servers=9&heartbeat=1ms&at=86400s");
     let frame = Page::of_one_run(&store);
-    assert_eq!(frame.run.cluster.view.servers.len(), 9);
+    assert_eq!(frame.run.cluster.servers.len(), 9);
     assert!(frame.chrome.notice.is_none());
     // The run goes there frame by frame, until it is stopped.
     assert!(store.is_moving());
@@ -221,7 +216,7 @@ fn no_address_and_no_query_breaks_the_page() {
             None => open(fragment),
         };
         store.dispatch(Msg::Tick(16.0));
-        assert!(!Page::of_one_run(&store).run.cluster.view.servers.is_empty(), "{text}");
+        assert!(!Page::of_one_run(&store).run.cluster.servers.is_empty(), "{text}");
     }
 }
 
@@ -237,7 +232,7 @@ fn what_was_done_can_be_undone_after_a_reload() {
     again.dispatch(Msg::Reload(Box::new(store.visit())));
     let down = |store: &Store| {
         let frame = Page::of_one_run(store);
-        frame.run.cluster.view.servers.iter().filter(|it| it.standing == RoleKind::Down).count()
+        frame.run.cluster.servers.iter().filter(|it| it.standing == RoleKind::Down).count()
     };
     assert_eq!(down(&again), 3);
     again.dispatch(Msg::Undo);

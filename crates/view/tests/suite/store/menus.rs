@@ -9,10 +9,10 @@ fn a_command_that_cannot_be_read_is_said_and_not_sent() {
     store.dispatch(Msg::Type("set x 7".into()));
     store.dispatch(Msg::Send);
     let client = Page::of_one_run(&store).run.client;
-    assert!(client.view.error.clone().is_some_and(|error| error.contains("put")));
-    assert!(client.view.requests.is_empty());
+    assert!(client.error.clone().is_some_and(|error| error.contains("put")));
+    assert!(client.requests.is_empty());
     store.dispatch(Msg::Type("put x 7".into()));
-    assert!(Page::of_one_run(&store).run.client.view.error.is_none());
+    assert!(Page::of_one_run(&store).run.client.error.is_none());
 }
 
 #[test]
@@ -31,16 +31,16 @@ fn a_partition_needs_a_server_on_each_side() {
     store.dispatch(Msg::Compose(Composed::Partition));
     assert!(!can_make(&store));
     make(&mut store);
-    assert!(Page::of_one_run(&store).run.cluster.view.groups.is_empty());
+    assert!(Page::of_one_run(&store).run.cluster.groups.is_empty());
     store.dispatch(Msg::SwitchSide(server(1)));
     (0..3).for_each(|_| drop(store.dispatch(Msg::SwitchSide(server(2)))));
     assert!(can_make(&store));
     make(&mut store);
     let page = Page::of_one_run(&store);
-    assert_eq!(page.run.cluster.view.groups.len(), 2);
-    assert_eq!(page.run.cluster.view.composing, None);
+    assert_eq!(page.run.cluster.groups.len(), 2);
+    assert_eq!(page.run.cluster.composing, None);
     store.dispatch(Msg::Act(LinkAct::Heal().into()));
-    assert!(Page::of_one_run(&store).run.cluster.view.groups.is_empty());
+    assert!(Page::of_one_run(&store).run.cluster.groups.is_empty());
 }
 
 #[test]
@@ -83,13 +83,13 @@ fn what_cannot_be_done_stays_in_its_menu_with_the_reason_and_a_key_says_it_again
     let items = || menu.sections.iter().flat_map(|part| &part.rows).flat_map(|row| &row.items);
     let wipe = items().find(|item| item.key == "W").expect("it can be wiped, some time");
     assert_eq!(wipe.refusal.as_deref(), Some("S2 is up"));
-    let crash = keys::message("c", &Situation::of(&store)).expect("c crashes");
+    let crash = crate::support::meaning("c", &store).expect("c crashes");
     store.dispatch(crash);
     let (_, menu) = offered(&store);
     let items = menu.sections.iter().flat_map(|part| &part.rows).flat_map(|row| &row.items);
     let labels: Vec<_> = items.map(|item| &*item.label).collect();
     assert!(labels.contains(&"Restart") && !labels.contains(&"Crash"), "{labels:?}");
-    let shut = keys::message("Escape", &Situation::of(&store)).expect("Escape closes it");
+    let shut = crate::support::meaning("Escape", &store).expect("Escape closes it");
     assert_eq!(shut, Msg::Menu(MenuOf::Nothing));
     store.dispatch(shut);
     assert!(
@@ -128,8 +128,8 @@ fn a_setting_is_typed_in_the_unit_that_it_has() {
         let setting = Setting::ALL.iter().find(|row| row.name == name).expect("a row");
         store.dispatch(Msg::OpenTool(Tool::Settings));
         store.dispatch(Msg::Settings(SettingsMsg::Type(setting, typed.into())));
-        let Some(Content::Settings(view)) =
-            Page::of_one_run(&store).drawer.map(|drawer| drawer.view.content.clone())
+        let Some(Content::Settings(view, _)) =
+            Page::of_one_run(&store).drawer.map(|drawer| drawer.content.clone())
         else {
             panic!("they are open")
         };
@@ -144,13 +144,8 @@ fn servers_are_put_into_any_number_of_groups() {
     let mut store = led();
     store.dispatch(Msg::Compose(Composed::Partition));
     let groups = |store: &Store| -> Vec<String> {
-        let composing = Page::of_one_run(store)
-            .run
-            .cluster
-            .view
-            .composing
-            .clone()
-            .map_or(vec![], |it| it.parts);
+        let composing =
+            Page::of_one_run(store).run.cluster.composing.clone().map_or(vec![], |it| it.parts);
         composing.iter().map(ToString::to_string).collect()
     };
     let press = |store: &mut Store, number| store.dispatch(Msg::SwitchSide(server(number)));
@@ -167,10 +162,7 @@ fn servers_are_put_into_any_number_of_groups() {
     assert_eq!(groups(&store), ["S1 S2", "S4 S5", "S3"]);
     make(&mut store);
     let page = Page::of_one_run(&store);
-    assert_eq!(
-        (page.run.cluster.view.groups.len(), page.run.cluster.view.composing.clone()),
-        (3, None)
-    );
+    assert_eq!((page.run.cluster.groups.len(), page.run.cluster.composing.clone()), (3, None));
     // Without a partition, what is dragged begins one.
     store.dispatch(Msg::Act(LinkAct::Heal().into()));
     store.dispatch(Msg::Drag(server(2), Some(server(1))));
@@ -189,7 +181,7 @@ fn the_second_digit_of_two_takes_back_what_the_first_did() {
     store.dispatch(Msg::SwitchSide(server(2)));
     store.dispatch(Msg::SwitchSide(server(1)));
     store.dispatch(Msg::SwitchInstead(server(12)));
-    let composing = Page::of_one_run(&store).run.cluster.view.composing.clone().unwrap();
+    let composing = Page::of_one_run(&store).run.cluster.composing.clone().unwrap();
     assert_eq!(composing.parts[1].to_string(), "S2 S12");
 }
 
@@ -210,9 +202,8 @@ fn who_is_isolated_can_rejoin_from_where_it_was_isolated() {
 fn a_server_goes_from_voting_to_listening_to_no_member_and_back_while_members_are_composed() {
     let mut store = led();
     store.dispatch(Msg::Compose(Composed::Members));
-    let parts = |store: &Store| {
-        Page::of_one_run(store).run.cluster.view.composing.clone().map(|it| it.parts)
-    };
+    let parts =
+        |store: &Store| Page::of_one_run(store).run.cluster.composing.clone().map(|it| it.parts);
     let told = |store: &Store| {
         parts(store).unwrap().iter().map(ToString::to_string).collect::<Vec<_>>().join(" | ")
     };

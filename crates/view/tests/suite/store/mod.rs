@@ -14,10 +14,9 @@ use sim::{
 };
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
 use view::embed::Embed;
-use view::frame::{Content, Dialog, Item, MenuView, Motion, RequestState, StepKind};
 use view::internal::{Effect, Page, ScenarioMsg};
-use view::keys::{self, Situation};
 use view::msg::Msg;
+use view::panel::{Content, Dialog, Item, MenuView, Motion, RequestState, StepKind};
 use view::store::Store;
 
 const ADDRESS: &str = "https://example.org/raft/";
@@ -40,8 +39,8 @@ fn led() -> Store {
 
 fn leaders(store: &Store) -> Vec<NodeId> {
     let frame = Page::of_one_run(store);
-    let leads = |server: &&view::frame::ServerView| server.standing == RoleKind::Leader;
-    frame.run.cluster.view.servers.iter().filter(leads).map(|server| server.id).collect()
+    let leads = |server: &&view::panel::ServerView| server.standing == RoleKind::Leader;
+    frame.run.cluster.servers.iter().filter(leads).map(|server| server.id).collect()
 }
 
 fn play(store: &mut Store, ms: u64) {
@@ -58,16 +57,8 @@ fn visited_again(store: &Store) -> Store {
 }
 
 /// The only action that the selection allows.
-fn made(store: &Store) -> view::frame::Item {
-    Page::of_one_run(store)
-        .run
-        .cluster
-        .view
-        .composing
-        .clone()
-        .expect("it is composed")
-        .makes
-        .remove(0)
+fn made(store: &Store) -> view::panel::Item {
+    Page::of_one_run(store).run.cluster.composing.clone().expect("it is composed").makes.remove(0)
 }
 
 fn can_make(store: &Store) -> bool {

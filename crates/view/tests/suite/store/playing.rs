@@ -11,10 +11,8 @@ fn a_fresh_page_plays_and_its_cluster_is_electing() {
     assert!(!motion.messages.is_empty(), "the first candidate asks for votes");
     assert_eq!(motion.timers.len(), 5);
     let page = Page::of_one_run(&store);
-    assert_eq!(page.run.cluster.view.servers.len(), 5);
-    assert!(
-        page.run.cluster.view.servers.iter().any(|server| server.standing == RoleKind::Candidate)
-    );
+    assert_eq!(page.run.cluster.servers.len(), 5);
+    assert!(page.run.cluster.servers.iter().any(|server| server.standing == RoleKind::Candidate));
     assert!(page.chrome.notice.is_none());
 }
 
@@ -34,7 +32,7 @@ fn acts_still_to_come_are_marks_before_they_happen() {
     store.dispatch(Msg::Seek(Time::ms(300)));
     let link = store.visit().fragment;
     let to_come = |store: &Store| {
-        let markers = Page::of_one_run(store).run.timeline.view.markers.clone();
+        let markers = Page::of_one_run(store).run.timeline.markers.clone();
         let coming = markers.into_iter().filter(|marker| marker.is_to_come);
         coming.map(|marker| (marker.time, marker.label)).collect::<Vec<_>>()
     };
@@ -52,11 +50,11 @@ fn a_put_is_acknowledged_and_stands_in_every_store() {
     let mut store = led();
     store.dispatch(Msg::Type("put x 7".into()));
     store.dispatch(Msg::Send);
-    assert_eq!(Page::of_one_run(&store).run.client.view.requests[0].state, RequestState::Pending);
+    assert_eq!(Page::of_one_run(&store).run.client.requests[0].state, RequestState::Pending);
     store.dispatch(Msg::Seek(Time::ms(900)));
     let page = Page::of_one_run(&store);
-    assert_eq!(page.run.client.view.requests[0].state, RequestState::Acknowledged);
-    for row in &page.run.logs.table.logs.rows {
+    assert_eq!(page.run.client.requests[0].state, RequestState::Acknowledged);
+    for row in &page.run.logs.table.rows {
         let held = row.volatile.as_ref().expect("every server is up");
         assert_eq!((held.store.as_str(), held.commit), ("x=7", Index(2)), "{}", row.id);
     }
@@ -71,7 +69,7 @@ fn a_leader_without_a_majority_is_shown_as_cut_off() {
     make(&mut store);
     let page = Page::of_one_run(&store);
     let cut_off: Vec<NodeId> =
-        page.run.cluster.view.servers.iter().filter(|one| one.cut_off).map(|one| one.id).collect();
+        page.run.cluster.servers.iter().filter(|one| one.cut_off).map(|one| one.id).collect();
     assert_eq!(cut_off, [leader]);
 }
 
@@ -118,7 +116,7 @@ fn each_edge_of_the_role_diagram_is_counted_and_leads_to_when_it_was_taken() {
         to: RoleKind::Leader,
     }));
     let page = Page::of_one_run(&store);
-    let elected = |why: &view::frame::Why| why.record == page.run.timeline.view.record;
+    let elected = |why: &view::panel::Why| why.record == page.run.timeline.record;
     assert!(page.run.why.records.first().is_some_and(elected));
     assert_eq!(leaders(&store).len(), 1);
     store.dispatch(Msg::StepBack);
@@ -132,13 +130,13 @@ fn a_jump_that_finds_nothing_says_so_and_leaves_the_run_as_it_is() {
     store.dispatch(Msg::Jump(Jump::Fault, true));
     let after = Page::of_one_run(&store);
     assert!(after.chrome.notice.is_some());
-    assert_eq!(after.run.timeline.view.end, before.run.timeline.view.end);
-    assert_eq!(after.run.timeline.view.record, before.run.timeline.view.record);
+    assert_eq!(after.run.timeline.end, before.run.timeline.end);
+    assert_eq!(after.run.timeline.record, before.run.timeline.record);
     store.dispatch(Msg::Act(ServerAct::Crash(server(5)).into()));
-    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
     store.dispatch(Msg::Seek(Time::ZERO));
     store.dispatch(Msg::Jump(Jump::Fault, true));
-    assert_eq!(Page::of_one_run(&store).run.cluster.view.servers[4].standing, RoleKind::Down);
+    assert_eq!(Page::of_one_run(&store).run.cluster.servers[4].standing, RoleKind::Down);
 }
 
 #[test]
@@ -149,7 +147,7 @@ fn the_page_says_the_same_in_both_languages() {
     let korean = Page::of_one_run(&store);
     assert_ne!(korean.chrome.header.title, english.chrome.header.title);
     assert_ne!(korean.lesson, english.lesson);
-    assert_eq!(korean.run.logs.table.logs, english.run.logs.table.logs);
+    assert_eq!(korean.run.logs.table, english.run.logs.table);
     assert_eq!(korean.run.why.records.len(), english.run.why.records.len());
 }
 
@@ -172,7 +170,7 @@ fn a_hundred_thousand_records_later_everything_still_answers() {
     store.dispatch(Msg::PlayOrPause);
     play(&mut store, 60_000);
     let page = Page::of_one_run(&store);
-    assert!(100_000 < page.run.timeline.view.record, "{}", page.run.timeline.view.record);
+    assert!(100_000 < page.run.timeline.record, "{}", page.run.timeline.record);
     store.dispatch(Msg::Seek(Time::ms(1_000)));
     store.dispatch(Msg::StepBack);
     assert!(Motion::of(&store).now < Time::ms(1_000));
@@ -190,7 +188,7 @@ fn a_fresh_cluster_follows_from_its_seed() {
     let first = engine(&mut store, 11);
     assert_ne!(engine(&mut store, 12), first);
     assert_eq!(engine(&mut store, 11), first);
-    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
 }
 
 #[test]
@@ -199,7 +197,7 @@ fn a_message_dropped_early_on_its_way_is_drawn_as_far_as_it_came() {
     let moving = Motion::of(&store).messages[0].clone();
     assert!(moving.way < 0.3);
     store.dispatch(Msg::Act(MessageAct::Drop(moving.id).into()));
-    let flights = Page::of_one_run(&store).run.timeline.view.flights.clone();
+    let flights = Page::of_one_run(&store).run.timeline.flights.clone();
     let lost: Vec<f32> = flights.iter().filter(|line| line.lost).map(|line| line.way).collect();
     assert_eq!(lost, [moving.way]);
 }
@@ -232,11 +230,10 @@ fn every_fault_that_lasts_is_marked_told_and_explained() {
             let mut store = Store::open(ADDRESS, &link, language, Theme::System);
             store.dispatch(Msg::Seek(Time::ms(610)));
             let page = Page::of_one_run(&store);
-            let marks: Vec<_> =
-                page.run.cluster.view.marks().iter().map(|mark| mark.id()).collect();
+            let marks: Vec<_> = page.run.cluster.marks().iter().map(|mark| mark.id()).collect();
             assert!(marks.contains(&id), "{act}: {marks:?}");
             assert!(!language.part("mark", id, 0).is_empty());
-            let said = |why: &view::frame::Why| why.time == "0.600" && !why.headline.is_empty();
+            let said = |why: &view::panel::Why| why.time == "0.600" && !why.headline.is_empty();
             assert!(
                 page.run.why.records.iter().any(said),
                 "{act}: {:?}",
@@ -252,7 +249,7 @@ fn every_fault_that_lasts_is_marked_told_and_explained() {
 fn what_a_crashed_server_saved_stays_saved() {
     let mut store = open("servers=3&seed=7&at=600ms");
     let saved = |store: &Store| {
-        let row = Page::of_one_run(store).run.logs.table.logs.rows[2].clone();
+        let row = Page::of_one_run(store).run.logs.table.rows[2].clone();
         row.cells.iter().flatten().map(|cell| cell.is_committed).collect::<Vec<_>>()
     };
     let before = saved(&store);
@@ -269,9 +266,9 @@ fn a_removed_server_is_no_member_wherever_its_role_is_said() {
     store.dispatch(Msg::Select(server(3)));
     store.dispatch(Msg::OpenTool(Tool::Status));
     let page = Page::of_one_run(&store);
-    assert_eq!(page.run.cluster.view.servers[2].role(Language::ENGLISH), "Not a member");
+    assert_eq!(page.run.cluster.servers[2].role(Language::ENGLISH), "Not a member");
     assert_eq!(page.run.card.inspector.map(|it| it.state).as_deref(), Some("Removed"));
-    let Some(Content::Status(Some(status))) = page.drawer.map(|it| it.view.content.clone()) else {
+    let Some(Content::Status(Some(status))) = page.drawer.map(|it| it.content.clone()) else {
         panic!("the status is open")
     };
     assert!(status.facts.iter().any(|(_, value)| value == "Removed"), "{:?}", status.facts);
@@ -282,7 +279,7 @@ fn a_server_that_joins_has_a_band_from_then_on() {
     let mut store = led();
     store.dispatch(Msg::Act(sim::MemberAct::Add(server(6)).into()));
     store.dispatch(Msg::Seek(Time::ms(900)));
-    let bands = Page::of_one_run(&store).run.timeline.view.bands.clone();
+    let bands = Page::of_one_run(&store).run.timeline.bands.clone();
     let [.., fifth, sixth] = bands.as_slice() else { panic!("six bands") };
     assert_eq!(sixth.id, server(6));
     assert_eq!(fifth.pieces.first().map(|piece| piece.from), Some(Time(0)));

@@ -9,14 +9,14 @@ fn acting_in_the_past_starts_a_branch_and_keeps_the_old_one() {
     store.dispatch(Msg::Seek(Time::ms(300)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(1)).into()));
     let frame = Page::of_one_run(&store);
-    assert_eq!(frame.run.timeline.view.branches.len(), 2);
+    assert_eq!(frame.run.timeline.branches.len(), 2);
     assert_eq!(Motion::of(&store).now, Time::ms(300));
-    assert_eq!(frame.run.cluster.view.servers[0].standing, RoleKind::Down);
-    let first = frame.run.timeline.view.branches[0].id;
+    assert_eq!(frame.run.cluster.servers[0].standing, RoleKind::Down);
+    let first = frame.run.timeline.branches[0].id;
     store.dispatch(Msg::Branch(first));
     store.dispatch(Msg::Seek(Time::ms(600)));
     assert_eq!(Page::of_one_run(&store).chrome.header.engine, before);
-    assert_ne!(Page::of_one_run(&store).run.cluster.view.servers[0].standing, RoleKind::Down);
+    assert_ne!(Page::of_one_run(&store).run.cluster.servers[0].standing, RoleKind::Down);
 }
 
 /// Another action of the first run may stand at the moment where the branch begins.
@@ -31,7 +31,7 @@ fn a_branch_has_the_name_of_its_own_act() {
     store.dispatch(Msg::Seek(Time::ms(300)));
     store.dispatch(Msg::Act(ServerAct::Pause(server(3)).into()));
     let labels =
-        Page::of_one_run(&store).run.timeline.view.branches.clone().into_iter().map(|it| it.label);
+        Page::of_one_run(&store).run.timeline.branches.clone().into_iter().map(|it| it.label);
     let labels: Vec<String> = labels.collect();
     assert!(labels.last().is_some_and(|it| it.contains("S3")), "{labels:?}");
 }
@@ -42,7 +42,7 @@ fn acting_at_the_end_of_a_run_starts_no_branch() {
     let leader = leaders(&store)[0];
     store.dispatch(Msg::Act(ServerAct::Crash(leader).into()));
     store.dispatch(Msg::Act(ServerAct::Restart(leader).into()));
-    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 1);
+    assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn what_another_run_took_the_place_of_can_be_had_back() {
     store.dispatch(Msg::Undo);
     let back = Page::of_one_run(&store);
     assert_eq!(back.chrome.header.engine, before.chrome.header.engine);
-    assert_eq!(back.run.timeline.view.markers, before.run.timeline.view.markers);
+    assert_eq!(back.run.timeline.markers, before.run.timeline.markers);
     assert_eq!(
         back.chrome.header.undo, before.chrome.header.undo,
         "then what was done there can be undone"
@@ -78,7 +78,7 @@ fn what_back_left_can_be_had_back_once_something_else_is_done() {
     }
     store.dispatch(Msg::Seek(Time::ms(650)));
     store.dispatch(Msg::Act(ServerAct::Crash(server(3)).into()));
-    assert_eq!(Page::of_one_run(&store).run.timeline.view.branches.len(), 2);
+    assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 2);
     visits.push(store.visit());
     for visit in visits.iter().rev().chain(&visits) {
         store.dispatch(Msg::Return(Box::new(visit.clone())));
@@ -93,19 +93,19 @@ fn what_back_left_can_be_had_back_once_something_else_is_done() {
     // The crash, and both steps back.
     (0..3).for_each(|_| _ = store.dispatch(Msg::Undo));
     let back = Page::of_one_run(&store);
-    assert_eq!(back.run.timeline.view.branches.len(), 2);
+    assert_eq!(back.run.timeline.branches.len(), 2);
 }
 
 #[test]
 fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     let mut store = led();
     let downs = |store: &Store| {
-        let servers = Page::of_one_run(store).run.cluster.view.servers.clone();
+        let servers = Page::of_one_run(store).run.cluster.servers.clone();
         let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
         down.map(|one| one.id.to_string()).collect::<Vec<_>>().join(" ")
     };
     let item = |store: &Store, key: &str| {
-        let composer = Page::of_one_run(store).run.cluster.view.composing.clone().unwrap();
+        let composer = Page::of_one_run(store).run.cluster.composing.clone().unwrap();
         composer.makes.into_iter().find(|item| item.key == key)
     };
     store.dispatch(Msg::Compose(Composed::Several));
@@ -121,7 +121,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
     let before = Page::of_one_run(&store).chrome.header.engine.clone();
     store.dispatch(item(&store, "c").unwrap().message);
     assert_eq!(downs(&store), "S2 S4");
-    assert_eq!(Page::of_one_run(&store).run.cluster.view.composing, None);
+    assert_eq!(Page::of_one_run(&store).run.cluster.composing, None);
 
     // An action that is impossible for some servers is done to the others.
     store.dispatch(Msg::Compose(Composed::Several));
@@ -141,7 +141,7 @@ fn the_same_is_done_to_several_servers_and_taken_back_at_once() {
 #[test]
 fn undo_reverses_the_last_change_whatever_moment_is_shown() {
     let downs = |store: &Store| {
-        let servers = Page::of_one_run(store).run.cluster.view.servers.clone();
+        let servers = Page::of_one_run(store).run.cluster.servers.clone();
         let down = servers.iter().filter(|one| one.standing == RoleKind::Down);
         down.map(|one| one.id.number()).collect::<Vec<_>>()
     };
@@ -188,11 +188,11 @@ fn stepping_back_undoes_stepping_forward() {
     let here = (Page::of_one_run(&store), Motion::of(&store));
     store.dispatch(Msg::StepForward);
     store.dispatch(Msg::StepForward);
-    assert_ne!(Page::of_one_run(&store).run.timeline.view.record, here.0.run.timeline.view.record);
+    assert_ne!(Page::of_one_run(&store).run.timeline.record, here.0.run.timeline.record);
     store.dispatch(Msg::StepBack);
     store.dispatch(Msg::StepBack);
     let back = (Page::of_one_run(&store), Motion::of(&store));
-    assert_eq!(back.0.run.timeline.view.record, here.0.run.timeline.view.record);
+    assert_eq!(back.0.run.timeline.record, here.0.run.timeline.record);
     assert_eq!(back.0.run.cluster, here.0.run.cluster);
     assert_eq!(back.0.run.why.records, here.0.run.why.records);
     assert_eq!(back.1, here.1);
@@ -206,11 +206,11 @@ fn undo_leaves_no_branch() {
     store.dispatch(Msg::Act(ServerAct::Pause(server(2)).into()));
     store.dispatch(Msg::Act(ServerAct::Crash(server(3)).into()));
     store.dispatch(Msg::Seek(Time::ms(900)));
-    let undo = keys::message("u", &Situation::of(&store)).expect("u undoes");
+    let undo = crate::support::meaning("u", &store).expect("u undoes");
     store.dispatch(undo.clone());
     let after = Page::of_one_run(&store);
     assert_eq!(after.chrome.header.undo.as_deref(), Some("Undo: S2 freezes"));
-    assert_eq!(after.run.timeline.view.branches.len(), 1);
+    assert_eq!(after.run.timeline.branches.len(), 1);
     store.dispatch(undo);
     let back = Page::of_one_run(&store);
     assert_eq!(

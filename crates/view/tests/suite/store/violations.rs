@@ -52,19 +52,12 @@ fn where_a_property_breaks_play_stops_and_the_page_tells_how_it_came_about() {
     );
     // The ring marks only the selected step, and Logs the conflicting entries.
     let of = |number: u8| {
-        let is_it = |it: &&view::frame::ServerView| it.id == server(number);
-        page.run.cluster.view.servers.iter().find(is_it).and_then(|it| it.concern).is_some()
+        let is_it = |it: &&view::panel::ServerView| it.id == server(number);
+        page.run.cluster.servers.iter().find(is_it).and_then(|it| it.concern).is_some()
     };
     assert_eq!((of(1), of(2), of(3)), (false, false, true));
-    let concerns: Vec<Option<usize>> = page
-        .run
-        .logs
-        .table
-        .logs
-        .rows
-        .iter()
-        .map(|row| row.concern.map(|(_, it)| it.number))
-        .collect();
+    let concerns: Vec<Option<usize>> =
+        page.run.logs.table.rows.iter().map(|row| row.concern.map(|(_, it)| it.number)).collect();
     assert_eq!(concerns, [Some(6), None, Some(told.steps.len())]);
 }
 
@@ -109,7 +102,7 @@ fn the_rule_is_put_back_and_the_same_actions_are_played_again() {
         page.run.why.violation.is_none()
             && page.run.logs.badges.named.iter().all(|lamp| lamp.broken.is_none())
     );
-    let faults = page.run.timeline.view.jumps[2];
+    let faults = page.run.timeline.jumps[2];
     assert_eq!(faults.1, 4, "what was done is done again");
     store.dispatch(Msg::Undo);
     assert!(!Page::of_one_run(&store).chrome.header.is_standard);
@@ -124,8 +117,7 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     (0..600).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
     assert!(Page::of_one_run(&store).run.why.violation.is_some(), "it stopped where it broke");
     store.dispatch(Msg::OpenTool(Tool::Rules));
-    let Some(Content::Rules(rules)) =
-        Page::of_one_run(&store).drawer.map(|it| it.view.content.clone())
+    let Some(Content::Rules(rules)) = Page::of_one_run(&store).drawer.map(|it| it.content.clone())
     else {
         panic!("the rules are open")
     };
@@ -137,12 +129,11 @@ fn a_rule_that_is_off_says_how_often_it_was_passed_over_and_where_last() {
     let (record, told, _) = row.last.clone().expect("it was passed over");
     assert!(told.starts_with("last 0.602 s, S"), "{told}");
     store.dispatch(Msg::SeekRecord(record));
-    assert_eq!(Page::of_one_run(&store).run.timeline.view.record, record);
+    assert_eq!(Page::of_one_run(&store).run.timeline.record, record);
     assert!(rules.off.is_some());
     store.dispatch(Msg::Settings(SettingsMsg::List(view::choice::Listed::CanBeOff)));
     store.dispatch(Msg::Settings(SettingsMsg::Words("candidate".into())));
-    let Some(Content::Rules(rules)) =
-        Page::of_one_run(&store).drawer.map(|it| it.view.content.clone())
+    let Some(Content::Rules(rules)) = Page::of_one_run(&store).drawer.map(|it| it.content.clone())
     else {
         panic!("the rules are open")
     };

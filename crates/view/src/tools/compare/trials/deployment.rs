@@ -1,6 +1,6 @@
 //! The cluster that a study is about, for a screen on which the plot covers it.
 
-use crate::frame::header::other_settings;
+use crate::panel::header::other_settings;
 use raft::{NodeId, NodeSet};
 use scenario::internal::typography::{colon, comma};
 use scenario::{Language, say};

@@ -1,31 +1,22 @@
-//! The drawer: one tool at a time.
+//! The view model of the tool in the drawer.
 
-use crate::state::choice::Tool;
+use crate::tools::compare::trials::view::TrialsView;
 use crate::tools::compare::view::CompareView;
+use crate::tools::find::question::model::Answers;
 use crate::tools::find::view::FindView;
-use crate::tools::import::view::LogView;
+use crate::tools::import::view::ImportView;
 use crate::tools::scenario::view::TextView;
 use crate::tools::settings::network::NetworkView;
 use crate::tools::settings::rules::RulesView;
+use crate::tools::settings::sites::SitesView;
 use crate::tools::settings::view::SettingsView;
 use crate::tools::status::view::StatusView;
-
-/// The drawer.
-#[derive(Clone, Debug, PartialEq)]
-pub struct DrawerView {
-    /// The open tool.
-    pub tool: Tool,
-    /// True if the drawer is widened.
-    pub is_wide: bool,
-    /// The contents.
-    pub content: Content,
-}
 
 /// The contents of the drawer.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Content {
-    /// See [`Tool::Settings`].
-    Settings(SettingsView),
+    /// See [`Tool::Settings`], with the sites of the next run.
+    Settings(SettingsView, SitesView),
     /// See [`Tool::Network`].
     Network(Box<NetworkView>),
     /// See [`Tool::Rules`].
@@ -34,10 +25,10 @@ pub enum Content {
     Text(TextView),
     /// See [`Tool::Status`]; there is no cluster without a server.
     Status(Option<StatusView>),
-    /// See [`Tool::Find`].
-    Find(FindView),
-    /// See [`Tool::Compare`].
-    Compare(CompareView),
+    /// See [`Tool::Find`], with the questions about this moment.
+    Find(FindView, Answers),
+    /// See [`Tool::Compare`], with the comparison over many runs, which an embed lacks.
+    Compare(CompareView, Option<Box<TrialsView>>),
     /// See [`Tool::Log`].
-    Log(LogView),
+    Log(Box<ImportView>),
 }

@@ -1,8 +1,8 @@
 //! The pinned values.
 
-use super::client::{self, RequestState};
-use super::logs::{progress, stored};
+use super::log_rows::{progress, stored};
 use super::pending::{fields, previewed};
+use super::requests::{self, RequestState};
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{Language, Pin, Variable, say};
@@ -147,7 +147,7 @@ fn reply(store: &Store, number: Option<u64>) -> PinnedCard {
         let state = say!(store.language, "pin-no-request").to_owned();
         return PinnedCard { pin, ends, text: String::new(), state, request: None };
     };
-    let view = client::view(store, status);
+    let view = requests::view(store, status);
     let ends = format!("{} → {}", status.client, view.server);
     PinnedCard { pin, ends, text: view.text, state: view.outcome, request: Some(view.state) }
 }

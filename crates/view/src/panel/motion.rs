@@ -4,13 +4,10 @@ use super::clock::clock;
 use super::pending::oldest_first;
 use crate::state::store::Store;
 use playback::OpenLog;
-use raft::NodeId;
-use raft::Term;
-use raft::Timer;
+use raft::{NodeId, Term, Timer};
 use scenario::say;
-use sim::MessageId;
 use sim::internal::manual_since;
-use sim::{Fate, InFlight, MessageKind, Span, Time, World};
+use sim::{Fate, InFlight, MessageId, MessageKind, Span, Time, World};
 
 /// The part that moves between two records: a component sets it by hand, without a redraw.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,8 +1,9 @@
 //! The traces of overwritten entries, in the log table and at their requests.
 
-use super::client::{Client, RequestState};
 use super::conflicts::term_at;
+use super::requests::RequestState;
 use crate::geometry::folds::LogColumn;
+use crate::panel::requests::RequestView;
 use crate::state::store::Store;
 use playback::Seen;
 use playback::internal::Narrator;
@@ -82,9 +83,12 @@ impl Deletion {
 }
 
 /// The listed requests whose entries were overwritten, each with the position of that event.
-pub(crate) fn overwritten_requests(store: &Store, client: &Client) -> Vec<(RequestId, usize)> {
+pub(crate) fn overwritten_requests(
+    store: &Store,
+    requests: &[RequestView],
+) -> Vec<(RequestId, usize)> {
     let story = Narrator::of(&store.play, store.language).story;
-    let ended = client.requests.iter().filter(|request| request.state != RequestState::Pending);
+    let ended = requests.iter().filter(|request| request.state != RequestState::Pending);
     ended
         .filter_map(|request| Some((request.id, story.write_of(request.id)?.overwritten?)))
         .collect()

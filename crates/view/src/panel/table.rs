@@ -1,14 +1,14 @@
 //! The columns of the log table: equal slots for the entries, and the side columns that its width allows.
 
 use super::conflicts::{can_overwrite, first_conflict, reference, term_at};
-use super::logs::Logs;
+use super::log_rows::{self, LogRow};
 use super::overwritten::Deletion;
 use super::pins::variable_name;
 use crate::geometry::code_width;
 use crate::geometry::folds::{Landmarks, LogColumn, MIN_SLOTS, zoomed};
 use crate::state::store::Store;
-use playback::messages::{self, is_usual};
-use playback::{Observed, Seen};
+use playback::messages::is_usual;
+use playback::{Observed, Seen, messages};
 use raft::{Body, Index, NodeId, Term};
 use scenario::{Pin, Variable};
 use sim::RoleKind;
@@ -86,7 +86,9 @@ pub struct Table {
     /// The indexes of each slot.
     pub columns: Vec<LogColumn>,
     /// The rows, with a cell for each slot.
-    pub logs: Logs,
+    pub rows: Vec<LogRow>,
+    /// The last index that any server has.
+    pub last: Index,
     /// True if the user has opened a stack.
     pub is_opened: bool,
     pub(crate) stacks: Vec<Stack>,
@@ -109,7 +111,7 @@ impl Table {
     pub(crate) fn of(store: &Store) -> Self {
         let width = f64::from(store.layout.log_width.unwrap_or(DEFAULT_WIDTH));
         let shown = store.play.shown();
-        let widths = TableWidths::new(store, &shown, &Logs::sample(store, &shown), width);
+        let widths = TableWidths::new(store, &shown, &log_rows::sample(store, &shown), width);
 
         // Each run of a comparison has columns of its own.
         let branch = store.timeline().current();
@@ -127,7 +129,7 @@ impl Table {
     #[must_use]
     pub fn of_picture(store: &Store, width: f64) -> Self {
         let shown = store.play.shown();
-        let widths = TableWidths::new(store, &shown, &Logs::sample(store, &shown), width);
+        let widths = TableWidths::new(store, &shown, &log_rows::sample(store, &shown), width);
         Self::new(store, &shown, widths, &[])
     }
 
@@ -158,9 +160,9 @@ impl Table {
             None => landmarks.columns(previous, widths.slots),
         };
 
-        let mut logs = Logs::in_columns(store, shown, &columns);
+        let mut rows = log_rows::in_columns(store, shown, &columns);
         let mut stacks = Vec::new();
-        for row in &mut logs.rows {
+        for row in &mut rows {
             let server = row.id;
             let end = shown.servers.iter().find(|seen| seen.id == server).map_or(0, |it| it.last.0);
             let start = row.snapshot.map_or(1, |last| last.index.0 + 1);
@@ -181,7 +183,16 @@ impl Table {
         }
 
         let leader = leader.map(|leader| leader.id);
-        Self { widths, columns, logs, is_opened: opened.is_some(), stacks, leader, deletions }
+        Self {
+            widths,
+            columns,
+            rows,
+            last: last_index(shown),
+            is_opened: opened.is_some(),
+            stacks,
+            leader,
+            deletions,
+        }
     }
 
     /// The position of the column with an index.
@@ -234,6 +245,10 @@ fn landmarks(store: &Store, shown: &Observed<'_>) -> (Landmarks, Vec<(NodeId, u6
     (landmarks, diverged)
 }
 
+fn last_index(shown: &Observed<'_>) -> Index {
+    shown.servers.iter().map(|server| server.last).max().unwrap_or_default()
+}
+
 /// The index that a leader commits next.
 fn counted_index(shown: &Observed<'_>, leader: &Seen) -> Index {
     let copies = shown.world.and_then(|world| Copies::of(world.server(leader.id)?.node()));
@@ -257,7 +272,7 @@ impl TableWidths {
     }
 
     /// The widths for the run's longest command. In an imported log, that is the longest among `recent`.
-    fn new(store: &Store, shown: &Observed<'_>, recent: &Logs, width: f64) -> Self {
+    fn new(store: &Store, shown: &Observed<'_>, recent: &[LogRow], width: f64) -> Self {
         // The names of an imported log take the place of its store.
         let names = store.open_trace().map_or(&[][..], |trace| trace.servers());
         let has_names = names.iter().any(|(id, name)| !is_usual(*id, name));
@@ -284,12 +299,12 @@ impl TableWidths {
         let mut command = code_width(&store.writes.longest_command, COMMAND_SIZE);
         let mut has_given_logs = !store.timeline().world().settings().start.is_empty();
         if shown.world.is_none() {
-            let cells = recent.rows.iter().flat_map(|row| &row.cells).flatten();
+            let cells = recent.iter().flat_map(|row| &row.cells).flatten();
             has_given_logs = cells.clone().next().is_some();
             command = cells.map(|cell| code_width(&cell.label, COMMAND_SIZE)).fold(0.0, f64::max);
         }
 
-        let last = recent.last.0;
+        let last = last_index(shown).0;
         let terms = shown.servers.iter().map(|server| server.term.0);
         let number =
             digits_width(terms.fold(last.saturating_add(MAX_SLOTS as u64), u64::max)) + GAP;

@@ -1,9 +1,10 @@
-//! The meanings of keys that depend on a mode, and so need more than the released `Situation`.
+//! The meanings of keys that depend on a mode.
 //!
 //! Each function belongs to one row of the table in `keys.rs`, and gets only that row's keys.
 
-use super::LessonView;
+use super::menu_items::MenuView;
 use super::pending::{Pending, filtered, oldest_first};
+use crate::panel::lesson::LessonPanel;
 use crate::state::choice::{MenuOf, Opening};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;
@@ -21,6 +22,8 @@ pub struct Keystroke<'a> {
     pub key: &'a str,
     /// The page.
     pub store: &'a Store,
+    /// The menu that the page shows. It comes from the card's download, so the player cannot compute it.
+    pub menu: Option<&'a MenuView>,
     /// True if the page is inside another one, where it presents no lesson.
     pub is_embedded: bool,
 }
@@ -112,11 +115,11 @@ pub(super) fn ask(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
 }
 
 /// Starts or ends a presentation, and turns the steps on the stage.
-pub(super) fn present(Keystroke { key, store, is_embedded }: Keystroke<'_>) -> Option<Msg> {
+pub(super) fn present(Keystroke { key, store, is_embedded, .. }: Keystroke<'_>) -> Option<Msg> {
     if is_embedded {
         return None;
     }
-    let lesson = LessonView::of(store)?;
+    let lesson = LessonPanel::of(store)?;
     let is_on_stage = store.screen() != Screen::Lab;
     // A goal is reached by playing on, so there Space keeps its usual meaning.
     let has_open_goal = lesson.goal.is_some_and(|goal| goal.reached.is_none());

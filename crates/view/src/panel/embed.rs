@@ -1,6 +1,6 @@
 //! The controls around the panels of an embedded playground.
 
-use super::timeline::{MarkerView, markers};
+use super::tracks::{MarkerView, markers};
 use crate::state::choice::{Panel, Tab};
 use crate::state::store::Store;
 use sim::Time;
@@ -8,7 +8,7 @@ use sim::Time;
 /// The controls around the panels of an embedded playground.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EmbedView {
-    /// The panels, in this order.
+    /// The places of its panels, in this order. `Page::stage` and Why say what fills them.
     pub panels: Vec<Panel>,
     /// True if there are playback controls and a time line.
     pub has_controls: bool,
@@ -22,6 +22,14 @@ pub struct EmbedView {
     pub markers: Vec<MarkerView>,
     /// The address of the same moment in the full playground.
     pub link: String,
+    /// True if it could not open its run, and shows only the notice.
+    pub has_no_run: bool,
+    /// True if it is operated by the buttons of a task, which the page around it shows.
+    pub has_task: bool,
+    /// True if it takes the place of a step's picture, whose article has the title and the text.
+    pub is_bare: bool,
+    /// True if it offers Start again, because its reader has changed the recording.
+    pub can_start_again: bool,
 }
 
 impl EmbedView {
@@ -36,7 +44,7 @@ impl EmbedView {
             reach.length = end.since(start);
         }
 
-        let mut panels = embedded.embed.panels.clone();
+        let mut panels: Vec<_> = embedded.embed.panels.iter().map(|it| it.place()).collect();
         let has_table = !store.timeline().world().settings().start.is_empty();
         if (has_table && !embedded.embed.names_panels) || embedded.shows_writes() {
             panels.push(Panel::Tab(Tab::Logs));
@@ -50,6 +58,10 @@ impl EmbedView {
             to: reach.to(),
             markers: markers(store, reach),
             link: format!("{}#{}", store.address, embedded.link),
+            has_no_run: store.embed_error().is_some(),
+            has_task: store.attempt().is_some(),
+            is_bare: store.figure_note().is_some(),
+            can_start_again: embedded.acted_at.is_some(),
         })
     }
 }

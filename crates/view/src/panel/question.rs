@@ -55,6 +55,12 @@ pub struct AimView {
 }
 
 impl QuestionView {
+    /// The question of the open lesson's current note, or the one that the note answers.
+    pub(crate) fn current(store: &Store) -> Option<Self> {
+        let lesson = store.play.lesson().filter(|lesson| !lesson.is_closed)?;
+        Self::of(store, lesson)
+    }
+
     /// The question of the current note, or else the answered one of the note before.
     pub(super) fn of(store: &Store, lesson: &Lesson) -> Option<Self> {
         let here = lesson.question_at(lesson.place).map(|question| (lesson.place, question));

@@ -1,42 +1,16 @@
-//! The ring of servers.
+//! The servers on the ring.
 
-use super::composer::Composer;
-use super::lesson::LessonView;
-use super::marks::{self, LinkView, Mark};
+use super::marks;
+use super::marks::Mark;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::words::Language;
+use playback::Seen;
 use playback::messages::Concern;
-use playback::{Observed, Seen};
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use scenario::say;
 use sim::internal::quorum;
-use sim::{Fate, InFlight, LinkAct, RoleKind, Server, Status, World};
-
-/// The ring of servers.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Cluster {
-    /// The servers, ascending.
-    pub servers: Vec<ServerView>,
-    /// True if pressing a server answers a question.
-    pub asks: bool,
-    /// The links that are not as most are.
-    pub links: Vec<LinkView>,
-    /// True if there are snapshots, or will be.
-    pub has_snapshots: bool,
-    /// The ends of the link that was clicked.
-    pub selected: Option<(NodeId, NodeId)>,
-    /// True if the network can be healed.
-    pub can_heal: bool,
-    /// The groups of a partition; empty while the network is whole.
-    pub groups: Vec<NodeSet>,
-    /// The selection of servers that is being composed.
-    pub composing: Option<Composer>,
-    /// The server that would join next.
-    pub next: Option<NodeId>,
-    /// Both quorums, while they decide together.
-    pub joint: Option<Joint>,
-}
+use sim::{Fate, InFlight, RoleKind, Server, Status, World};
 
 /// A joint configuration: agreement needs a majority of the old and one of the new (thesis §4.3).
 #[derive(Clone, Debug, PartialEq)]
@@ -90,41 +64,6 @@ pub struct ServerView {
     pub answers: Option<usize>,
 }
 
-impl Cluster {
-    pub(crate) fn of(store: &Store, shown: &Observed<'_>) -> Self {
-        let votes_needed = shown.majority.0 as u32;
-        let seen = shown.servers.iter().map(|server| seen(store, server, votes_needed));
-        let Some(world) = shown.world else {
-            return Self { servers: seen.collect(), ..Self::default() };
-        };
-        let question = LessonView::of(store).and_then(|lesson| lesson.question);
-        let place = |id: NodeId| question.as_ref().and_then(|question| question.of_server(id));
-        let server = |(server, seen): (&Server, ServerView)| ServerView {
-            answers: place(seen.id),
-            ..view(store, server, seen)
-        };
-        let servers: Vec<ServerView> = world.servers().iter().zip(seen).map(server).collect();
-        Self {
-            asks: servers.iter().any(|server| server.answers.is_some()),
-            servers,
-            links: marks::links(store),
-            has_snapshots: 0 < world.settings().raft.snapshot_every
-                || world.servers().iter().any(|server| server.node().snapshot().is_some()),
-            selected: match store.selected.what {
-                Some(Selection::Link(one, other)) => Some((one, other)),
-                Some(Selection::Server(_) | Selection::Message(_) | Selection::Site(_)) | None => {
-                    None
-                }
-            },
-            can_heal: world.allows(&LinkAct::Heal().into()).is_ok(),
-            groups: world.groups().to_vec(),
-            composing: store.composing.as_ref().and_then(|_| Composer::of(store)),
-            next: world.next_server(),
-            joint: joint(world),
-        }
-    }
-}
-
 impl ServerView {
     /// The role in a word or two.
     #[must_use]
@@ -155,29 +94,6 @@ impl ServerView {
     }
 }
 
-impl Cluster {
-    /// The marks that are in the picture now, each once.
-    #[must_use]
-    pub fn marks(&self) -> Vec<Mark> {
-        let of_server = |server: &ServerView| {
-            let inbox = server.frozen.map(|_| Mark::Inbox);
-            [server.clock, server.disk, inbox]
-        };
-        let of_link = |link: &LinkView| {
-            let one_way = (link.cut.0 != link.cut.1).then_some(Mark::LinkOneWay);
-            [link.mark, one_way]
-        };
-        let servers = self.servers.iter().flat_map(of_server);
-        let mut marks = Vec::new();
-        for mark in servers.chain(self.links.iter().flat_map(of_link)).flatten() {
-            if !marks.contains(&mark) {
-                marks.push(mark);
-            }
-        }
-        marks
-    }
-}
-
 /// The number of messages that wait for a frozen server; none if it runs.
 pub(crate) fn waiting_for(world: &World, server: &Server) -> Option<usize> {
     let id = server.node().id();
@@ -199,7 +115,7 @@ fn receiving(world: &World, server: &Server) -> Option<(u64, u64)> {
 }
 
 /// Both quorums, while they decide together.
-fn joint(world: &World) -> Option<Joint> {
+pub(super) fn joint(world: &World) -> Option<Joint> {
     let (configuration, index) = world.configuration();
     if !configuration.is_joint() {
         return None;
@@ -215,7 +131,7 @@ fn joint(world: &World) -> Option<Joint> {
 }
 
 /// A server, as far as every kind of run knows it.
-fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerView {
+pub(super) fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerView {
     ServerView {
         id: server.id,
         standing: server.standing,
@@ -240,7 +156,7 @@ fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerView {
 }
 
 /// The same with what only an engine knows.
-fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
+pub(super) fn view(store: &Store, server: &Server, seen: ServerView) -> ServerView {
     let world = store.timeline().world();
     let node = server.node();
     let id = node.id();

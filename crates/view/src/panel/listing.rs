@@ -1,6 +1,6 @@
 //! A handler with its values, as the page and pictures show it.
 
-use super::why::Reason;
+use super::explanation::Reason;
 use listing::internal::{Handler, Line, LineId, State};
 use raft::Term;
 

@@ -1,6 +1,6 @@
 //! The periods in which a server leads with a majority, and the gaps between them.
 
-use super::timeline::TimelineView;
+use crate::state::window::Window;
 use raft::{NodeId, Term};
 use sim::internal::working_leads;
 use sim::{History, Time};
@@ -18,18 +18,18 @@ pub struct Leadership {
 
 impl Leadership {
     /// The periods that touch the timeline's window, from the first election on.
-    pub(crate) fn all(history: &History, timeline: &TimelineView) -> Vec<Self> {
+    pub(crate) fn all(history: &History, window: Window, end: Time) -> Vec<Self> {
         let changes = working_leads(history);
-        let known = &changes[..changes.partition_point(|(_, it)| it.time <= timeline.end)];
-        let first = known.partition_point(|(_, it)| it.time <= timeline.from).saturating_sub(1);
+        let known = &changes[..changes.partition_point(|(_, it)| it.time <= end)];
+        let first = known.partition_point(|(_, it)| it.time <= window.from).saturating_sub(1);
 
         let mut periods = Vec::new();
         for (position, (_, change)) in known.iter().enumerate().skip(first) {
-            if change.time > timeline.to {
+            if change.time > window.to() {
                 break;
             }
-            let to = known.get(position + 1).map_or(timeline.end, |(_, next)| next.time);
-            if to > change.time.max(timeline.from) {
+            let to = known.get(position + 1).map_or(end, |(_, next)| next.time);
+            if to > change.time.max(window.from) {
                 periods.push(Self { from: change.time, to, leader: change.leader });
             }
         }

@@ -1,6 +1,5 @@
 //! The sentence about the cluster, with its buttons.
 
-use crate::state::choice::{Panel, Tab};
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::violation::state::ViolationMsg;
@@ -40,8 +39,7 @@ impl Headline {
     /// mode, where each step matters.
     #[must_use]
     pub fn of_embed(store: &Store) -> Option<Self> {
-        let panels = store.embedded.as_ref()?.embed.panels();
-        if panels.contains(&Panel::Tab(Tab::Why))
+        if store.embedded.as_ref()?.embed.has_why()
             || store.play.is_manual()
             || store.play.log().is_some()
         {
@@ -112,7 +110,7 @@ impl Headline {
         // An embed has no second line, so trouble brings its forecast along. A stage has no room for the causes.
         let is_in_trouble = matches!(report.outcome, Some(Outcome::Unstable | Outcome::Stuck));
         let sentence = match &store.embedded {
-            Some(embedded) if is_in_trouble && embedded.embed.has_stage => {
+            Some(embedded) if is_in_trouble && embedded.embed.has_stage() => {
                 join([&report.sentence, report.outlook])
             }
             Some(_) if is_in_trouble => report.without_figures(),

@@ -1,58 +1,17 @@
-//! The timeline: bands, messages, marks.
+//! The tracks of the timeline: bands, messages and marks.
 
-use super::branches::BranchView;
-use super::clock::ticks;
 use super::motion::share;
-use super::overview::Overview;
 use super::pair::Names;
 use crate::state::choice::Jump;
 use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::text::words::Language;
-use playback::Observed;
 use raft::{NodeId, Term};
 use scenario::say;
-use sim::MessageKind;
 use sim::internal::{is_routine, manual_since, steps, switches_manual};
-use sim::{Act, Flight, History, Mark, MarkKind, Marker, RoleKind, Span, Time, TimedAction};
-use trace::internal::Details;
-
-/// The timeline.
-#[derive(Clone, Debug, PartialEq)]
-pub struct TimelineView {
-    /// The left edge.
-    pub from: Time,
-    /// The right edge.
-    pub to: Time,
-    /// The time up to which the run is known. Everything after the current moment is drawn paler.
-    pub end: Time,
-    /// The record that was reached.
-    pub record: u64,
-    /// True if the whole timeline is open over the panels.
-    pub is_stretched: bool,
-    /// True if the run is playing.
-    pub is_playing: bool,
-    /// The position on the scale of speeds, from 0 (1/1000) to 40 (10×): ten steps a decade.
-    pub speed: u8,
-    /// `1/20×`.
-    pub speed_label: String,
-    /// Elections, commits and faults: how many up to now, and how many are known.
-    pub jumps: [(usize, usize); 3],
-    /// One band a server, ascending.
-    pub bands: Vec<Band>,
-    /// The messages, as lines between bands.
-    pub flights: Vec<FlightView>,
-    /// Marks above the bands.
-    pub markers: Vec<MarkerView>,
-    /// Ticks of the axis: place and label.
-    pub ticks: Vec<(Time, String)>,
-    /// The branches, in the order of their making.
-    pub branches: Vec<BranchView>,
-    /// The whole run, and every branch of it.
-    pub overview: Overview,
-    /// The run beside this one, if two are compared.
-    pub beside: Option<BesideView>,
-}
+use sim::{
+    Act, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Span, Time, TimedAction,
+};
 
 /// The run beside the one that is shown.
 #[derive(Clone, Debug, PartialEq)]
@@ -145,53 +104,8 @@ pub enum MarkerKind {
 /// The most message lines that are drawn; a wider window shows bands only.
 const MAX_FLIGHTS: usize = 2_500;
 
-impl TimelineView {
-    pub(crate) fn of(store: &Store, shown: &Observed<'_>) -> Self {
-        let window = store.window;
-        let history = shown.history;
-        let until = store.seen_until();
-        let end = match store.play.log() {
-            Some(log) => log.trace.end(),
-            None => store.timeline().branch().end().min(until),
-        };
-        let seen = end.min(window.to());
-        let past = Past { history, record: shown.record, language: store.language };
-        let servers = match store.play.log() {
-            Some(log) => log.trace.servers().iter().map(|(id, _)| *id).collect(),
-            None => store.timeline().world().all(),
-        };
-        let is_run = shown.world.is_some();
-        let known_until = |id| {
-            let gone = store.open_trace().and_then(|it| it.gone_since(id));
-            gone.map_or(seen, |it| it.min(seen))
-        };
-        Self {
-            from: window.from,
-            to: window.to(),
-            end,
-            record: shown.record,
-            is_stretched: store.layout.is_stretched,
-            is_playing: store.is_moving(),
-            speed: store.player.speed(),
-            speed_label: store.player.speed_label(),
-            jumps: past.jumps(),
-            bands: servers.iter().map(|id| band(id, history, window, known_until(id))).collect(),
-            flights: flights(history, window, if is_run { until } else { end }),
-            markers: if is_run { markers(store, window) } else { past.markers(window) },
-            ticks: if store.layout.shows_steps {
-                step_ticks(store)
-            } else {
-                ticks(window.from, window.to(), 14)
-            },
-            branches: if is_run { BranchView::all(store) } else { Vec::new() },
-            overview: Overview::of(store),
-            beside: store.play.pair().and_then(|_| BesideView::of(store)),
-        }
-    }
-}
-
 impl BesideView {
-    fn of(store: &Store) -> Option<Self> {
+    pub(super) fn of(store: &Store) -> Option<Self> {
         let (id, world) = store.timeline().beside()?;
         let branch = store.timeline().branches().get(id.0)?;
         let window = store.window;
@@ -207,7 +121,7 @@ impl BesideView {
 }
 
 /// The steps of manual mode in the window, by their numbers.
-fn step_ticks(store: &Store) -> Vec<(Time, String)> {
+pub(super) fn step_ticks(store: &Store) -> Vec<(Time, String)> {
     let window = store.window;
     let timeline = store.timeline();
     let since = manual_since(timeline.world()).unwrap_or_default();
@@ -224,7 +138,7 @@ fn step_ticks(store: &Store) -> Vec<(Time, String)> {
 /// The number of pieces above which a band is sampled: no screen shows more.
 const MAX_PIECES: usize = 300;
 
-fn band(id: NodeId, history: &History, window: Window, seen: Time) -> Band {
+pub(super) fn band(id: NodeId, history: &History, window: Window, seen: Time) -> Band {
     let first = history.changes_by(id, window.from);
     let last = history.changes_by(id, seen);
     // One that joins later is not there before.
@@ -269,7 +183,7 @@ fn slots(from: Time, to: Time, count: usize) -> impl Iterator<Item = (Time, Time
 const FAR: Span = Span::ms(12_000);
 
 /// The messages in the window, unless they are too many to be told apart.
-fn flights(history: &History, window: Window, until: Time) -> Vec<FlightView> {
+pub(super) fn flights(history: &History, window: Window, until: Time) -> Vec<FlightView> {
     if FAR < window.length {
         return Vec::new();
     }
@@ -306,21 +220,21 @@ const MAX_MARKS: usize = 40;
 
 /// A history at one of its records.
 #[derive(Clone, Copy)]
-struct Past<'a> {
-    history: &'a History,
-    record: u64,
-    language: Language,
+pub(super) struct Past<'a> {
+    pub(super) history: &'a History,
+    pub(super) record: u64,
+    pub(super) language: Language,
 }
 
 impl Past<'_> {
     /// Elections, commits and faults: how many up to here, and how many are known.
-    fn jumps(self) -> [(usize, usize); 3] {
+    pub(super) fn jumps(self) -> [(usize, usize); 3] {
         [Jump::Election, Jump::Commit, Jump::Fault]
             .map(|jump| self.history.marks_of(jump.kind(), self.record))
     }
 
     /// The marks that the window has room for.
-    fn markers(self, window: Window) -> Vec<MarkerView> {
+    pub(super) fn markers(self, window: Window) -> Vec<MarkerView> {
         let first = self.history.notable_before(window.from);
         let last = self.history.notable_before(window.to());
         if last - first <= MAX_MARKS {

@@ -2,41 +2,15 @@
 
 use self::Meaning::{InMode, Usual};
 use super::key_modes::{self, Keystroke};
-use crate::frame::{Composer, LessonView, MenuView, QuestionView};
+use crate::panel::{Composer, QuestionView};
 use crate::state::choice::{Composed, Jump, MenuOf, Opening, Tool};
 use crate::state::msg::Msg;
-use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::words::Language;
 use crate::tools::table::state::Edit;
 use raft::{NodeId, Timer};
 use scenario::{Line, line};
-use sim::{LinkAct, MessageAct, MessageId, RoleKind, Server, ServerAct};
-
-/// The state on which a key's meaning depends.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Situation {
-    /// The server in the inspector, with its role.
-    pub server: Option<(NodeId, RoleKind)>,
-    /// True if that server is frozen.
-    pub frozen: bool,
-    /// The message in the inspector.
-    pub message: Option<MessageId>,
-    /// The open menu.
-    pub menu: Option<MenuView>,
-    /// The selection of servers that is being composed.
-    pub composing: Option<Composer>,
-    /// The question of the open lesson.
-    pub question: Option<QuestionView>,
-    /// True if a dialog is open.
-    pub dialog: bool,
-    /// True if the drawer is open.
-    pub drawer: bool,
-    /// True if a notice is shown.
-    pub notice: bool,
-    /// The position on the scale of speeds.
-    pub speed: u8,
-}
+use sim::{LinkAct, MessageAct, RoleKind, Server, ServerAct};
 
 /// One line of the table.
 pub struct Row {
@@ -51,8 +25,8 @@ pub struct Row {
 
 /// The meaning of a row's keys; none if they do nothing now.
 enum Meaning {
-    /// The meaning in the lab, which the released [`Situation`] decides.
-    Usual(fn(&str, &Situation) -> Option<Msg>),
+    /// The meaning in the lab.
+    Usual(fn(Keystroke<'_>) -> Option<Msg>),
     /// A meaning that depends on a mode, and comes before the usual one.
     InMode(fn(Keystroke<'_>) -> Option<Msg>),
 }
@@ -63,13 +37,13 @@ pub const TABLE: &[Row] = &[
         shown: "space",
         means: line("key-play"),
         keys: &[" "],
-        meaning: Usual(|_, _| Some(Msg::PlayOrPause)),
+        meaning: Usual(|_| Some(Msg::PlayOrPause)),
     },
     Row {
         shown: "← →",
         means: line("key-step"),
         keys: &["ArrowLeft", "ArrowRight"],
-        meaning: Usual(|key, _| {
+        meaning: Usual(|Keystroke { key, .. }| {
             Some(if key == "ArrowLeft" { Msg::StepBack } else { Msg::StepForward })
         }),
     },
@@ -77,60 +51,51 @@ pub const TABLE: &[Row] = &[
         shown: "Home End",
         means: line("key-start"),
         keys: &["Home", "End"],
-        meaning: Usual(|key, _| Some(if key == "Home" { Msg::ToStart } else { Msg::ToEnd })),
+        meaning: Usual(|Keystroke { key, .. }| {
+            Some(if key == "Home" { Msg::ToStart } else { Msg::ToEnd })
+        }),
     },
     Row {
         shown: "PageUp PageDown",
         means: line("key-leap"),
         keys: &["PageUp", "PageDown"],
-        meaning: Usual(|key, _| Some(Msg::Leap(if key == "PageUp" { -LEAP } else { LEAP }))),
+        meaning: Usual(|Keystroke { key, .. }| {
+            Some(Msg::Leap(if key == "PageUp" { -LEAP } else { LEAP }))
+        }),
     },
     Row {
         shown: "Shift ← →",
         means: line("key-pan"),
         keys: &["Shift+ArrowLeft", "Shift+ArrowRight"],
-        meaning: Usual(|key, _| Some(Msg::Pan(if key.ends_with("Left") { -LEAP } else { LEAP }))),
-    },
-    Row {
-        shown: "1 … 25",
-        means: line("key-select"),
-        keys: &["#"],
-        meaning: Usual(|key, now| {
-            let number = key.parse().ok()?;
-            if let Some(question) = now.question.as_ref().filter(|question| question.is_open) {
-                return question.pressed(number).map(Msg::Answer);
-            }
-            let id = NodeId::new(number)?;
-            Some(match (now.composing.is_some(), key.as_bytes()) {
-                (false, _) if now.server.is_some_and(|(shown, _)| shown == id) => {
-                    Msg::Menu(MenuOf::Server(id))
-                }
-                (false, _) => Msg::Select(id),
-                // The first digit has switched a server of its own.
-                (true, [_, _]) => Msg::SwitchInstead(id),
-                (true, _) => Msg::SwitchSide(id),
-            })
+        meaning: Usual(|Keystroke { key, .. }| {
+            Some(Msg::Pan(if key.ends_with("Left") { -LEAP } else { LEAP }))
         }),
     },
+    Row { shown: "1 … 25", means: line("key-select"), keys: &["#"], meaning: Usual(number) },
     Row {
         shown: "c",
         means: line("key-crash"),
         keys: &["c"],
-        meaning: Usual(|_, now| Some(Msg::Act(ServerAct::Crash(now.server?.0).into()))),
+        meaning: Usual(|now| {
+            Some(Msg::Act(ServerAct::Crash(selected_server(now.store)?.node().id()).into()))
+        }),
     },
     Row {
         shown: "r",
         means: line("key-restart"),
         keys: &["r"],
-        meaning: Usual(|_, now| Some(Msg::Act(ServerAct::Restart(now.server?.0).into()))),
+        meaning: Usual(|now| {
+            Some(Msg::Act(ServerAct::Restart(selected_server(now.store)?.node().id()).into()))
+        }),
     },
     Row {
         shown: "z",
         means: line("key-freeze"),
         keys: &["z"],
-        meaning: Usual(|_, now| {
-            let (id, _) = now.server?;
-            let act = if now.frozen { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
+        meaning: Usual(|now| {
+            let server = selected_server(now.store)?;
+            let id = server.node().id();
+            let act = if server.is_paused() { ServerAct::Resume(id) } else { ServerAct::Pause(id) };
             Some(Msg::Act(act.into()))
         }),
     },
@@ -138,8 +103,10 @@ pub const TABLE: &[Row] = &[
         shown: "t",
         means: line("key-timeout"),
         keys: &["t"],
-        meaning: Usual(|_, now| {
-            let (id, role) = now.server?;
+        meaning: Usual(|now| {
+            let server = selected_server(now.store)?;
+            let id = server.node().id();
+            let role = server.standing();
             let timer = match role {
                 RoleKind::Leader => Timer::Heartbeat,
                 RoleKind::Down
@@ -167,60 +134,62 @@ pub const TABLE: &[Row] = &[
         shown: "x",
         means: line("key-drop"),
         keys: &["x"],
-        meaning: Usual(|_, now| Some(Msg::Act(MessageAct::Drop(now.message?).into()))),
+        meaning: Usual(|now| {
+            Some(Msg::Act(MessageAct::Drop(now.store.selected.message()?).into()))
+        }),
     },
     Row {
         shown: "p",
         means: line("key-partition"),
         keys: &["p"],
-        meaning: Usual(|_, now| Some(composed(now, Composed::Partition))),
+        meaning: Usual(|now| Some(composed(now.store, Composed::Partition))),
     },
     Row {
         shown: "a",
         means: line("key-members"),
         keys: &["a"],
-        meaning: Usual(|_, now| Some(composed(now, Composed::Members))),
+        meaning: Usual(|now| Some(composed(now.store, Composed::Members))),
     },
-    Row { shown: "p, 1 … 25", means: line("key-sides"), keys: &[], meaning: Usual(|_, _| None) },
-    Row { shown: "p, Enter", means: line("key-cut"), keys: &[], meaning: Usual(|_, _| None) },
+    Row { shown: "p, 1 … 25", means: line("key-sides"), keys: &[], meaning: Usual(|_| None) },
+    Row { shown: "p, Enter", means: line("key-cut"), keys: &[], meaning: Usual(|_| None) },
     Row {
         shown: "g",
         means: line("key-several"),
         keys: &["g"],
-        meaning: Usual(|_, now| Some(composed(now, Composed::Several))),
+        meaning: Usual(|now| Some(composed(now.store, Composed::Several))),
     },
     Row {
         shown: "h",
         means: line("key-heal"),
         keys: &["h"],
-        meaning: Usual(|_, _| Some(Msg::Act(LinkAct::Heal().into()))),
+        meaning: Usual(|_| Some(Msg::Act(LinkAct::Heal().into()))),
     },
     Row {
         shown: "e E",
         means: line("key-election"),
         keys: &["e", "E"],
-        meaning: Usual(|key, _| Some(Msg::Jump(Jump::Election, key == "e"))),
+        meaning: Usual(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Election, key == "e"))),
     },
     Row {
         shown: "m M",
         means: line("key-commit"),
         keys: &["m", "M"],
-        meaning: Usual(|key, _| Some(Msg::Jump(Jump::Commit, key == "m"))),
+        meaning: Usual(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Commit, key == "m"))),
     },
     Row {
         shown: "f F",
         means: line("key-fault"),
         keys: &["f", "F"],
-        meaning: Usual(|key, _| Some(Msg::Jump(Jump::Fault, key == "f"))),
+        meaning: Usual(|Keystroke { key, .. }| Some(Msg::Jump(Jump::Fault, key == "f"))),
     },
     Row {
         shown: ", .",
         means: line("key-speed"),
         keys: &[",", "<", ".", ">"],
-        meaning: Usual(|key, now| {
+        meaning: Usual(|Keystroke { key, store, .. }| {
             let place = match key {
-                "." | ">" => now.speed.saturating_add(1).min(FASTEST),
-                _ => now.speed.saturating_sub(1),
+                "." | ">" => store.player.speed().saturating_add(1).min(FASTEST),
+                _ => store.player.speed().saturating_sub(1),
             };
             Some(Msg::Speed(place))
         }),
@@ -229,7 +198,7 @@ pub const TABLE: &[Row] = &[
         shown: "+ − 0",
         means: line("key-zoom"),
         keys: &["+", "=", "-", "_", "0"],
-        meaning: Usual(|key, _| {
+        meaning: Usual(|Keystroke { key, .. }| {
             Some(match key {
                 "0" => Msg::Fit,
                 "+" | "=" => Msg::Zoom(1.0 / ZOOM),
@@ -241,43 +210,45 @@ pub const TABLE: &[Row] = &[
         shown: "/ i",
         means: line("key-console"),
         keys: &["/", "i"],
-        meaning: Usual(|_, _| Some(Msg::FocusConsole)),
+        meaning: Usual(|_| Some(Msg::FocusConsole)),
     },
     Row {
         shown: "s",
         means: line("key-share"),
         keys: &["s"],
-        meaning: Usual(|_, _| Some(Msg::Open(Opening::Share))),
+        meaning: Usual(|_| Some(Msg::Open(Opening::Share))),
     },
     Row {
         shown: "l",
         means: line("key-lessons"),
         keys: &["l"],
-        meaning: Usual(|_, _| Some(Msg::Open(Opening::Lessons))),
+        meaning: Usual(|_| Some(Msg::Open(Opening::Lessons))),
     },
     Row {
         shown: "n N",
         means: line("key-note"),
         keys: &["n", "N"],
-        meaning: Usual(|key, _| Some(if key == "n" { Msg::NextNote } else { Msg::PreviousNote })),
+        meaning: Usual(|Keystroke { key, .. }| {
+            Some(if key == "n" { Msg::NextNote } else { Msg::PreviousNote })
+        }),
     },
     Row {
         shown: "b",
         means: line("key-branches"),
         keys: &["b"],
-        meaning: Usual(|_, _| Some(Msg::Open(Opening::Branches))),
+        meaning: Usual(|_| Some(Msg::Open(Opening::Branches))),
     },
     Row {
         shown: "v",
         means: line("key-turn"),
         keys: &["v"],
-        meaning: Usual(|_, _| Some(Msg::TurnPair)),
+        meaning: Usual(|_| Some(Msg::TurnPair)),
     },
     Row {
         shown: "d",
         means: line("key-difference"),
         keys: &["d"],
-        meaning: Usual(|_, _| Some(Msg::ToDifference)),
+        meaning: Usual(|_| Some(Msg::ToDifference)),
     },
     Row {
         shown: "k",
@@ -310,30 +281,20 @@ pub const TABLE: &[Row] = &[
         keys: &["w", "Escape", "PageUp", "PageDown", "ArrowLeft", "ArrowRight", " "],
         meaning: InMode(key_modes::present),
     },
-    Row {
-        shown: "u",
-        means: line("key-undo"),
-        keys: &["u"],
-        meaning: Usual(|_, _| Some(Msg::Undo)),
-    },
+    Row { shown: "u", means: line("key-undo"), keys: &["u"], meaning: Usual(|_| Some(Msg::Undo)) },
     Row {
         shown: "?",
         means: line("key-help"),
         keys: &["?"],
-        meaning: Usual(|_, _| Some(Msg::Open(Opening::Help))),
+        meaning: Usual(|_| Some(Msg::Open(Opening::Help))),
     },
     Row {
         shown: "o",
         means: line("key-settings"),
         keys: &["o"],
-        meaning: Usual(|_, _| Some(Msg::OpenTool(Tool::Settings))),
+        meaning: Usual(|_| Some(Msg::OpenTool(Tool::Settings))),
     },
-    Row {
-        shown: "Esc",
-        means: line("key-close"),
-        keys: &["Escape"],
-        meaning: Usual(|_, now| now.escape()),
-    },
+    Row { shown: "Esc", means: line("key-close"), keys: &["Escape"], meaning: Usual(escape) },
 ];
 
 /// The factor by which one press changes the length of the timeline.
@@ -345,37 +306,15 @@ const LEAP: f64 = 0.2;
 /// The position of the highest speed.
 pub const FASTEST: u8 = 40;
 
-/// The usual message for `key`, under the browser's name for it. A dialog keeps all keys except Escape.
-#[must_use]
-pub fn message(key: &str, now: &Situation) -> Option<Msg> {
-    if now.dialog && key != "Escape" {
-        return None;
-    }
-    let of_menu = now.menu.as_ref().and_then(|menu| menu.pressed(key));
-    let of_composer = now.composing.as_ref().and_then(|composer| composer.pressed(key));
-    if let Some(msg) = of_menu.or(of_composer) {
-        return Some(msg);
-    }
-    let is_number = matches!(key.as_bytes(), [b'1'..=b'9'] | [b'1'..=b'9', b'0'..=b'9']);
-    let name = if is_number { "#" } else { key };
-    rows(name).find_map(|row| match row.meaning {
-        Usual(message) => message(key, now),
-        InMode(_) => None,
-    })
-}
-
 fn rows(key: &str) -> impl Iterator<Item = &'static Row> {
     TABLE.iter().filter(move |row| row.keys.contains(&key))
 }
 
 impl Keystroke<'_> {
-    /// The meaning of the key on its page, which shows this menu.
+    /// The meaning of the key on its page.
     #[must_use]
-    pub fn msg(self, menu: Option<&MenuView>) -> Option<Msg> {
-        if let Some(msg) = self.msg_in_mode() {
-            return Some(msg);
-        }
-        message(self.key, &Situation::with_menu(self.store, menu.cloned()))
+    pub fn msg(self) -> Option<Msg> {
+        self.msg_in_mode().or_else(|| self.usual_msg())
     }
 
     fn msg_in_mode(self) -> Option<Msg> {
@@ -395,15 +334,77 @@ impl Keystroke<'_> {
             return Some(Msg::Stretch(false));
         }
         rows(key).find_map(|row| match row.meaning {
-            InMode(msg) => msg(self),
+            InMode(meaning) => meaning(self),
             Usual(_) => None,
+        })
+    }
+
+    /// The meaning in the lab. A dialog keeps all keys except Escape.
+    fn usual_msg(self) -> Option<Msg> {
+        let Self { key, store, menu, .. } = self;
+        if store.dialogs.open.is_some() && key != "Escape" {
+            return None;
+        }
+
+        let of_menu = menu.and_then(|menu| menu.pressed(key));
+        let of_composer = Composer::of(store).and_then(|composer| composer.pressed(key));
+        if let Some(msg) = of_menu.or(of_composer) {
+            return Some(msg);
+        }
+
+        let is_number = matches!(key.as_bytes(), [b'1'..=b'9'] | [b'1'..=b'9', b'0'..=b'9']);
+        let name = if is_number { "#" } else { key };
+        rows(name).find_map(|row| match row.meaning {
+            Usual(meaning) => meaning(self),
+            InMode(_) => None,
         })
     }
 }
 
+fn selected_server(store: &Store) -> Option<&Server> {
+    store.timeline().world().server(store.selected.server()?)
+}
+
+/// The meaning of a number: an answer to the open question, or else a server.
+fn number(Keystroke { key, store, .. }: Keystroke<'_>) -> Option<Msg> {
+    let number = key.parse().ok()?;
+    if let Some(question) = QuestionView::current(store).filter(|question| question.is_open) {
+        return question.pressed(number).map(Msg::Answer);
+    }
+
+    let id = NodeId::new(number)?;
+    let is_selected = selected_server(store).is_some_and(|server| server.node().id() == id);
+    Some(match (store.composing.is_some(), key.as_bytes()) {
+        (false, _) if is_selected => Msg::Menu(MenuOf::Server(id)),
+        (false, _) => Msg::Select(id),
+        // The first digit has switched a server of its own.
+        (true, [_, _]) => Msg::SwitchInstead(id),
+        (true, _) => Msg::SwitchSide(id),
+    })
+}
+
+/// The meaning of Escape, which closes whatever was opened last.
+fn escape(Keystroke { store, menu, .. }: Keystroke<'_>) -> Option<Msg> {
+    if store.dialogs.open.is_some() {
+        Some(Msg::Close)
+    } else if store.composing.is_some() {
+        Some(Msg::GiveUpComposed)
+    } else if menu.is_some() {
+        Some(Msg::Menu(MenuOf::Nothing))
+    } else if store.drawer.tool.is_some() {
+        Some(Msg::CloseDrawer)
+    } else if selected_server(store).is_some() || store.selected.message().is_some() {
+        Some(Msg::Deselect)
+    } else if store.notices.shown.is_some() {
+        Some(Msg::Dismiss)
+    } else {
+        None
+    }
+}
+
 /// Starts a selection of several servers, or cancels the current one.
-fn composed(now: &Situation, composed: Composed) -> Msg {
-    if now.composing.is_some() { Msg::GiveUpComposed } else { Msg::Compose(composed) }
+fn composed(store: &Store, composed: Composed) -> Msg {
+    if store.composing.is_some() { Msg::GiveUpComposed } else { Msg::Compose(composed) }
 }
 
 /// The name of a key in the table: the typed letter, or else the one printed there on a Latin
@@ -437,54 +438,6 @@ const TOGETHER_MS: f64 = 900.0;
 #[must_use]
 pub fn help(language: Language) -> Vec<(&'static str, String)> {
     TABLE.iter().map(|row| (row.shown, language.say(row.means).to_owned())).collect()
-}
-
-impl Situation {
-    /// The current state on which a key's meaning depends.
-    #[must_use]
-    pub fn of(store: &Store) -> Self {
-        Self::with_menu(store, MenuView::of(store))
-    }
-
-    /// The same without computing the menu, which is not in the player's download.
-    fn with_menu(store: &Store, menu: Option<MenuView>) -> Self {
-        let world = store.timeline().world();
-        let (server, message) = match store.selected.what {
-            Some(Selection::Server(id)) => (world.server(id), None),
-            Some(Selection::Message(id)) => (None, Some(id)),
-            Some(Selection::Link(..) | Selection::Site(_)) => (None, None),
-            None => (None, None),
-        };
-        Self {
-            server: server.map(|server| (server.node().id(), server.standing())),
-            frozen: server.is_some_and(Server::is_paused),
-            message,
-            menu,
-            composing: Composer::of(store),
-            question: LessonView::of(store).and_then(|lesson| lesson.question),
-            dialog: store.dialogs.open.is_some(),
-            drawer: store.drawer.tool.is_some(),
-            notice: store.notices.shown.is_some(),
-            speed: store.player.speed(),
-        }
-    }
-
-    /// The message for Escape, which closes whatever was opened last.
-    fn escape(&self) -> Option<Msg> {
-        if self.dialog {
-            Some(Msg::Close)
-        } else if self.composing.is_some() {
-            Some(Msg::GiveUpComposed)
-        } else if self.menu.is_some() {
-            Some(Msg::Menu(MenuOf::Nothing))
-        } else if self.drawer {
-            Some(Msg::CloseDrawer)
-        } else if self.server.is_some() || self.message.is_some() {
-            Some(Msg::Deselect)
-        } else {
-            self.notice.then_some(Msg::Dismiss)
-        }
-    }
 }
 
 #[cfg(test)]

@@ -29,7 +29,7 @@ impl NoticeView {
     pub(crate) fn of_comparison(store: &Store) -> Option<Self> {
         let is_known = |text: &String| store.notices.dismissed_warning.as_ref() == Some(text);
         let text =
-            crate::frame::pair::warning(&store.play, store.language).filter(|it| !is_known(it))?;
+            crate::panel::pair::warning(&store.play, store.language).filter(|it| !is_known(it))?;
         (store.drawer.tool != Some(Tool::Compare)).then_some(Self { is_error: false, text })
     }
 

@@ -1,28 +1,15 @@
-//! The log tables.
+//! The rows of the log table.
 
 use super::conflicts::can_overwrite;
 use crate::geometry::folds::LogColumn;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::messages::{self, Concern, command, entry};
-use playback::{Observed, OpenLog, Seen};
+use playback::messages::{Concern, command, entry};
+use playback::{Observed, OpenLog, Seen, messages};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::say;
 use sim::internal::is_committed;
 use sim::{RoleKind, Server, World};
-
-/// The log tables.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Logs {
-    /// The first column's index.
-    pub first: Index,
-    /// The number of columns.
-    pub columns: usize,
-    /// The last index that any server has.
-    pub last: Index,
-    /// One row a server, ascending.
-    pub rows: Vec<LogRow>,
-}
 
 /// One server's log.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,43 +73,44 @@ const MAX_LINES: u64 = 5;
 /// The number of keys that are written out.
 const MAX_STORED: usize = 6;
 
-impl Logs {
-    /// A few consecutive indexes, from which a `Table` takes its widths before it has columns.
-    pub(super) fn sample(store: &Store, shown: &Observed<'_>) -> Self {
-        let count = 7;
-        let last = shown.servers.iter().map(|server| server.last.0).max().unwrap_or_default();
-        let newest = last.saturating_sub(count as u64 - 2).max(1);
+/// A few consecutive indexes, from which a `Table` takes its widths before it has columns.
+pub(super) fn sample(store: &Store, shown: &Observed<'_>) -> Vec<LogRow> {
+    let count = 7;
+    let last = shown.servers.iter().map(|server| server.last.0).max().unwrap_or_default();
+    let newest = last.saturating_sub(count as u64 - 2).max(1);
 
-        // The entry that a violation is about is in sight.
-        let centred =
-            messages::index(&store.play).map(|index| index.0.saturating_sub(count as u64 / 2));
-        let wanted = store.layout.opened_stack.map(|stack| stack.first).or(centred);
-        let first = wanted.map_or(newest, |first| first.clamp(1, newest));
+    // The entry that a violation is about is in sight.
+    let centred =
+        messages::index(&store.play).map(|index| index.0.saturating_sub(count as u64 / 2));
+    let wanted = store.layout.opened_stack.map(|stack| stack.first).or(centred);
+    let first = wanted.map_or(newest, |first| first.clamp(1, newest));
 
-        let columns: Vec<_> = (first..=u64::MAX).take(count).map(LogColumn::single).collect();
-        Self::in_columns(store, shown, &columns)
-    }
+    let columns: Vec<_> = (first..=u64::MAX).take(count).map(LogColumn::single).collect();
+    in_columns(store, shown, &columns)
+}
 
-    /// The logs with one cell for each column. That of a stack is the server's last entry in it.
-    pub(super) fn in_columns(store: &Store, shown: &Observed<'_>, columns: &[LogColumn]) -> Self {
-        let last = shown.servers.iter().map(|server| server.last).max().unwrap_or_default();
-        let about = messages::index(&store.play);
-        let mut rows: Vec<LogRow> = match (shown.world, store.play.log()) {
-            (Some(world), _) => {
-                let leader = world.leader().and_then(|id| world.server(id)).map(Server::node);
-                let servers = world.servers().iter();
-                servers.map(|server| row(world, server, leader, columns, store.language)).collect()
-            }
-            (None, Some(log)) => of_log(log, &shown.servers, columns),
-            (None, None) => Vec::new(),
-        };
-        for row in &mut rows {
-            let selected = || playback::internal::selected_step(&store.play, row.id);
-            row.concern = about.zip(messages::concern(&store.play, row.id).or_else(selected));
+/// The logs with one cell for each column. That of a stack is the server's last entry in it.
+pub(super) fn in_columns(
+    store: &Store,
+    shown: &Observed<'_>,
+    columns: &[LogColumn],
+) -> Vec<LogRow> {
+    let about = messages::index(&store.play);
+    let mut rows: Vec<LogRow> = match (shown.world, store.play.log()) {
+        (Some(world), _) => {
+            let leader = world.leader().and_then(|id| world.server(id)).map(Server::node);
+            let servers = world.servers().iter();
+            servers.map(|server| row(world, server, leader, columns, store.language)).collect()
         }
-        name_configurations(&mut rows);
-        Self { first: Index(columns[0].first), columns: columns.len(), last, rows }
+        (None, Some(log)) => of_log(log, &shown.servers, columns),
+        (None, None) => Vec::new(),
+    };
+    for row in &mut rows {
+        let selected = || playback::internal::selected_step(&store.play, row.id);
+        row.concern = about.zip(messages::concern(&store.play, row.id).or_else(selected));
     }
+    name_configurations(&mut rows);
+    rows
 }
 
 /// Gives a configuration the same name on every server. One that joined later does not know the

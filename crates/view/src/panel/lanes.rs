@@ -1,6 +1,6 @@
 //! The contents of the lane below each row of the log table.
 
-use super::logs::{LogRow, is_initial, progress};
+use super::log_rows::{LogRow, is_initial, progress};
 use super::overwritten::DeletedEntry;
 use super::table::Table;
 use crate::state::store::Store;
@@ -65,7 +65,7 @@ impl LogLane {
     /// A lane for each row of the table.
     pub(crate) fn all(store: &Store, table: &Table, speed: ScreenSpeed) -> Vec<Self> {
         let marks = marks(store, table.leader, speed);
-        let lanes = table.logs.rows.iter().map(|row| {
+        let lanes = table.rows.iter().map(|row| {
             let own = marks.iter().filter(|(server, _)| *server == row.id);
             Self::new(store, table, row, own.map(|(_, mark)| mark.clone()).collect())
         });

@@ -1,9 +1,8 @@
-//! The client's console.
+//! The requests in the client's list.
 
 use super::clock::span;
-use crate::state::console::{ConsoleError, is_get, suggestion, usages};
 use crate::state::store::Store;
-use crate::text::words::{self, Language};
+use crate::text::words::Language;
 use playback::internal::{Narrator, Wait};
 use playback::messages::entry::{changed, short};
 use raft::{LogPosition, NodeId, RequestId};
@@ -16,21 +15,6 @@ use sim::{
     RequestStatus, Response, Span, Target, Told, Watched,
 };
 use std::borrow::Cow;
-
-/// The client's console.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Client {
-    /// The typed text.
-    pub input: String,
-    /// The mistake in it, after it was sent.
-    pub error: Option<String>,
-    /// The server to which it goes; none for the leader.
-    pub target: Option<NodeId>,
-    /// The way in which a read is answered, if the text is one; none for a read through the log.
-    pub reads: Option<Option<ReadBy>>,
-    /// The last requests, newest first.
-    pub requests: Vec<RequestView>,
-}
 
 /// One request.
 #[derive(Clone, Debug, PartialEq)]
@@ -77,45 +61,17 @@ pub enum RequestState {
 /// The number of listed requests; the list scrolls.
 const SHOWN: usize = 24;
 
-impl Client {
-    pub(crate) fn of(store: &Store) -> Self {
-        let world = store.timeline().world();
-        let ended = world.ended_from(world.ended().saturating_sub(SHOWN));
-        let mut lives: Vec<&RequestLife> = ended.chain(world.pending()).collect();
-        // A watch goes on, and stays in sight.
-        let watches = |status: &RequestLife| matches!(status.life, RequestStatus::Watching(_));
-        sim::ascend(&mut lives, |status| (!watches(status), core::cmp::Reverse(status.id)));
-        lives.truncate(SHOWN);
-        Self {
-            input: store.console.input.clone(),
-            error: store
-                .console
-                .error
-                .as_ref()
-                .map(|error| wrong(error, &store.console.input, store.language)),
-            target: store.console.target,
-            reads: (is_get(&store.console.input) && store.code().is_none())
-                .then_some(store.console.reads),
-            requests: lives.into_iter().map(|status| view(store, status)).collect(),
-        }
-    }
-}
+/// The last requests, newest first.
+pub(super) fn latest(store: &Store) -> Vec<RequestView> {
+    let world = store.timeline().world();
+    let ended = world.ended_from(world.ended().saturating_sub(SHOWN));
+    let mut lives: Vec<&RequestLife> = ended.chain(world.pending()).collect();
 
-/// The mistake in the typed text, as a sentence.
-fn wrong(error: &ConsoleError, input: &str, language: Language) -> String {
-    match error {
-        ConsoleError::NoSuchCommand => {
-            if let Some(command) = suggestion(input) {
-                return say!(language, "console.did-you-mean", command = command);
-            }
-            let commands = usages().collect::<Vec<_>>().join(", ");
-            say!(language, "console.no-such-command", commands = commands)
-        }
-        ConsoleError::Wrong { expected } => {
-            say!(language, "console.wrong-count", expected = expected)
-        }
-        ConsoleError::Refused(refusal) => words::refusal(refusal, language),
-    }
+    // A watch goes on, and stays in sight.
+    let watches = |status: &RequestLife| matches!(status.life, RequestStatus::Watching(_));
+    sim::ascend(&mut lives, |status| (!watches(status), core::cmp::Reverse(status.id)));
+    lives.truncate(SHOWN);
+    lives.into_iter().map(|status| view(store, status)).collect()
 }
 
 pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
