@@ -53,7 +53,11 @@ impl Lesson {
 
     pub(crate) fn own(mut scenario: Scenario) -> Self {
         let task = if scenario.is_operated() { Some(address(&scenario)) } else { None };
-        scenario.teaching.marks.retain(|(_, mark)| !mark.is_of_task());
+        for goal in &mut scenario.teaching.goals {
+            goal.buttons.clear();
+            goal.wrong_choices.clear();
+            goal.puzzle = None;
+        }
         Self { address: address(&scenario), scenario, task }
     }
 

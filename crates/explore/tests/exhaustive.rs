@@ -310,7 +310,7 @@ fn unusual_moment(dice: &mut u64) -> Timeline {
     let raft = &mut settings.raft;
     (raft.pre_vote, raft.check_quorum, raft.stickiness) = (one_in(5), one_in(5), one_in(5));
     (raft.eager_commit, raft.batch) = (one_in(4), if one_in(3) { 1 } else { raft.batch });
-    settings.leader_noop = !one_in(4);
+    settings.raft.leader_noop = !one_in(4);
     let mut timeline = new(settings);
     _ = timeline.act(ServerAct::ElectionTimeout(id(1)));
     for _ in 0..6 + roll(dice) % 30 {
@@ -547,7 +547,7 @@ fn an_entry_that_is_not_on_a_majority_of_disks_is_lost_within_the_first_bounds()
 #[test]
 fn a_message_may_arrive_before_an_unfinished_write_completes() {
     let mut settings = without("entries-on-disk");
-    settings.leader_noop = false;
+    settings.raft.leader_noop = false;
     // The acknowledgements are in flight, and the followers' disks are still writing.
     let timeline = writing(settings, &[], 415);
     assert!(timeline.world().broken().is_empty());

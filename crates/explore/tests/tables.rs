@@ -345,7 +345,8 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
     let (mut asked, mut lost) = (0, 0);
     for seed in 0..scale::count(150) {
         let (dice, servers) = (&mut Dice(seed), [3, 4, 5, 7][seed as usize % 4]);
-        let settings = Settings { servers, leader_noop: seed % 3 != 0, ..Settings::default() };
+        let mut settings = Settings { servers, ..Settings::default() };
+        settings.raft.leader_noop = seed % 3 != 0;
         let mut timeline = Timeline::new(Script { settings, seed, acts: Vec::new() });
         let mut safe = BTreeSet::new();
         for count in 0..60 {

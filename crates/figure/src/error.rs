@@ -31,8 +31,7 @@ impl Error {
 
 impl From<&ParseError> for Error {
     fn from(error: &ParseError) -> Self {
-        let hint = error.hint.as_ref().map(|hint| format!(" ({hint})")).unwrap_or_default();
-        let message = format!("expected {}, found {}{hint}", error.expected, error.found);
+        let message = error.say_with_hint(scenario::Language::ENGLISH);
         Self {
             line: error.line as usize,
             column: error.column as usize,

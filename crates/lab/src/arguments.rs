@@ -483,7 +483,7 @@ pub(crate) struct New {
     pub(crate) language: LanguageOption,
     /// Create a JavaScript server instead: the reference server (whole), or an exercise with its tests.
     #[arg(long, value_name = "EXERCISE", num_args = 0..=1, default_missing_value = "whole",
-        value_parser = own::internal::COURSE.map(|exercise| exercise.files.name))]
+        value_parser = own::internal::COURSE.map(|exercise| exercise.name))]
     pub(crate) server: Option<String>,
 }
 

@@ -7,10 +7,7 @@ use own::internal::COURSE;
 use std::process::ExitCode;
 
 pub(crate) fn new(args: &New) -> Result<ExitCode> {
-    let exercise = COURSE
-        .iter()
-        .map(|exercise| exercise.files)
-        .find(|files| Some(files.name) == args.server.as_deref());
+    let exercise = COURSE.iter().find(|files| Some(files.name) == args.server.as_deref());
     let text = match exercise {
         Some(exercise) if exercise.code == own::SERVER => own::internal::standalone_server(),
         Some(exercise) => exercise.code.to_owned(),

@@ -129,7 +129,7 @@ fn offered_moves(game: &Game, language: Language) -> String {
     for next in game.offered() {
         names.push(match next {
             Move::Button(position) => {
-                format!("{next} ({})", game.attempt.buttons[position].label.read(language))
+                format!("{next} ({})", game.attempt.goal.buttons[position].label.read(language))
             }
             Move::On(..) => next.to_string(),
         });

@@ -15,7 +15,6 @@ use playback::internal::{
 };
 use playback::{Destination, Playback};
 use report::{ClusterState, ServerState};
-use scenario::internal::full_state;
 use scenario::internal::typography::join;
 use scenario::{Language, Played, described, say};
 use sim::internal::{PastDeparture, ServerFault, past_departures};
@@ -33,7 +32,7 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
     let source = Source::of(&args.run)?;
     let examined = examine(&source, given.as_ref(), language)?;
 
-    let state = full_state(&examined.played.world, language);
+    let state = scenario::described::state(&examined.played.world, language);
     if args.json {
         let json = serde_json::to_string_pretty(&state).map_err(|why| why.to_string())?;
         print(&format!("{json}\n"))?;
@@ -44,7 +43,7 @@ pub(crate) fn run(args: &Run) -> Result<ExitCode> {
             note!("{}", failed.sentence());
         }
     } else {
-        print_text(&source, &examined, &state.cluster, language)?;
+        print_text(&source, &examined, &state, language)?;
     }
     Ok(if examined.failures.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) })
 }

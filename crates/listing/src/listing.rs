@@ -6,7 +6,6 @@ use crate::row::Row;
 use crate::text::{Handler, LineId, Situation};
 use crate::value::Value;
 use crate::walk::{Variables, Walk};
-use raft::internal::Inspect;
 use raft::{Body, Fired, Index, Input, Log, Message, NodeId, ReadMode};
 use sim::RoleKind;
 use sim::internal::replay::ServerStep;
@@ -143,7 +142,6 @@ fn situation(step: &ServerStep, role: RoleKind) -> Situation {
 
     Situation {
         config: *node.config(),
-        appends_noop: Inspect(node).appends_noop(),
         role: Some(if role == RoleKind::PreCandidate { RoleKind::Follower } else { role }),
         is_compacted,
         is_read_by_lease: matches!(step.input, Some(Input::Read(_, ReadMode::Lease))),

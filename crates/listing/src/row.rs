@@ -87,7 +87,6 @@ impl Row {
     pub fn without_values(handler: Handler, settings: &Settings) -> Vec<Self> {
         let situation = Situation {
             config: settings.raft,
-            appends_noop: settings.leader_noop,
             role: None,
             is_compacted: false,
             is_read_by_lease: settings.raft.lease_reads,

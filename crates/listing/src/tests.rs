@@ -28,7 +28,7 @@ fn settings(level: Level, seed: u64, dice: &mut Dice) -> Settings {
     settings.disk_sync.most = Span::ms(dice.one_of(&[5, 40]));
     settings.raft.batch = dice.one_of(&[1, 2, 64]);
     settings.raft.fast_backtracking = dice.below(2) == 0;
-    settings.leader_noop = dice.below(4) > 0;
+    settings.raft.leader_noop = dice.below(4) > 0;
 
     if level >= Level::Extended {
         let raft = &mut settings.raft;

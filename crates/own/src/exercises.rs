@@ -11,13 +11,6 @@ pub struct Exercise {
     pub code: &'static str,
     /// The scenarios by which it is tested, the easiest first; none for the whole server.
     pub tests: &'static [&'static str],
-}
-
-/// An exercise, with the parts that the page needs.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Task {
-    /// The name, the starting file and the tests in a terminal.
-    pub files: Exercise,
     /// The name in the page's addresses.
     pub alias: &'static str,
     /// The starting file without its instructions. Links hold a diff against it, so it never changes.
@@ -34,18 +27,16 @@ macro_rules! asset {
     };
 }
 
-macro_rules! task {
+macro_rules! exercise {
     ($alias:literal, $name:literal, [$($staged:literal),+], [$($test:literal),+], $about:literal) => {
-        Task {
-            files: Exercise {
-                name: $name,
-                code: concat!(
-                    "// Exercise ", $alias, ": ", $about,
-                    "\n// The reference server supplies the other handlers; `raft-lab new --server` prints it.\n",
-                    asset!($name, ".js"),
-                ),
-                tests: &[$(asset!($test, ".raft")),+, $(asset!($staged, ".raft")),+],
-            },
+        Exercise {
+            name: $name,
+            code: concat!(
+                "// Exercise ", $alias, ": ", $about,
+                "\n// The reference server supplies the other handlers; `raft-lab new --server` prints it.\n",
+                asset!($name, ".js"),
+            ),
+            tests: &[$(asset!($test, ".raft")),+, $(asset!($staged, ".raft")),+],
             alias: $alias,
             template: asset!($name, ".js"),
             staged: &[$(asset!($staged, ".raft")),+],
@@ -55,30 +46,32 @@ macro_rules! task {
 }
 
 /// The exercises in their order, then the whole server.
-pub const COURSE: [Task; 4] = [
-    task!(
+pub const COURSE: [Exercise; 4] = [
+    exercise!(
         "1",
         "vote",
         ["both-ask", "voter-crashes", "short-log"],
         ["vote", "vote-2", "vote-3", "vote-4"],
         "who leads? This handler grants every vote. Fix it (§5.2, §5.4.1)."
     ),
-    task!(
+    exercise!(
         "2",
         "log",
         ["late-message"],
         ["log", "log-2"],
         "one log. This handler always truncates the log, and checks too little. Fix it (§5.3)."
     ),
-    task!(
+    exercise!(
         "3",
         "commit",
         ["figure-8"],
         ["commit"],
         "when is it safe? This handler commits by counting replicas alone. Fix it (§5.4.2)."
     ),
-    Task {
-        files: Exercise { name: "whole", code: SERVER, tests: &[] },
+    Exercise {
+        name: "whole",
+        code: SERVER,
+        tests: &[],
         alias: "all",
         template: SERVER,
         staged: &[asset!("leader-crashes", ".raft")],

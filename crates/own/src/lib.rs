@@ -45,7 +45,7 @@ pub use refused::Refused;
 /// Items for the other crates of this workspace. They may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::exercises::{COURSE, Task, standalone_server};
+    pub use crate::exercises::{COURSE, standalone_server};
     pub use crate::host::difference::{Difference, Part};
     pub use crate::host::session::Session;
     pub use crate::js::engine::Definition;

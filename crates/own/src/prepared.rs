@@ -28,8 +28,7 @@ pub struct FailedRun {
 /// The reason why the file cannot be loaded.
 pub fn first_failure(code: &str) -> Result<Option<FailedRun>, Mistake> {
     let staged: Vec<_> = COURSE.iter().flat_map(|task| task.staged).collect();
-    let others =
-        COURSE.iter().flat_map(|task| task.files.tests).filter(|test| !staged.contains(test));
+    let others = COURSE.iter().flat_map(|task| task.tests).filter(|test| !staged.contains(test));
 
     for text in staged.iter().copied().chain(others) {
         let Ok(run) = scenario::parse(text) else { continue };

@@ -50,7 +50,7 @@ fn blamed<'a>(code: &'a str, judgement: &Judgement) -> (&'static str, &'a str) {
 fn correct_servers_pass_every_test_without_blame() {
     let (servers, runs) = (files("servers"), files("runs"));
     assert_eq!((servers.len(), runs.len()), (35, 5));
-    let exercises = COURSE.iter().flat_map(|it| it.files.tests).copied();
+    let exercises = COURSE.iter().flat_map(|it| it.tests).copied();
     for text in runs.iter().map(|it| it.1.as_str()).chain(exercises) {
         for (name, code) in scale::sample(&servers) {
             assert!(passes(code, &scenario::parse(text).unwrap()), "{name}\n{text}");
@@ -82,26 +82,22 @@ fn each_template_fails_all_its_tests_and_its_solution_passes_them() {
             task.steps.split("\n<\n").skip(1).fold(task.template.to_owned(), |code, step| {
                 let parts: Vec<&str> = step.split("\n>\n").collect();
                 let fails = |code: &str| {
-                    !task.files.tests.iter().all(|it| passes(code, &scenario::parse(it).unwrap()))
+                    !task.tests.iter().all(|it| passes(code, &scenario::parse(it).unwrap()))
                 };
                 assert!(fails(&code), "a partial solution passes:\n{code}");
                 edited(&code, parts[0], parts[1])
             });
-        assert!(task.files.code.ends_with(task.template));
-        for text in task.files.tests {
+        assert!(task.code.ends_with(task.template));
+        for text in task.tests {
             let test = scenario::parse(text).unwrap();
-            assert!(!passes(task.files.code, &test) && passes(&solution, &test), "{text}");
+            assert!(!passes(task.code, &test) && passes(&solution, &test), "{text}");
             assert!(scenario::internal::requirements(text)[0].handler.is_some());
         }
         assert_eq!(first_failure(&solution), Ok(None));
     }
     let never_commits = edited(COURSE[2].template, "this.commitIndex = n", ";");
     assert!(
-        COURSE[2]
-            .files
-            .tests
-            .iter()
-            .all(|it| !passes(&never_commits, &scenario::parse(it).unwrap()))
+        COURSE[2].tests.iter().all(|it| !passes(&never_commits, &scenario::parse(it).unwrap()))
     );
 }
 
@@ -236,7 +232,7 @@ fn a_branch_from_the_past_is_the_run_that_its_script_gives() {
 #[test]
 fn the_templates_play_their_released_runs() {
     let digests = ["vote", "log", "commit", "whole"].map(|name| {
-        let task = COURSE.iter().find(|it| it.files.name == name).unwrap();
+        let task = COURSE.iter().find(|it| it.name == name).unwrap();
         let (session, run) =
             (Session::new(task.template).unwrap(), scenario::parse(task.staged[0]).unwrap());
         scenario::play(&Scenario { script: session.script(&run.script), ..run })

@@ -24,13 +24,6 @@ export interface PlaygroundEvents {
     branch: BranchInfo;
 }
 
-export interface ClusterState {
-    /** The run's departures from standard Raft, such as disabled rules; absent if there are none. */
-    modified?: string;
-    /** The manual edits so far, each with its old and its new value; absent if there are none. */
-    edits?: string[];
-}
-
 export interface Playground {
     /** Adds a listener, and returns a function that removes it. */
     on<E extends keyof PlaygroundEvents>(event: E, listener: (detail: PlaygroundEvents[E]) => void): () => void;
@@ -286,9 +279,9 @@ impl JsPlayground {
     /// The current state of the cluster.
     #[wasm_bindgen(unchecked_return_type = "ClusterState")]
     pub fn state(&self) -> Result<JsValue, JsError> {
-        let state = self.playground.borrow().full_state();
+        let state = self.playground.borrow().state();
         let value = to_js(&state)?;
-        define_proto_keys(&state.cluster, &value)?;
+        define_proto_keys(&state, &value)?;
         Ok(value)
     }
 

@@ -228,13 +228,6 @@ impl Playground {
         described::state(self.timeline.world(), self.language)
     }
 
-    /// The state with the fields that only JavaScript gets.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn full_state(&self) -> report::internal::FullState {
-        scenario::internal::full_state(self.timeline.world(), self.language)
-    }
-
     /// Up to [`Playground::MAX_RETURNED`] records between two times in milliseconds.
     ///
     /// # Errors

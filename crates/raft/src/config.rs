@@ -3,6 +3,7 @@
 use crate::rule::RuleSet;
 use crate::types::LocalSpan;
 use crate::types::node_set::NodeSet;
+use crate::variants::Variants;
 
 /// The settings of one server. Every optional mechanism has a switch here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +58,11 @@ pub struct Config {
     /// True if leaders are elected as in Paxos, which Howard and Mortier state in Raft's terms. It is
     /// the same for all servers of a cluster, and never changes.
     pub paxos: bool,
+    /// True if a new leader appends a no-op (§8). Without one, entries from earlier terms, reads and membership
+    /// changes wait until a client's command is committed.
+    pub leader_noop: bool,
+    /// The departures from Raft, for teaching.
+    pub variants: Variants,
 }
 
 impl Config {
@@ -84,6 +90,8 @@ impl Config {
             parallel_disk: true,
             window: 256,
             paxos: false,
+            leader_noop: true,
+            variants: Variants::NONE,
         }
     }
 }

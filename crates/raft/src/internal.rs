@@ -2,14 +2,13 @@
 
 pub use crate::node::back_off::{BackOff, MAX_BACK_OFF};
 pub use crate::node::inspect::Inspect;
-pub use crate::node::variants::Variants;
 pub use crate::quorum::quorum_index;
 
+use crate::config::Config;
 use crate::io::Out;
 use crate::node::Node;
 use crate::node::progress::Progress;
-use crate::node::role::Follower;
-use crate::node::role::Role;
+use crate::node::role::{Follower, Role};
 use crate::quorum::configuration::Configuration;
 use crate::rule::RuleSet;
 use crate::storage::Persistent;
@@ -17,9 +16,10 @@ use crate::storage::durable::Durable;
 use crate::types::node_set::NodeSet;
 use crate::types::{Index, LocalSpan, LocalTime, NodeId, RequestId, Term};
 
-/// Sets a server's departures from Raft.
-pub const fn use_variants(node: &mut Node, variants: Variants) {
-    node.variants = variants;
+/// Takes over the no-op and the variants of these settings, without a step.
+pub const fn use_variants(node: &mut Node, config: &Config) {
+    node.config.leader_noop = config.leader_noop;
+    node.config.variants = config.variants;
 }
 
 /// The time for which a leader's lease lasts from now; none without a lease.
@@ -124,8 +124,8 @@ pub fn forget_unread(node: &mut Node) {
 #[must_use]
 pub fn dormant(node: &Node, term: Term) -> Node {
     let disk = Persistent { current_term: term, voted_for: None, ..node.persistent.clone() };
-    let Node { commit_index, last_applied, .. } = *node;
-    Node { commit_index, last_applied, ..Node::new(node.id, node.config, disk) }
+    let Node { commit_index, last_applied, repairs_losses, .. } = *node;
+    Node { commit_index, last_applied, repairs_losses, ..Node::new(node.id, node.config, disk) }
 }
 
 /// Replaces the disabled rules without a step, for a copy of a server that shows what a rule decides.

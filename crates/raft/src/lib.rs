@@ -42,6 +42,7 @@ mod rule;
 mod snapshot;
 mod storage;
 mod types;
+mod variants;
 
 pub use config::Config;
 pub use io::message::{Body, Conflict, Message, SnapshotInfo, Verdict};
@@ -61,3 +62,4 @@ pub use types::node_set::NodeSet;
 pub use types::{
     Command, Index, LocalSpan, LocalTime, LogPosition, NodeId, RequestId, Round, Term,
 };
+pub use variants::Variants;

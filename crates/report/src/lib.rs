@@ -13,8 +13,6 @@
 
 extern crate alloc;
 
-#[doc(hidden)]
-pub mod internal;
 mod log;
 mod record;
 mod state;

@@ -32,6 +32,14 @@ pub struct ClusterState {
     pub requests: Vec<RequestState>,
     /// The violations so far.
     pub broken: Vec<Broken>,
+    /// The run's departures from standard Raft, such as disabled rules; absent if there are none.
+    #[cfg_attr(feature = "typescript", tsify(optional))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub modified: Option<String>,
+    /// The manual edits so far, each with its old and its new value; absent if there are none.
+    #[cfg_attr(feature = "typescript", tsify(optional))]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub edits: Vec<String>,
 }
 
 /// One server.

@@ -365,11 +365,6 @@ pub fn last_vote(world: &World, server: raft::NodeId) -> Option<SentVote> {
     world.cluster.checks.last_vote(server)
 }
 
-/// Applies the settings that are not part of a node's `Config`.
-pub const fn configure(node: &mut raft::Node, settings: &crate::Settings) {
-    settings.configure(node);
-}
-
 /// The number of the current branch's actions that lie before this moment.
 #[must_use]
 pub const fn acts_done(timeline: &Timeline) -> usize {

@@ -170,13 +170,6 @@ fn settings(seed: u64) -> Settings {
         repairs_losses: false,
         revision: 0,
         manual: false,
-        leader_noop: true,
-        early_step_down: false,
-        ignore_stale: false,
-        early_vote: false,
-        polling: false,
-        fast_step_down: false,
-        back_off: false,
         slow_start: false,
         transfer_delay: Span::ZERO,
         strict_reconfig: false,
@@ -273,7 +266,7 @@ fn any_settings(seed: u64) -> Settings {
     }
     if seed > IDEALIZED {
         settings.raft.check_quorum = true;
-        settings.back_off = seed > EAGER;
+        settings.raft.variants.back_off = seed > EAGER;
         for (setting, amount) in named(&REAL_MECHANISMS) {
             setting.set(&mut settings, amount);
         }
@@ -283,8 +276,12 @@ fn any_settings(seed: u64) -> Settings {
     settings.raft.paxos = (OF_RAFT + 1..=OF_PAXOS).contains(&seed);
     settings.repairs_losses = OF_PAXOS < seed;
     settings.manual = AUTOMATIC < seed;
-    settings.leader_noop = seed <= AUTOMATIC;
-    [settings.early_step_down, settings.ignore_stale, settings.early_vote] = [UNVARIED < seed; 3];
+    settings.raft.leader_noop = seed <= AUTOMATIC;
+    [
+        settings.raft.variants.early_step_down,
+        settings.raft.variants.ignore_stale,
+        settings.raft.variants.early_vote,
+    ] = [UNVARIED < seed; 3];
     if AUTOMATIC < seed {
         for id in settings.all().iter() {
             _ = settings.start.set_log(id, &[1, 1, 2][..usize::from(id.number()).min(3)])

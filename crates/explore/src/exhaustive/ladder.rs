@@ -41,7 +41,7 @@ impl Requirement {
     pub const fn is_met(self, settings: &Settings) -> bool {
         match self {
             Self::FiveServers => settings.servers >= 4,
-            Self::SingleEntries => settings.raft.batch == 1 || !settings.leader_noop,
+            Self::SingleEntries => settings.raft.batch == 1 || !settings.raft.leader_noop,
             Self::PreVote => settings.raft.pre_vote,
         }
     }

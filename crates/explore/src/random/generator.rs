@@ -184,7 +184,7 @@ impl Generator {
         let is_user_server = settings.own.is_some();
         let theme = if is_user_server {
             Theme::basic(&mut self.rng)
-        } else if settings.early_vote && self.rng.once_in(2) {
+        } else if settings.raft.variants.early_vote && self.rng.once_in(2) {
             Theme::Leases
         } else {
             Theme::of(settings.raft.off, &mut self.rng)

@@ -60,7 +60,9 @@ impl Recipe<'_> {
         let incoming = LinkSelector { from: None, to: Some(leader), both: false };
         let cut_off = if self.rng.once_in(2) { LinkSelector::around(leader) } else { incoming };
         self.attempt.perform(LinkAct::Cut(cut_off));
-        if self.attempt.run.world().settings().early_vote && self.mix.has(Fault::Crashes) {
+        if self.attempt.run.world().settings().raft.variants.early_vote
+            && self.mix.has(Fault::Crashes)
+        {
             // The restarted servers have forgotten the leader, whose lease still holds.
             for id in &others {
                 self.attempt.perform(ServerAct::Crash(*id));

@@ -461,7 +461,7 @@ fn replay(table: &Table, History { leaderships, logs }: History) -> Option<Witne
     let settings = Settings {
         servers: logs.0.len() as u8,
         manual: true,
-        leader_noop: false,
+        raft: raft::Config { leader_noop: false, ..Settings::default().raft },
         ..Settings::default()
     };
     let mut driver = Origin::new(settings).drive(NodeSet::EMPTY)?;

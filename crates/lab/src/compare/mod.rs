@@ -11,7 +11,7 @@ use crate::input::Source;
 use crate::{Result, own, print};
 use playback::internal::failover::Options;
 use scenario::internal::UnrealProfile;
-use scenario::{Change, Comparison, OpenedRun, Profile, Run, Scenario};
+use scenario::{Change, Comparison, Language, OpenedRun, Profile, Run, Scenario};
 use sim::Settings;
 use std::process::ExitCode;
 
@@ -128,8 +128,7 @@ fn require_real_profiles(
 
 fn read_change(text: &str) -> Result<Change> {
     Change::read(text).map_err(|error| {
-        let message = error.to_string();
-        format!("--with: {}", message.strip_prefix("line 1, ").unwrap_or(&message))
+        format!("--with: column {}: {}", error.column, error.say_with_hint(Language::ENGLISH))
     })
 }
 

@@ -42,7 +42,6 @@ pub(super) enum When {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Situation {
     pub(crate) config: Config,
-    pub(crate) appends_noop: bool,
     /// The server's role; none for the lines of all roles.
     pub(crate) role: Option<RoleKind>,
     /// True if the request's prevLogIndex is compacted.
@@ -95,7 +94,7 @@ impl Line {
             When::Stickiness => config.stickiness,
             When::Leases => config.lease_reads,
             When::StickyLeases => config.stickiness && config.lease_reads,
-            When::Noop(is_on) => situation.appends_noop == is_on,
+            When::Noop(is_on) => situation.config.leader_noop == is_on,
             When::SerialDisk => !config.parallel_disk,
             When::Compacted(is_so) => situation.is_compacted == is_so,
             When::ReadByLease => situation.is_read_by_lease,

@@ -265,7 +265,7 @@ impl Walk<'_> {
         self.next_index = peers.iter().map(|peer| (peer, next_index)).collect();
         self.server.match_index = peers.iter().map(|peer| (peer, match_index)).collect();
 
-        if Inspect(self.before).appends_noop() {
+        if self.before.config().leader_noop {
             self.append_own(1);
             if let Role::Leader(leader) = self.real.node.role()
                 && let Some(peer) = leader.peers.iter().find(|peer| peer.next_index > next_index)

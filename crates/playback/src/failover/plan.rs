@@ -144,7 +144,7 @@ impl Plan {
     /// The time after that at which a trial with an open outage is stuck.
     #[must_use]
     pub fn longest_wait(&self) -> Span {
-        let back_off = if self.settings().back_off { MAX_BACK_OFF.0 } else { 0 };
+        let back_off = if self.settings().raft.variants.back_off { MAX_BACK_OFF.0 } else { 0 };
         Span(TIMEOUTS_TO_WAIT * self.timeout().0 + back_off)
     }
 

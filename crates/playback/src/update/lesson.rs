@@ -257,7 +257,7 @@ impl Playback {
         let Some(goal) = lesson.goal() else { return false };
         let world = self.timeline.world();
         let holds = |aim| progress(aim, world, Language::ENGLISH).is_reached;
-        if self.timeline.now() < goal.moment.at || !goal.aims.iter().all(holds) {
+        if self.timeline.now() < goal.moment.at || !goal.aims().all(holds) {
             return false;
         }
         let faults = self.faults_since(goal);

@@ -126,6 +126,14 @@ pub struct SavedView {
     pub walkthrough: Option<usize>,
 }
 
+impl SavedView {
+    /// The tool in the drawer, also in a visit that has the What if panel.
+    #[must_use]
+    pub fn tool(&self) -> Option<&str> {
+        if self.asks_what_if { Some("find") } else { self.tool.as_deref() }
+    }
+}
+
 impl Visit {
     /// True if both have the same branches, notes and comparison, whatever moment and panels they show.
     #[doc(hidden)]

@@ -151,7 +151,7 @@ impl Node {
         };
         self.start_leading(|_| next_index, out);
 
-        if self.appends_noop {
+        if self.config.leader_noop {
             self.append_noop(out);
         } else {
             self.broadcast_heartbeat(out);

@@ -24,7 +24,7 @@ impl Node {
         active.insert(self.id);
 
         if quorum.vote_result(active, NodeSet::EMPTY) == VoteResult::Won {
-            if self.variants.fast_step_down {
+            if self.config.variants.fast_step_down {
                 self.backdate_quorum_check(active);
             }
             out.effect(Effect::Reset(Timer::Election));

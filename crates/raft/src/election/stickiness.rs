@@ -52,7 +52,7 @@ impl Node {
         // A restarted server may have forgotten a leader whose lease still counts on it.
         let started = self.started_at.unwrap_or(self.now);
         let waits_after_start = self.config.lease_reads
-            && !self.variants.early_vote
+            && !self.config.variants.early_vote
             && self.now.is_within(self.config.election_timeout, started);
         if waits_after_start && !may_disrupt {
             out.fired(Fired::MayHaveHeard { candidate });
@@ -82,6 +82,6 @@ impl Node {
 
     /// True within the minimum election timeout. With polling, only the election timer ends a contact.
     pub(crate) fn is_recent_contact(&self, at: LocalTime, now: LocalTime) -> bool {
-        self.variants.polling || now.is_within(self.config.election_timeout, at)
+        self.config.variants.polling || now.is_within(self.config.election_timeout, at)
     }
 }

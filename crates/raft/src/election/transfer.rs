@@ -24,7 +24,8 @@ impl Node {
         };
 
         out.fired(Fired::BeginsTransfer { target });
-        let delayed_since = if self.variants.transfer_delay.0 > 0 { Some(self.now) } else { None };
+        let delayed_since =
+            if self.config.variants.transfer_delay.0 > 0 { Some(self.now) } else { None };
         leader.transfer =
             Some(Transfer { target, told: false, has_skipped_timeout: false, delayed_since });
 
@@ -40,7 +41,7 @@ impl Node {
         let leader = self.role.expect_leader_mut();
         let Some(transfer) = &mut leader.transfer else { return };
         let Some(since) = transfer.delayed_since else { return };
-        if self.now.is_within(self.variants.transfer_delay, since) {
+        if self.now.is_within(self.config.variants.transfer_delay, since) {
             return;
         }
 

@@ -163,7 +163,7 @@ impl Node {
             return;
         }
 
-        if self.variants.early_step_down {
+        if self.config.variants.early_step_down {
             out.fired(Fired::RemovedLeaderStepsDown { index });
         } else if !self.config.disregards(Rule::RemovedLeaderStepsDown, out) {
             return;

@@ -59,7 +59,7 @@ impl Node {
 
     /// True if the variant `ignore_stale` drops a request from an older term.
     pub(crate) const fn drops_stale_requests(&self) -> bool {
-        self.variants.ignore_stale && !self.config.is_off(Rule::StaleRequest)
+        self.config.variants.ignore_stale && !self.config.is_off(Rule::StaleRequest)
     }
 
     /// The term for which a response counts: its own. With [`Rule::StaleResponse`] disabled, a server that

@@ -73,7 +73,8 @@ impl<'a> Inspect<'a> {
     pub fn has_just_started(self) -> bool {
         let node = self.0;
         let started = node.started_at.unwrap_or(node.now);
-        !node.variants.early_vote && node.now.is_within(node.config.election_timeout, started)
+        !node.config.variants.early_vote
+            && node.now.is_within(node.config.election_timeout, started)
     }
 
     /// True if it is a voter in a configuration that may still be in use.
@@ -81,12 +82,6 @@ impl<'a> Inspect<'a> {
     pub fn is_needed_as_voter(self) -> bool {
         let node = self.0;
         node.configurations.since(node.commit_index).any(|members| members.is_voter(node.id))
-    }
-
-    /// True if it appends a no-op when it becomes the leader.
-    #[must_use]
-    pub const fn appends_noop(self) -> bool {
-        self.0.appends_noop
     }
 
     /// The highest index that a leader counts as being on a majority.

@@ -16,7 +16,6 @@ pub(crate) mod proposals;
 pub(crate) mod reads;
 pub(crate) mod role;
 mod step;
-pub(crate) mod variants;
 
 use crate::config::Config;
 use crate::io::message::{Body, Message};
@@ -25,7 +24,6 @@ use crate::log::{Log, Payload};
 use crate::node::configurations::Configurations;
 use crate::node::pending::Pending;
 use crate::node::role::{Follower, Role};
-use crate::node::variants::Variants;
 use crate::quorum::configuration::Configuration;
 use crate::storage::durable::Durable;
 use crate::storage::{Persistent, Snapshot};
@@ -58,9 +56,6 @@ pub struct Node {
     pub(crate) started_at: Option<LocalTime>,
     /// True if a leader sends entries again that a follower acknowledged and then lost.
     pub(crate) repairs_losses: bool,
-    /// True if a new leader appends a no-op.
-    pub(crate) appends_noop: bool,
-    pub(crate) variants: Variants,
 }
 
 impl Node {
@@ -91,8 +86,6 @@ impl Node {
             last_contact: None,
             started_at: None,
             repairs_losses: false,
-            appends_noop: true,
-            variants: Variants::default(),
         }
     }
 
@@ -106,25 +99,14 @@ impl Node {
 
     /// Restarts from `disk`: everything else is lost. A write that was not durable never completes.
     pub fn crash(&mut self, disk: Persistent) {
-        let Self { repairs_losses, appends_noop, variants, .. } = *self;
-        *self = Self {
-            repairs_losses,
-            appends_noop,
-            variants,
-            ..Self::new(self.id, self.config, disk)
-        };
+        *self =
+            Self { repairs_losses: self.repairs_losses, ..Self::new(self.id, self.config, disk) };
     }
 
     /// Sets whether a leader backtracks below a follower's `matchIndex` after a rejection there, as Figure 2 does.
     /// By default such a rejection counts as stale, which it is unless a disk lost entries.
     pub const fn repair_losses(&mut self, is_on: bool) {
         self.repairs_losses = is_on;
-    }
-
-    /// Sets whether a new leader appends a no-op (§8); by default it does. Without one, entries from earlier
-    /// terms, reads and membership changes wait until a client's command is committed.
-    pub const fn use_noop(&mut self, is_on: bool) {
-        self.appends_noop = is_on;
     }
 
     /// Sends a message in the current term.

@@ -62,7 +62,7 @@ impl Node {
     /// Handles a completed write, and continues the work that waited for it.
     pub(crate) fn on_persisted(&mut self, write: WriteId, out: &mut impl Out) {
         let before = self.durable.last_index();
-        let orders_votes = self.variants.orders_votes && !self.may_vote_twice();
+        let orders_votes = self.config.variants.orders_votes && !self.may_vote_twice();
         self.durable.completed(write, &self.persistent.log, orders_votes);
 
         match self.role {

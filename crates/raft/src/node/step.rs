@@ -293,7 +293,7 @@ impl Node {
             out.effect(Effect::Stop(Timer::Election));
         }
 
-        if !self.variants.back_off {
+        if !self.config.variants.back_off {
             for peer in &mut leader.peers {
                 peer.back_off = BackOff::IDLE;
             }

@@ -65,7 +65,7 @@ impl Node {
             if self.config.lease_reads {
                 self.start_round();
             }
-            if self.variants.back_off {
+            if self.config.variants.back_off {
                 self.advance_back_offs();
             }
             self.broadcast_heartbeat(out);
@@ -155,7 +155,7 @@ impl Node {
             return None;
         }
 
-        let responded_at = if self.variants.fast_step_down { Some(self.now) } else { None };
+        let responded_at = if self.config.variants.fast_step_down { Some(self.now) } else { None };
         let (sender, leader) = self.split_leader();
         leader.recent_active.insert(from);
         let peer = leader.peers.iter_mut().find(|peer| peer.id == from)?;

@@ -1,5 +1,7 @@
 //! The plain description of a cluster and its records; see the crate [`report`].
 
+use super::cause::modifications;
+use super::edit::edit_label;
 use crate::explain::cause::explain_violation_in;
 use crate::explain::rules::explain_in;
 use crate::explain::sentences::{explain_violation, headline};
@@ -11,6 +13,7 @@ use report::{
     Broken, ClusterState, Conclusion, EntryState, LogChange, LogState, MessageState, Passed,
     RequestState, RunRecord, ServerState, ServerSummary, Told,
 };
+use sim::internal::edits;
 use sim::{
     Action, Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome,
     Record, RequestLife, RequestStatus, Response, Running, Server, Time, Violation, World,
@@ -34,6 +37,8 @@ pub fn state(world: &World, language: Language) -> ClusterState {
         groups: world.groups().iter().map(names).collect(),
         requests: ended.chain(world.pending()).map(request).collect(),
         broken: world.broken().iter().map(|(at, it)| broken_in(world, *at, it, language)).collect(),
+        modified: modifications(world, language),
+        edits: edits(world).iter().map(edit_label).collect(),
     }
 }
 

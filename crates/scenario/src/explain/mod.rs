@@ -6,7 +6,6 @@ pub(crate) mod departure;
 pub mod described;
 pub(crate) mod difference;
 pub(crate) mod edit;
-pub(crate) mod full_state;
 pub(crate) mod recovery;
 pub(crate) mod rejection;
 pub(crate) mod rules;

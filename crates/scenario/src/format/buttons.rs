@@ -6,7 +6,6 @@ use crate::language::phrase::{Phrase, phrase};
 use crate::language::text::Text;
 use crate::model::button::Button;
 use crate::model::expect::SourceLine;
-use crate::model::marked::Marked;
 use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::{MAX_BUTTON_ACTS, MAX_BUTTONS};
@@ -102,11 +101,15 @@ impl ButtonReader {
         }
 
         errors.extend(turn_error(scenario, first.error.clone()));
+        let mut buttons = Vec::new();
         for Draft { button, has_action, error } in self.drafts {
             if !has_action {
                 errors.push(error.with_found(phrase!("found-none")));
             }
-            scenario.teaching.add_to_goal(Marked::Button(button));
+            buttons.push(button);
+        }
+        if let Some(goal) = scenario.teaching.goals.last_mut() {
+            goal.buttons = buttons;
         }
         errors
     }

@@ -11,12 +11,11 @@ use crate::model::expect::SourceLine;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::pin::Pin;
-use crate::model::teaching::{Answer, Choice, Goal, Question, Teaching};
+use crate::model::teaching::{Answer, Choice, Condition, Goal, Question, Teaching};
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::{MAX_ANSWERS, MAX_MINUTES};
-use crate::syntax::value;
-use crate::syntax::verb;
 use crate::syntax::words::Words;
+use crate::syntax::{value, verb};
 use alloc::vec::Vec;
 use raft::NodeSet;
 use sim::roles;
@@ -78,8 +77,6 @@ pub(crate) struct LessonReader {
     missing_answer_errors: Vec<Option<ParseError>>,
     /// For each goal, the error that its facts are missing; none if one has a mistake.
     missing_when_errors: Vec<Option<ParseError>>,
-    /// The line of each condition of the goals.
-    when_lines: Vec<SourceLine>,
 }
 
 impl LessonReader {
@@ -150,11 +147,11 @@ impl LessonReader {
             LessonLine::Mark | LessonLine::Pin => self.read_marks(kind, words, moment, servers),
             LessonLine::When => {
                 let goal = current_goal(self.teaching.goals.last_mut(), moment, &words)?;
-                if goal.aims.len() == MAX_ANSWERS {
+                if goal.conditions.len() == MAX_ANSWERS {
                     return Err(too_many_error(&words, phrase!("wants-aims", most = MAX_ANSWERS)));
                 }
-                goal.aims.push(aim::parse(&mut words, servers)?);
-                self.when_lines.push(SourceLine(words.line()));
+                let aim = aim::parse(&mut words, servers)?;
+                goal.conditions.push(Condition { line: SourceLine(words.line()), aim });
                 words.end()
             }
             LessonLine::Then => {
@@ -237,9 +234,7 @@ impl LessonReader {
         let goals = &mut self.teaching.goals;
 
         if goals.last().is_none_or(|last| last.moment != moment) {
-            let text = Text::default();
-            let reason = Text::default();
-            goals.push(Goal { moment, text, aims: Vec::new(), reason });
+            goals.push(Goal::at(moment));
             self.missing_when_errors.push(Some(error.with_found(phrase!("found-none"))));
         }
 
@@ -283,9 +278,9 @@ impl LessonReader {
     }
 
     /// Returns the lesson, and adds a mistake for each question that lacks a right or a wrong answer, and for each
-    /// goal without a `when` line. A task keeps the lines of its conditions, for its check.
-    pub(crate) fn finish(self, is_task: bool, mistakes: &mut Vec<ParseError>) -> Teaching {
-        let Self { mut teaching, missing_answer_errors, missing_when_errors, when_lines } = self;
+    /// goal without a `when` line.
+    pub(crate) fn finish(self, mistakes: &mut Vec<ParseError>) -> Teaching {
+        let Self { teaching, missing_answer_errors, missing_when_errors } = self;
         for (question, error) in teaching.questions.iter().zip(missing_answer_errors) {
             let has_right = question.answers.iter().any(|answer| answer.is_right);
             let has_wrong = question.answers.iter().any(|answer| !answer.is_right);
@@ -297,16 +292,10 @@ impl LessonReader {
         }
 
         for (goal, error) in teaching.goals.iter().zip(missing_when_errors) {
-            if goal.aims.is_empty()
+            if goal.conditions.is_empty()
                 && let Some(error) = error
             {
                 insert_by_line(mistakes, error);
-            }
-        }
-
-        if is_task {
-            for line in when_lines {
-                teaching.add_to_goal(Marked::When(line));
             }
         }
         teaching

@@ -30,10 +30,6 @@ pub struct Fresh {
 pub struct ParameterError {
     /// The parameter, as far as it goes: `servers=many`.
     pub parameter: String,
-    /// The expectation, in English.
-    pub expected: String,
-    /// The text that was found, in English.
-    pub found: String,
     mismatch: Box<Mismatch>,
 }
 
@@ -43,13 +39,7 @@ impl ParameterError {
             None => parameter.to_string(),
             Some((end, _)) => format!("{}…", &parameter[..end]),
         };
-        let expected = mismatch.expected.say(Language::ENGLISH);
-        Self {
-            parameter,
-            expected,
-            found: mismatch.found.say(Language::ENGLISH),
-            mismatch: Box::new(mismatch),
-        }
+        Self { parameter, mismatch: Box::new(mismatch) }
     }
 
     /// The longest parameter that is shown in full, in characters.
@@ -216,7 +206,10 @@ mod tests {
     #[test]
     fn what_cannot_be_says_which_what_was_expected_and_what_was_found() {
         let many = error_of("seed=7&servers=many");
-        assert_eq!((&*many.parameter, &*many.found), ("servers=many", "\"many\""));
+        assert_eq!(
+            (&*many.parameter, &*many.mismatch.found.say(Language::ENGLISH)),
+            ("servers=many", "\"many\"")
+        );
         for (text, found) in [
             ("server=3", "\"server\""),
             ("servers", "\"servers\""),
@@ -227,8 +220,8 @@ mod tests {
             ("seed=1%0aat+1ms+crash+S1", "more than one"),
             ("at=1s+2s", "\"2s\""),
         ] {
-            assert_eq!(error_of(text).found, found, "{text}");
+            assert_eq!(error_of(text).mismatch.found.say(Language::ENGLISH), found, "{text}");
         }
-        assert!(error_of(&"x".repeat(1 << 17)).expected.contains("at most"));
+        assert!(error_of(&"x".repeat(1 << 17)).say(Language::ENGLISH).contains("at most"));
     }
 }

@@ -408,7 +408,6 @@ impl Reader {
     /// Checks the lines against each other, and returns the scenario or all its mistakes.
     fn finish(mut self) -> Result<Scenario, Mistakes> {
         self.scenario.end = self.finish_end();
-        let is_task = self.is_task();
 
         if !self.progress.servers_unknown && !self.sites.is_incomplete() {
             let mut errors = self.finish_sites();
@@ -418,7 +417,7 @@ impl Reader {
             }
         }
 
-        self.scenario.teaching = self.lesson.finish(is_task, &mut self.mistakes);
+        self.scenario.teaching = self.lesson.finish(&mut self.mistakes);
         let mut errors = self.buttons.finish(&mut self.scenario);
         errors.extend(self.puzzle.finish(&mut self.scenario));
         errors.extend(self.wrong_choices.finish(&mut self.scenario.teaching));

@@ -9,7 +9,7 @@ use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
-use crate::model::teaching::{Choice, Question, Teaching};
+use crate::model::teaching::{Choice, Goal, Question, Teaching};
 use crate::syntax::setting::AmountText;
 use crate::syntax::value;
 use crate::syntax::verb::Written;
@@ -168,7 +168,7 @@ fn write_lesson_lines(
     for mark in scenario.teaching.marks_at(moment) {
         if matches!(mark, Marked::Pin(_)) {
             pins.push(mark.to_string());
-        } else if !mark.is_of_task() {
+        } else {
             marks.push(mark.to_string());
         }
     }
@@ -184,21 +184,21 @@ fn write_lesson_lines(
     }
     if let Some(goal) = scenario.teaching.goal_at(moment) {
         write_wrapped(f, "goal", &goal.text)?;
-        write_buttons(f, scenario)?;
-        for aim in &goal.aims {
+        write_buttons(f, goal, scenario)?;
+        for aim in goal.aims() {
             writeln!(f, "when {aim}")?;
         }
-        write_puzzle(f, scenario)?;
+        write_puzzle(f, goal, scenario)?;
         write_wrapped(f, "then", &goal.reason)?;
-        write_wrong_choices(f, scenario)?;
+        write_wrong_choices(f, goal, scenario)?;
     }
     Ok(())
 }
 
 /// The buttons of the goal. A run that has gone on after it cannot have any, and keeps them as comments.
-fn write_buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
+fn write_buttons(f: &mut fmt::Formatter<'_>, goal: &Goal, scenario: &Scenario) -> fmt::Result {
     let prefix = if scenario.waits_at_goal() { "" } else { "# " };
-    for button in scenario.teaching.buttons() {
+    for button in &goal.buttons {
         write_unwrapped(f, &format!("{prefix}button"), &button.label)?;
         for act in &button.acts {
             writeln!(f, "{prefix}do {}", written_among(act, &scenario.script.settings.sites))?;
@@ -208,8 +208,8 @@ fn write_buttons(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result
 }
 
 /// The lines of a puzzle, which are comments wherever the buttons are.
-fn write_puzzle(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
-    let Some(puzzle) = scenario.teaching.puzzle() else { return Ok(()) };
+fn write_puzzle(f: &mut fmt::Formatter<'_>, goal: &Goal, scenario: &Scenario) -> fmt::Result {
+    let Some(puzzle) = &goal.puzzle else { return Ok(()) };
     let prefix = if scenario.waits_at_goal() { "" } else { "# " };
 
     let kinds: Vec<&str> = puzzle.kinds.iter().map(|kind| kind.id()).collect();
@@ -221,9 +221,13 @@ fn write_puzzle(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result 
 }
 
 /// The wrong choices, which are comments wherever the buttons are.
-fn write_wrong_choices(f: &mut fmt::Formatter<'_>, scenario: &Scenario) -> fmt::Result {
+fn write_wrong_choices(
+    f: &mut fmt::Formatter<'_>,
+    goal: &Goal,
+    scenario: &Scenario,
+) -> fmt::Result {
     let prefix = if scenario.waits_at_goal() { "" } else { "# " };
-    for choice in scenario.teaching.wrong_choices() {
+    for choice in &goal.wrong_choices {
         for condition in &choice.conditions {
             writeln!(f, "{prefix}if {condition}")?;
         }

@@ -6,7 +6,6 @@ use crate::format::reading::{
 use crate::language::phrase::phrase;
 use crate::language::text::Text;
 use crate::model::expect::SourceLine;
-use crate::model::marked::Marked;
 use crate::model::puzzle::{MAX_MOVES, Move, MoveKind, PuzzleLines};
 use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
@@ -121,7 +120,9 @@ impl PuzzleReader {
             return Some(error.with_expected(phrase!("wants-solution")));
         }
 
-        scenario.teaching.add_to_goal(Marked::Puzzle(self.lines));
+        if let Some(goal) = scenario.teaching.goals.last_mut() {
+            goal.puzzle = Some(self.lines);
+        }
         turn_error(scenario, error)
     }
 }

@@ -123,7 +123,7 @@ impl SiteReader {
         }
 
         let span = match read_span(words.clone(), &ends) {
-            Err(error) if error.hint.is_none() => {
+            Err(error) if !error.has_hint() => {
                 return Err(error.with_hint(self.round_trip_hint()));
             }
             result => result?,

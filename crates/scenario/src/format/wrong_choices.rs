@@ -6,7 +6,6 @@ use crate::language::text::Text;
 use crate::model::aim::Aim;
 use crate::model::button::WrongChoice;
 use crate::model::expect::SourceLine;
-use crate::model::marked::Marked;
 use crate::model::teaching::Teaching;
 use crate::syntax::error::ParseError;
 use crate::syntax::limits::MAX_ANSWERS;
@@ -55,10 +54,10 @@ impl WrongChoiceReader {
         add_text(&mut choice.text, language, &words)
     }
 
-    /// Gives the choices to the goal, after its buttons. Returns the error of one without a sentence.
+    /// Gives the choices to the goal. Returns the error of one without a sentence.
     pub(crate) fn finish(self, teaching: &mut Teaching) -> Option<ParseError> {
-        for choice in self.choices {
-            teaching.add_to_goal(Marked::WrongChoice(choice));
+        if let Some(goal) = teaching.goals.last_mut() {
+            goal.wrong_choices = self.choices;
         }
         self.missing_sentence
     }

@@ -16,7 +16,7 @@
 
 use crate::judge::progress::progress;
 use crate::language::Language;
-use crate::model::button::{Button, WrongChoice};
+use crate::model::button::WrongChoice;
 use crate::model::scenario::Scenario;
 use crate::model::teaching::Goal;
 use crate::syntax::limits::MAX_RECORDS;
@@ -34,10 +34,6 @@ const CLICKS_AHEAD: usize = 3;
 pub struct Attempt {
     /// The task.
     pub goal: Goal,
-    /// Its buttons.
-    pub buttons: Vec<Button>,
-    /// The outcomes that have a sentence, apart from the goal.
-    pub(crate) wrong_choices: Vec<WrongChoice>,
     /// The positions of the buttons that were clicked.
     pub clicks: Vec<usize>,
     /// The number of clicks after which the goal first held.
@@ -78,12 +74,10 @@ impl Attempt {
         while run.step(&script, goal.moment.at).is_some_and(|record| record.number < MAX_RECORDS) {}
 
         Some(Self {
-            buttons: scenario.teaching.buttons().cloned().collect(),
-            wrong_choices: scenario.teaching.wrong_choices().cloned().collect(),
             clicks: Vec::new(),
             won_after: None,
             won_at: None,
-            aims_held: alloc::vec![false; goal.aims.len()],
+            aims_held: alloc::vec![false; goal.conditions.len()],
             is_cut_short: run.world().now() < goal.moment.at,
             turn: scenario.end.since(goal.moment.at),
             goal,
@@ -104,7 +98,7 @@ impl Attempt {
         if self.clicks.is_empty() || self.won_after.is_some() {
             return None;
         }
-        self.wrong_choices.iter().find(|choice| {
+        self.goal.wrong_choices.iter().find(|choice| {
             let mut conditions = choice.conditions.iter();
             conditions.all(|it| progress(it, self.world(), Language::ENGLISH).is_reached)
         })
@@ -119,7 +113,7 @@ impl Attempt {
     /// The reason why the button at this position does nothing now.
     #[must_use]
     pub fn obstacle(&self, position: usize) -> Option<Obstacle> {
-        let acts = &self.buttons.get(position)?.acts;
+        let acts = &self.goal.buttons.get(position)?.acts;
         // Repeated writes would scroll the logs.
         if self.clicks.contains(&position) && acts.iter().any(|act| act.is_request()) {
             return Some(Obstacle::Used);
@@ -137,7 +131,7 @@ impl Attempt {
         if self.obstacle(position).is_some() {
             return None;
         }
-        let acts = self.buttons.get(position)?.acts.clone();
+        let acts = self.goal.buttons.get(position)?.acts.clone();
         Some(self.take_turn(position, acts))
     }
 
@@ -171,7 +165,7 @@ impl Attempt {
                 continue;
             }
 
-            for position in 0..self.buttons.len() {
+            for position in 0..self.goal.buttons.len() {
                 let mut sequel = attempt.clone();
                 if sequel.click(position).is_some() {
                     all.push(sequel);
@@ -204,7 +198,7 @@ impl Attempt {
 
     fn judge(&mut self) {
         let mut is_reached = true;
-        for (aim, has_held) in self.goal.aims.iter().zip(&mut self.aims_held) {
+        for (aim, has_held) in self.goal.aims().zip(&mut self.aims_held) {
             let holds = progress(aim, self.run.world(), Language::ENGLISH).is_reached;
             *has_held |= holds;
             is_reached &= holds;

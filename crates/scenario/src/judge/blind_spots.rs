@@ -48,7 +48,7 @@ fn violation_without_win(
             property = property.id(),
             lines = lines.join("; ")
         );
-        return Some((attempt.buttons[*last_click].line.0, warning));
+        return Some((attempt.goal.buttons[*last_click].line.0, warning));
     }
     None
 }

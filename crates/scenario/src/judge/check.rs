@@ -2,7 +2,7 @@
 
 use crate::explain::cause::explain_violation_in;
 use crate::judge::attempt::Attempt;
-use crate::judge::facts::against_any;
+use crate::judge::facts::against;
 use crate::judge::puzzle::proof::{CHECKED_MOVES, Proof};
 use crate::judge::solutions::{Flaw, Solutions};
 use crate::model::expect::{Claim, Expect};
@@ -77,7 +77,7 @@ fn verdicts_after_wins(scenario: &Scenario) -> Option<Vec<Verdict>> {
     }
 
     let solutions = Solutions::of(scenario)?;
-    if let Some(flaw) = solutions.flaw(&scenario.teaching) {
+    if let Some(flaw) = solutions.flaw() {
         return Some(verdicts_of_flaw(flaw, scenario));
     }
 
@@ -189,7 +189,7 @@ fn judge(
     broke: &[(Time, Property)],
 ) -> Option<String> {
     match claim {
-        Claim::At(_, fact) | Claim::Finally(fact) => against_any(fact, world).err(),
+        Claim::At(_, fact) | Claim::Finally(fact) => against(fact, world).err(),
         Claim::Costs(cost) => cost.against(&scenario.script, scenario.end, world),
         Claim::Always(property) => broken(*property, world),
         Claim::Breaks(time, property) => not_broken(broke, *time, *property),
@@ -220,7 +220,7 @@ pub fn holds(text: &str, world: &World) -> Result<bool, ParseError> {
     let mut words = Words::new(1, text);
     let fact = crate::model::expect::fact_or_detail(&mut words, world.all())?;
     words.end()?;
-    Ok(against_any(&fact, world).is_ok())
+    Ok(against(&fact, world).is_ok())
 }
 
 #[cfg(test)]

@@ -1,68 +1,50 @@
-//! The actual value of a [`Detail`].
+//! The actual state of a server, the reply to a read, and the committed writes.
 
-use crate::explain::described::{asks, content, ended};
-use crate::model::detail::{COMPACTED, Detail, EMPTY, NO_VALUE, NONE, Subject};
-use crate::syntax::value::with_roles;
+use crate::explain::described::{asks, ended};
+use crate::model::detail::{EntryFact, ServerFact};
 use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-use raft::{Index, Log, NodeId, Payload, Progress, Role};
+use alloc::string::String;
+use raft::{Index, Log, Node, NodeId, Payload, Progress, Role};
 use sim::{
     Asked, ClientOperation, Command, Outcome, RequestLife, RequestStatus, Response, Server, World,
 };
 
-/// The actual state as an error, if it contradicts the detail.
-pub(super) fn against(detail: Detail<'_>, world: &World) -> Result<(), String> {
-    let server = world.named(detail.server);
-    let value = actual(detail, server, world)?;
-    if value == detail.value {
-        return Ok(());
-    }
-
-    let mut found = detail;
-    found.server = server;
-    found.value = &value;
-    Err(found.to_string())
-}
-
-/// The value in canonical form, or the reason why there is none.
-fn actual(detail: Detail<'_>, id: NodeId, world: &World) -> Result<String, String> {
-    let Some(server) = world.server(id) else {
-        return Err(with_roles(format!("no {id}")));
-    };
-
-    let node = server.node();
-    Ok(match detail.subject {
-        Subject::Term => node.current_term().to_string(),
-        Subject::VotedFor => node.voted_for().map_or(NONE.into(), |voted| voted.to_string()),
-        Subject::Log => terms(node.log()),
-        Subject::Entry => entry(node.log(), Index(detail.number)),
-        Subject::Snapshot => node.snapshot().map_or(0, |it| it.last.index.0).to_string(),
-        Subject::Members => node.configuration().0.members().to_string(),
-        Subject::NextIndex => progress(id, world)?.next_index.to_string(),
-        Subject::MatchIndex => progress(id, world)?.match_index.to_string(),
-        Subject::LastApplied => node.last_applied().to_string(),
-        Subject::LastLogIndex => node.log().last_index().to_string(),
-        Subject::Committed => committed(detail.value, world)?,
-        Subject::Reply => reply(detail.number, world)?,
+/// The actual value of the part of a server's state that a fact is about, or the reason why it has none.
+pub(super) fn state(fact: &ServerFact, node: &Node, world: &World) -> Result<ServerFact, String> {
+    let log = node.log();
+    Ok(match *fact {
+        ServerFact::Term { is_spelled_current, .. } => {
+            ServerFact::Term { term: node.current_term(), is_spelled_current }
+        }
+        ServerFact::VotedFor(_) => ServerFact::VotedFor(node.voted_for()),
+        ServerFact::Log(_) => {
+            let entries = log.iter_from(log.compacted().index.next());
+            ServerFact::Log(entries.map(|(_, entry)| entry.term).collect())
+        }
+        ServerFact::Entry(index, _) => ServerFact::Entry(index, entry(log, index)),
+        ServerFact::Snapshot(_) => {
+            ServerFact::Snapshot(node.snapshot().map_or(Index::ZERO, |it| it.last.index))
+        }
+        ServerFact::Members(_) => ServerFact::Members(node.configuration().0.members()),
+        ServerFact::NextIndex(_) => ServerFact::NextIndex(progress(node.id(), world)?.next_index),
+        ServerFact::MatchIndex(_) => {
+            ServerFact::MatchIndex(progress(node.id(), world)?.match_index)
+        }
+        ServerFact::LastApplied(_) => ServerFact::LastApplied(node.last_applied()),
+        ServerFact::LastLogIndex(_) => ServerFact::LastLogIndex(log.last_index()),
     })
 }
 
-fn terms(log: &Log) -> String {
-    let entries = log.iter_from(log.compacted().index.next());
-    let terms: Vec<String> = entries.map(|(_, entry)| entry.term.to_string()).collect();
-    if terms.is_empty() { EMPTY.into() } else { terms.join(" ") }
-}
-
-/// The command of an entry, or else its kind.
-fn entry(log: &Log, index: Index) -> String {
-    match log.entry(index) {
-        Some(entry) => {
-            let (kind, command) = content(&entry.payload);
-            command.unwrap_or_else(|| kind.into())
-        }
-        None if index <= log.compacted().index => COMPACTED.into(),
-        None => NONE.into(),
+fn entry(log: &Log, index: Index) -> EntryFact {
+    match log.entry(index).map(|entry| &entry.payload) {
+        Some(Payload::Noop) => EntryFact::Noop,
+        Some(Payload::Configuration(_)) => EntryFact::Configuration,
+        Some(Payload::Command(bytes)) => match Asked::decode(bytes) {
+            Some(asked) => asked.command().cloned().map_or(EntryFact::Session, EntryFact::Command),
+            None => EntryFact::Unreadable,
+        },
+        None if index <= log.compacted().index => EntryFact::Compacted,
+        None => EntryFact::Absent,
     }
 }
 
@@ -78,7 +60,7 @@ fn progress(follower: NodeId, world: &World) -> Result<&Progress, String> {
 }
 
 /// The value that a request has read.
-fn reply(number: u64, world: &World) -> Result<String, String> {
+pub(super) fn reply(number: u64, world: &World) -> Result<Option<String>, String> {
     let mut requests = world.ended_from(0).chain(world.pending());
     let Some(request) = requests.find(|request| request.id.0 == number) else {
         return Err(format!("no request {number}"));
@@ -91,25 +73,20 @@ fn reply(number: u64, world: &World) -> Result<String, String> {
     if let Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } = outcome
         && let Response::Value(value) = response
     {
-        return Ok(value.as_deref().unwrap_or(NO_VALUE).into());
+        return Ok(value.as_deref().map(String::from));
     }
     Err(format!("request {number} ({asked}) is {}, and has not read one key", ended(outcome)))
 }
 
-/// The text `KEY = VALUE` itself, if a committed `put` or a successful `cas` has written that, or a running server has that value.
-fn committed(write: &str, world: &World) -> Result<String, String> {
-    let (key, value) = write.split_once(" = ").unwrap_or_default();
+/// True if a committed `put` or a successful `cas` has written this, or a running server has this value.
+pub(super) fn is_committed(key: &str, value: &str, world: &World) -> bool {
     let mut entries = (1..).map_while(|index| sim::internal::committed_entry(world, Index(index)));
     let mut running = world.servers().iter().filter_map(Server::running);
 
-    if entries.any(|entry| is_put(&entry.payload, key, value))
+    entries.any(|entry| is_put(&entry.payload, key, value))
         || sim::internal::conflicting_commits(world).any(|entry| is_put(&entry.payload, key, value))
         || world.ended_from(0).any(|request| has_swapped(request, key, value))
         || running.any(|server| server.store().get(key).as_deref() == Some(value))
-    {
-        return Ok(write.into());
-    }
-    Err(format!("no committed put {key} {value}"))
 }
 
 /// True if the request is a `cas` that has set the key to this value.

@@ -1,5 +1,6 @@
 //! Compares a fact, of an expectation or a goal, with the state of a cluster.
 
+use super::detail;
 use crate::model::expect::{Fact, RequestFate, standing};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -7,21 +8,13 @@ use raft::{Entry, Index, Payload};
 use sim::internal::entry_at;
 use sim::{Outcome, RequestLife, RequestStatus, Response, Server, World};
 
-/// The actual state as an error, if it contradicts a fact or a detail.
-pub(super) fn against_any(fact: &Fact, world: &World) -> Result<(), String> {
-    match fact.detail() {
-        Some(detail) => super::detail::against(detail, world),
-        None => against(fact, world),
-    }
-}
-
 /// True if the fact of a goal holds now.
 pub(crate) fn is_so(fact: &Fact, world: &World) -> bool {
     against(fact, world).is_ok()
 }
 
 /// The actual state as an error, if it contradicts the fact.
-fn against(fact: &Fact, world: &World) -> Result<(), String> {
+pub(super) fn against(fact: &Fact, world: &World) -> Result<(), String> {
     let known = |server| {
         let found = world.server(world.named(server));
         found.ok_or_else(|| crate::syntax::value::with_roles(format!("no {server}")))
@@ -59,6 +52,30 @@ fn against(fact: &Fact, world: &World) -> Result<(), String> {
             let request = ended.into_iter().find(|request| request.id.0 == *number);
             let found = request.map(fate_of).ok_or(format!("no request {number}"))?;
             if found == *fate { Ok(()) } else { Err(format!("request {number} {found}")) }
+        }
+        Fact::State { server, is } => {
+            let found = known(*server)?.node();
+            let actual = detail::state(is, found, world)?;
+            if actual == *is {
+                Ok(())
+            } else {
+                Err(Fact::State { server: found.id(), is: actual }.to_string())
+            }
+        }
+        Fact::Returns { request, value } => {
+            let found = detail::reply(*request, world)?;
+            if found == *value {
+                Ok(())
+            } else {
+                Err(Fact::Returns { request: *request, value: found }.to_string())
+            }
+        }
+        Fact::Committed { key, value } => {
+            if detail::is_committed(key, value, world) {
+                Ok(())
+            } else {
+                Err(format!("no committed put {key} {value}"))
+            }
         }
     }
 }

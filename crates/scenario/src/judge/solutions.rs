@@ -3,7 +3,6 @@
 use crate::judge::attempt::{Attempt, MAX_TURN_RECORDS};
 use crate::language::Language;
 use crate::model::scenario::Scenario;
-use crate::model::teaching::Teaching;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -58,19 +57,23 @@ impl Solutions {
     }
 
     /// The reason why the task cannot be played as it is meant.
-    pub(crate) fn flaw(&self, teaching: &Teaching) -> Option<Flaw> {
+    pub(crate) fn flaw(&self) -> Option<Flaw> {
         let start = &self.attempts[0];
         if self.attempts.iter().any(|attempt| attempt.is_cut_short) {
             let expected = format!("turns of at most {MAX_TURN_RECORDS} events");
             return Some(Flaw::new(
-                start.buttons[0].line.0,
+                start.goal.buttons[0].line.0,
                 expected,
                 "a longer one; write an earlier end",
             ));
         }
         if self.needs_no_click {
             let found = "that it holds without one; add a when line that only a button makes true";
-            return Some(Flaw::new(teaching.when_line(0), "a goal that needs a click", found));
+            return Some(Flaw::new(
+                start.goal.conditions[0].line.0,
+                "a goal that needs a click",
+                found,
+            ));
         }
         if self.wins().next().is_some() {
             return None;
@@ -78,11 +81,11 @@ impl Solutions {
 
         let impossible = self.impossible_condition();
         let obstacle = match impossible {
-            Some(position) => format!("\"{}\" never holds", start.goal.aims[position]),
+            Some(position) => format!("\"{}\" never holds", start.goal.conditions[position].aim),
             None => "its conditions never hold together".into(),
         };
         Some(Flaw::new(
-            teaching.when_line(impossible.unwrap_or(0)),
+            start.goal.conditions[impossible.unwrap_or(0)].line.0,
             format!("the goal to be reached within {MAX_CLICKS} clicks"),
             format!("that {obstacle}; check the when lines, or write a later end for longer turns"),
         ))
@@ -91,7 +94,7 @@ impl Solutions {
     /// The lines of the wrong choices whose sentence no clicks show.
     pub(crate) fn unreachable_choices(&self) -> Vec<u32> {
         let mut lines: Vec<u32> =
-            self.attempts[0].wrong_choices.iter().map(|it| it.line.0).collect();
+            self.attempts[0].goal.wrong_choices.iter().map(|it| it.line.0).collect();
         for shown in self.attempts.iter().filter_map(Attempt::wrong_choice) {
             lines.retain(|line| *line != shown.line.0);
         }
@@ -109,7 +112,7 @@ impl Solutions {
 
     /// The position of the first condition that no clicks make true.
     fn impossible_condition(&self) -> Option<usize> {
-        let mut positions = 0..self.attempts[0].goal.aims.len();
+        let mut positions = 0..self.attempts[0].goal.conditions.len();
         positions.find(|position| !self.attempts.iter().any(|attempt| attempt.aims_held[*position]))
     }
 
@@ -130,7 +133,7 @@ impl Solutions {
             }
         }
 
-        for (position, button) in self.attempts[0].buttons.iter().enumerate() {
+        for (position, button) in self.attempts[0].goal.buttons.iter().enumerate() {
             if !self.attempts.iter().any(|attempt| attempt.clicks.contains(&position)) {
                 remarks
                     .push(format!("line {}: this button never works before a win", button.line.0));
@@ -143,7 +146,8 @@ impl Solutions {
 fn labels(attempt: &Attempt) -> String {
     let mut labels = Vec::new();
     for position in &attempt.clicks {
-        labels.push(format!("\"{}\"", attempt.buttons[*position].label.read(Language::ENGLISH)));
+        labels
+            .push(format!("\"{}\"", attempt.goal.buttons[*position].label.read(Language::ENGLISH)));
     }
     labels.join(", ")
 }

@@ -170,14 +170,16 @@ fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarnin
     for expect in &scenario.expects {
         let (Claim::At(_, fact) | Claim::Finally(fact)) = &expect.claim else { continue };
         let (key, value) = match fact {
-            Fact::Has { .. } if fact.detail().is_some() => continue,
             Fact::Has { key, value, .. } => (key, value.as_str()),
             Fact::HasNo { key, .. } => (key, ""),
             Fact::Stands { .. }
             | Fact::Commit { .. }
             | Fact::LogsEqual
             | Fact::NoLeader
-            | Fact::Request { .. } => continue,
+            | Fact::Request { .. }
+            | Fact::State { .. }
+            | Fact::Returns { .. }
+            | Fact::Committed { .. } => continue,
         };
         if let Some(why) = punctuation(key, language).or_else(|| punctuation(value, language)) {
             all.push((expect.line.0, why));

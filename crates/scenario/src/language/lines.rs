@@ -11,11 +11,7 @@ use alloc::vec::Vec;
 
 /// A line, by its place in the English file.
 #[derive(Clone, Copy, Debug)]
-pub struct Line(Source);
-
-/// The contents of a [`Line`], which was released with one field.
-#[derive(Clone, Copy, Debug)]
-struct Source {
+pub struct Line {
     place: usize,
     /// The English text, if the table omits it. The second reference lets a line fit into two registers.
     english: &'static &'static str,
@@ -23,16 +19,16 @@ struct Source {
 
 impl Line {
     const fn at(place: usize) -> Self {
-        Self(Source { place, english: &"" })
+        Self { place, english: &"" }
     }
 
     const fn place(self) -> usize {
-        self.0.place
+        self.place
     }
 
     /// The line's own copy of its English text. Empty if the table has it.
     pub(super) const fn english(self) -> &'static str {
-        self.0.english
+        self.english
     }
 }
 
@@ -153,7 +149,7 @@ pub const fn line(key: &str) -> Line {
     let mut at = slot(key.as_bytes());
     while let Some(place) = (TABLE[at] as usize).checked_sub(1) {
         if is_same(KEYS[place].as_bytes(), key.as_bytes()) {
-            return Line(Source { place, english: OMITTED[place] });
+            return Line { place, english: OMITTED[place] };
         }
         at = (at + 1) % SLOTS;
     }

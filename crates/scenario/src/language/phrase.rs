@@ -17,6 +17,14 @@ impl Phrase {
         Self { line, values }
     }
 
+    /// The value with this name, if this is a phrase of that line.
+    pub(crate) fn value_in(&self, line: Line, name: &str) -> Option<&str> {
+        if self.line != line {
+            return None;
+        }
+        self.values.iter().find(|(other, _)| *other == name).map(|(_, value)| value.as_str())
+    }
+
     pub(crate) fn say(&self, language: Language) -> String {
         let values: Vec<(&str, &dyn Display)> =
             self.values.iter().map(|(name, value)| (*name, value as &dyn Display)).collect();

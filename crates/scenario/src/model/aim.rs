@@ -118,6 +118,8 @@ fn said(fact: &Fact, language: Language) -> String {
         Fact::Request { number, fate } => {
             say!(language, "aim-request", number = number, fate = fate)
         }
+        // Only expectations have these, and they are shown as written.
+        Fact::State { .. } | Fact::Returns { .. } | Fact::Committed { .. } => fact.to_string(),
     }
 }
 

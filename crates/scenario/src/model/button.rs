@@ -8,7 +8,6 @@ use sim::Act;
 
 /// A button below a figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Button {
     /// The label.
     pub label: Text,
@@ -20,7 +19,6 @@ pub struct Button {
 
 /// An outcome of a turn that does not reach the goal: its `if` and `explain` lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WrongChoice {
     /// The conditions, which must all hold at the end of a turn.
     pub conditions: Vec<Aim>,

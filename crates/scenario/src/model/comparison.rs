@@ -73,7 +73,7 @@ impl Change {
         }
 
         // An action may apply another profile, which this one replaces too.
-        settings.back_off |= script.settings_at(Time::NEVER).back_off;
+        settings.raft.variants.back_off |= script.settings_at(Time::NEVER).raft.variants.back_off;
         match self {
             Self::Setting(setting, amount) => [(*setting, *amount)].into(),
             Self::Profile(profile) => profile.meant_in(&settings).replacing(&settings).collect(),

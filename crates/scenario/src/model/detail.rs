@@ -1,150 +1,127 @@
 //! Facts about one part of a server's state, or about the reply to a read: `log of S1 is 1 1 2`.
-//!
-//! The released `Fact` cannot grow, so each is stored as a `Fact::Has` whose key has a space, as no real key does.
 
 use crate::language::phrase::phrase;
 use crate::syntax::error::ParseError;
 use crate::syntax::words::Words;
 use crate::syntax::{value, verb};
-use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use raft::{NodeId, NodeSet};
-use sim::{Act, ClientOperation};
+use raft::{Index, NodeId, NodeSet, Term};
+use sim::{Act, ClientOperation, Command};
 
-/// The subject of a [`Detail`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Subject {
-    Term,
-    VotedFor,
+/// One part of a server's state, with its value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ServerFact {
+    /// The current term.
+    Term {
+        /// The term.
+        term: Term,
+        /// True if it is written `currentTerm`, and not `term`.
+        is_spelled_current: bool,
+    },
+    /// The vote in that term.
+    VotedFor(Option<NodeId>),
     /// The terms of the entries after the snapshot.
-    Log,
+    Log(Vec<Term>),
     /// The content of one entry.
-    Entry,
+    Entry(Index, EntryFact),
     /// The last index that the snapshot covers.
-    Snapshot,
-    Members,
-    NextIndex,
-    MatchIndex,
-    LastApplied,
-    LastLogIndex,
-    /// The value that a request has read.
-    Reply,
-    /// A committed write. Its value is `KEY = VALUE`.
-    Committed,
+    Snapshot(Index),
+    /// The members of the configuration in use.
+    Members(NodeSet),
+    /// The leader's `nextIndex` for this server.
+    NextIndex(Index),
+    /// The leader's `matchIndex` for this server.
+    MatchIndex(Index),
+    /// The last index that was applied.
+    LastApplied(Index),
+    /// The last index in the log.
+    LastLogIndex(Index),
 }
 
-/// The subjects that belong to a server, with their names.
-const OF_SERVERS: [(&str, Subject); 11] = [
-    ("term", Subject::Term),
-    ("currentTerm", Subject::Term),
-    ("votedFor", Subject::VotedFor),
-    ("log", Subject::Log),
-    ("entry", Subject::Entry),
-    ("snapshot", Subject::Snapshot),
-    ("members", Subject::Members),
-    ("nextIndex", Subject::NextIndex),
-    ("matchIndex", Subject::MatchIndex),
-    ("lastApplied", Subject::LastApplied),
-    ("lastLogIndex", Subject::LastLogIndex),
-];
-
-const REQUEST: &str = "request";
-const COMMITTED: &str = "committed";
+/// The content of a log at one index.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EntryFact {
+    /// A client's command.
+    Command(Command),
+    /// A command that the state machine cannot read, as a user's server may append. No text can expect it.
+    Unreadable,
+    /// A leader's no-op.
+    Noop,
+    /// A configuration.
+    Configuration,
+    /// The registration of a session.
+    Session,
+    /// An entry that a snapshot has replaced.
+    Compacted,
+    /// No entry.
+    Absent,
+}
 
 /// The value of a log without entries.
-pub(crate) const EMPTY: &str = "empty";
+const EMPTY: &str = "empty";
 /// The value of an absent vote or entry.
-pub(crate) const NONE: &str = "none";
-/// The value of an entry that a snapshot has replaced.
-pub(crate) const COMPACTED: &str = "compacted";
-/// The values of an entry other than a command.
-const KINDS: [&str; 5] = ["noop", "configuration", "session", COMPACTED, NONE];
-/// The reply for a key without a value. It has two words, so that no real value equals it.
-pub(crate) const NO_VALUE: &str = "no value";
+const NONE: &str = "none";
 
-/// A subject with its value in canonical form.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Detail<'a> {
-    name: &'a str,
-    pub(crate) subject: Subject,
-    /// The index of an entry, or the number of a request; otherwise 0.
-    pub(crate) number: u64,
-    /// The server; any for a request.
-    pub(crate) server: NodeId,
-    pub(crate) value: &'a str,
-}
+/// The function that reads the value of one part of a server's state.
+type ReadValue = fn(&mut Words<'_>, NodeSet) -> Result<ServerFact, ParseError>;
 
-/// A detail as the fields of a `Fact::Has`.
-pub(super) struct Stored {
-    pub(super) server: NodeId,
-    pub(super) key: String,
-    pub(super) value: String,
-}
+/// The parts that are named by one word.
+const PARTS: [(&str, ReadValue); 10] = [
+    ("term", |words, _| term(words, false)),
+    ("currentTerm", |words, _| term(words, true)),
+    ("votedFor", |words, servers| vote(words, servers).map(ServerFact::VotedFor)),
+    ("log", |words, _| terms(words).map(ServerFact::Log)),
+    ("snapshot", |words, _| index(words).map(ServerFact::Snapshot)),
+    ("members", |words, servers| names(words, servers).map(ServerFact::Members)),
+    ("nextIndex", |words, _| index(words).map(ServerFact::NextIndex)),
+    ("matchIndex", |words, _| index(words).map(ServerFact::MatchIndex)),
+    ("lastApplied", |words, _| index(words).map(ServerFact::LastApplied)),
+    ("lastLogIndex", |words, _| index(words).map(ServerFact::LastLogIndex)),
+];
 
-impl<'a> Detail<'a> {
-    /// The detail that the fields of a `Fact::Has` store, if any.
-    pub(super) fn of(server: NodeId, key: &'a str, value: &'a str) -> Option<Self> {
-        let (name, number) = key.split_once(' ')?;
-        let subject = if name == REQUEST {
-            Subject::Reply
-        } else if name == COMMITTED {
-            Subject::Committed
-        } else {
-            OF_SERVERS.iter().find(|(other, _)| *other == name)?.1
-        };
-        Some(Self { name, subject, number: value::number(number)?, server, value })
-    }
-}
+/// The words for an entry other than a command.
+const KINDS: [(&str, EntryFact); 6] = [
+    ("noop", EntryFact::Noop),
+    ("no-op", EntryFact::Noop),
+    ("configuration", EntryFact::Configuration),
+    ("session", EntryFact::Session),
+    ("compacted", EntryFact::Compacted),
+    (NONE, EntryFact::Absent),
+];
 
-/// Reads a detail. None, without reading, if the words begin another fact.
-pub(super) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Option<Stored>, ParseError> {
-    let mut ahead = words.clone();
-    if ahead.take(REQUEST)
-        && let Some(number) = ahead.next().and_then(|word| from_one(word.text))
-        && ahead.take("returns")
-        && let Some(server) = servers.iter().next()
-    {
-        *words = ahead;
-        return Ok(Some(stored(REQUEST, number, server, reply(words)?)));
+/// Reads `log of S1 is 1 1 2` and the like. None, without reading, if the words begin another fact.
+pub(super) fn of_server(
+    words: &mut Words<'_>,
+    servers: NodeSet,
+) -> Result<Option<(NodeId, ServerFact)>, ParseError> {
+    if words.take("entry") {
+        let index = Index(words.value(&phrase!("wants-index"), from_one)?);
+        let server = owner(words, servers)?;
+        return Ok(Some((server, ServerFact::Entry(index, content(words, servers)?))));
     }
 
-    // Other mistaken lines have an equals sign too, and get better advice elsewhere.
-    let mut ahead = words.clone();
-    if let Ok(Some((key, value))) = committed(&mut ahead)
-        && let Some(server) = servers.iter().next()
-    {
-        *words = ahead;
-        return Ok(Some(stored(COMMITTED, 0, server, format!("{key} = {value}"))));
-    }
-
-    let Some(&(name, subject)) = OF_SERVERS.iter().find(|(name, _)| words.take(name)) else {
+    let Some((_, read_value)) = PARTS.iter().find(|(name, _)| words.take(name)) else {
         return Ok(None);
     };
-    let mut number = 0;
-    if subject == Subject::Entry {
-        number = words.value(&phrase!("wants-index"), from_one)?;
-    }
-    words.choice(&[("of", ())], None)?;
-    let server = verb::server(words, servers)?;
-    words.choice(&[("is", ()), ("are", ())], None)?;
+    let server = owner(words, servers)?;
+    Ok(Some((server, read_value(words, servers)?)))
+}
 
-    let value = match subject {
-        Subject::VotedFor if words.take(NONE) => NONE.into(),
-        Subject::Log if words.take(EMPTY) => EMPTY.into(),
-        Subject::VotedFor => one_server(words, servers)?.to_string(),
-        Subject::Members => names(words, servers)?,
-        Subject::Entry | Subject::Reply | Subject::Committed => content(words, servers)?,
-        Subject::Log
-        | Subject::Term
-        | Subject::Snapshot
-        | Subject::LastApplied
-        | Subject::LastLogIndex
-        | Subject::NextIndex
-        | Subject::MatchIndex => numbers(words, subject == Subject::Log)?,
-    };
-    Ok(Some(stored(name, number, server, value)))
+/// Reads `request 1 returns 5` or `request 1 returns no value`. None, without reading, if the words begin otherwise.
+pub(super) fn returns(words: &mut Words<'_>) -> Result<Option<(u64, Option<String>)>, ParseError> {
+    let mut ahead = words.clone();
+    if ahead.take("request")
+        && let Some(number) = ahead.next().and_then(|word| from_one(word.text))
+        && ahead.take("returns")
+    {
+        *words = ahead;
+        let first = verb::text(words, &verb::a_value())?;
+        let is_absent = first.eq_ignore_ascii_case("no") && words.take("value");
+        return Ok(Some((number, if is_absent { None } else { Some(first) })));
+    }
+    Ok(None)
 }
 
 /// Reads `x = 2 committed`, also without spaces around the sign. None, without reading, if the words begin otherwise.
@@ -161,40 +138,61 @@ pub(super) fn committed(words: &mut Words<'_>) -> Result<Option<(String, String)
     let mut spaced = words.respelled(spaced);
     let key = verb::text(&mut spaced, &verb::a_key())?;
     let value = verb::text(&mut spaced, &verb::a_value())?;
-    spaced.choice(&[(COMMITTED, ())], None)?;
+    spaced.choice(&[("committed", ())], None)?;
     spaced.end()?;
     words.skip_all();
     Ok(Some((key, value)))
 }
 
-fn stored(name: &str, number: u64, server: NodeId, value: String) -> Stored {
-    Stored { server, key: format!("{name} {number}"), value }
+/// Reads `of S1 is`.
+fn owner(words: &mut Words<'_>, servers: NodeSet) -> Result<NodeId, ParseError> {
+    words.choice(&[("of", ())], None)?;
+    let server = verb::server(words, servers)?;
+    words.choice(&[("is", ()), ("are", ())], None)?;
+    Ok(server)
 }
 
 fn from_one(word: &str) -> Option<u64> {
     value::number(word).filter(|number| *number > 0)
 }
 
-/// One number, or all up to the end of the line.
-fn numbers(words: &mut Words<'_>, is_list: bool) -> Result<String, ParseError> {
-    let mut all = Vec::new();
-    while all.is_empty() || is_list && words.peek().is_some() {
-        let word = words.item();
-        let Some(number) = word.and_then(|word| value::number::<u64>(word.text)) else {
-            return Err(words.error(word, phrase!("wants-number")));
-        };
-        all.push(number.to_string());
-    }
-    Ok(all.join(" "))
+fn number(words: &mut Words<'_>) -> Result<u64, ParseError> {
+    let word = words.item();
+    let number = word.and_then(|word| value::number(word.text));
+    number.ok_or_else(|| words.error(word, phrase!("wants-number")))
 }
 
-/// The servers up to the end of the line, in ascending order.
-fn names(words: &mut Words<'_>, servers: NodeSet) -> Result<String, ParseError> {
+fn index(words: &mut Words<'_>) -> Result<Index, ParseError> {
+    number(words).map(Index)
+}
+
+fn term(words: &mut Words<'_>, is_spelled_current: bool) -> Result<ServerFact, ParseError> {
+    Ok(ServerFact::Term { term: Term(number(words)?), is_spelled_current })
+}
+
+/// The terms up to the end of the line.
+fn terms(words: &mut Words<'_>) -> Result<Vec<Term>, ParseError> {
+    let mut all = Vec::new();
+    if words.take(EMPTY) {
+        return Ok(all);
+    }
+    while all.is_empty() || words.peek().is_some() {
+        all.push(Term(number(words)?));
+    }
+    Ok(all)
+}
+
+fn vote(words: &mut Words<'_>, servers: NodeSet) -> Result<Option<NodeId>, ParseError> {
+    if words.take(NONE) { Ok(None) } else { one_server(words, servers).map(Some) }
+}
+
+/// The servers up to the end of the line.
+fn names(words: &mut Words<'_>, servers: NodeSet) -> Result<NodeSet, ParseError> {
     let mut all = NodeSet::EMPTY;
     while all.is_empty() || words.peek().is_some() {
         all.insert(one_server(words, servers)?);
     }
-    Ok(all.to_string())
+    Ok(all)
 }
 
 /// One server by its name, and not by a role.
@@ -207,12 +205,9 @@ fn one_server(words: &mut Words<'_>, servers: NodeSet) -> Result<NodeId, ParseEr
 }
 
 /// The kind of an entry, or its command.
-fn content(words: &mut Words<'_>, servers: NodeSet) -> Result<String, ParseError> {
-    if words.take("no-op") {
-        return Ok("noop".into());
-    }
-    if let Some(kind) = KINDS.into_iter().find(|kind| words.take(kind)) {
-        return Ok(kind.into());
+fn content(words: &mut Words<'_>, servers: NodeSet) -> Result<EntryFact, ParseError> {
+    if let Some((_, kind)) = KINDS.into_iter().find(|(name, _)| words.take(name)) {
+        return Ok(kind);
     }
 
     let start = words.clone();
@@ -221,36 +216,47 @@ fn content(words: &mut Words<'_>, servers: NodeSet) -> Result<String, ParseError
         && let Some((_, request)) = verb::parse(words, servers)?.asks()
         && let ClientOperation::Command(command) = request.wish()
     {
-        return Ok(command.to_string());
+        return Ok(EntryFact::Command(command));
     }
     Err(start.error(start.peek(), phrase!("wants-entry")))
 }
 
-fn reply(words: &mut Words<'_>) -> Result<String, ParseError> {
-    let first = verb::text(words, &verb::a_value())?;
-    if first.eq_ignore_ascii_case("no") && words.take("value") {
-        return Ok(NO_VALUE.into());
+impl ServerFact {
+    /// Writes the fact about the server with this name.
+    pub(super) fn write(&self, f: &mut fmt::Formatter<'_>, server: &str) -> fmt::Result {
+        match self {
+            Self::Term { term, is_spelled_current: false } => {
+                write!(f, "term of {server} is {term}")
+            }
+            Self::Term { term, .. } => write!(f, "currentTerm of {server} is {term}"),
+            Self::VotedFor(Some(candidate)) => write!(f, "votedFor of {server} is {candidate}"),
+            Self::VotedFor(None) => write!(f, "votedFor of {server} is {NONE}"),
+            Self::Log(terms) if terms.is_empty() => write!(f, "log of {server} is {EMPTY}"),
+            Self::Log(terms) => {
+                let terms: Vec<String> = terms.iter().map(ToString::to_string).collect();
+                write!(f, "log of {server} is {}", terms.join(" "))
+            }
+            Self::Entry(index, content) => write!(f, "entry {index} of {server} is {content}"),
+            Self::Snapshot(index) => write!(f, "snapshot of {server} is {index}"),
+            Self::Members(members) => write!(f, "members of {server} are {members}"),
+            Self::NextIndex(index) => write!(f, "nextIndex of {server} is {index}"),
+            Self::MatchIndex(index) => write!(f, "matchIndex of {server} is {index}"),
+            Self::LastApplied(index) => write!(f, "lastApplied of {server} is {index}"),
+            Self::LastLogIndex(index) => write!(f, "lastLogIndex of {server} is {index}"),
+        }
     }
-    Ok(first)
 }
 
-impl fmt::Display for Detail<'_> {
+impl fmt::Display for EntryFact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { name, subject, number, server, value } = *self;
-        if subject == Subject::Committed {
-            return write!(f, "{value} {name}");
+        match self {
+            Self::Command(command) => command.fmt(f),
+            Self::Unreadable => f.write_str("command"),
+            Self::Noop => f.write_str("noop"),
+            Self::Configuration => f.write_str("configuration"),
+            Self::Session => f.write_str("session"),
+            Self::Compacted => f.write_str("compacted"),
+            Self::Absent => f.write_str(NONE),
         }
-
-        f.write_str(name)?;
-        if number > 0 {
-            write!(f, " {number}")?;
-        }
-        if subject == Subject::Reply {
-            return write!(f, " returns {value}");
-        }
-
-        let server = value::with_roles(server.to_string());
-        let verb = if subject == Subject::Members { "are" } else { "is" };
-        write!(f, " of {server} {verb} {value}")
     }
 }

@@ -3,7 +3,7 @@
 use crate::language::Language;
 use crate::language::phrase::phrase;
 use crate::model::cost::Cost;
-use crate::model::detail::{self, Detail, Stored};
+use crate::model::detail::{self, ServerFact};
 use crate::syntax::error::ParseError;
 use crate::syntax::time::read_time;
 use crate::syntax::value;
@@ -64,8 +64,7 @@ pub enum Fact {
         /// The current term, if it matters.
         term: Option<Term>,
     },
-    /// `S2 has x = 1`: in its store, not only in its log. With a space in the key, this stands for a later form, such as
-    /// `log of S2 is 1 1`, which `Display` writes.
+    /// `S2 has x = 1`: in its store, not only in its log.
     Has {
         /// The server.
         server: NodeId,
@@ -99,10 +98,31 @@ pub enum Fact {
         /// The state.
         fate: RequestFate,
     },
+    /// `log of S2 is 1 1`, and the like.
+    State {
+        /// The server.
+        server: NodeId,
+        /// The part of its state, with its value.
+        is: ServerFact,
+    },
+    /// `request 2 returns 5`.
+    Returns {
+        /// The number of the read, from 1.
+        request: u64,
+        /// The value; none for a key without one.
+        value: Option<String>,
+    },
+    /// `x = 2 committed`.
+    Committed {
+        /// The key.
+        key: String,
+        /// The value.
+        value: String,
+    },
 }
 
 impl Fact {
-    /// One of each form, for tables.
+    /// One of each form that a goal can have, for tables.
     #[must_use]
     pub fn examples() -> Vec<Self> {
         let server = NodeId::new(1).into_iter();
@@ -135,13 +155,10 @@ impl Fact {
             Self::LogsEqual => "logs-equal",
             Self::NoLeader => "no-leader",
             Self::Request { .. } => "request",
+            Self::State { .. } => "state",
+            Self::Returns { .. } => "returns",
+            Self::Committed { .. } => "committed",
         }
-    }
-
-    /// The detail that it stands for, if any.
-    pub(crate) fn detail(&self) -> Option<Detail<'_>> {
-        let Self::Has { server, key, value } = self else { return None };
-        Detail::of(*server, key, value)
     }
 }
 
@@ -250,8 +267,17 @@ fn at(time: Time, words: &mut Words<'_>, servers: NodeSet) -> Result<Claim, Pars
 
 /// Any fact that an expectation can state. A lesson's goal takes no details, because it has no sentences for them.
 pub(crate) fn fact_or_detail(words: &mut Words<'_>, servers: NodeSet) -> Result<Fact, ParseError> {
-    match detail::parse(words, servers)? {
-        Some(Stored { server, key, value }) => Ok(Fact::Has { server, key, value }),
+    if let Some((request, value)) = detail::returns(words)? {
+        return Ok(Fact::Returns { request, value });
+    }
+
+    // Other mistaken lines have an equals sign too, and get better advice elsewhere.
+    if let Ok(Some((key, value))) = detail::committed(words) {
+        return Ok(Fact::Committed { key, value });
+    }
+
+    match detail::of_server(words, servers)? {
+        Some((server, is)) => Ok(Fact::State { server, is }),
         None => fact(words, servers),
     }
 }
@@ -350,10 +376,6 @@ impl fmt::Display for Claim {
 
 impl fmt::Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(detail) = self.detail() {
-            return detail.fmt(f);
-        }
-
         let name = |server: &NodeId| value::with_roles(server.to_string());
         match self {
             Self::Stands { server, standing: role, term } => {
@@ -366,6 +388,12 @@ impl fmt::Display for Fact {
             Self::LogsEqual => f.write_str("all logs equal"),
             Self::NoLeader => f.write_str("no leader"),
             Self::Request { number, fate } => write!(f, "request {number} {fate}"),
+            Self::State { server, is } => is.write(f, &name(server)),
+            Self::Returns { request, value } => {
+                // Two words, so that no real value equals it.
+                write!(f, "request {request} returns {}", value.as_deref().unwrap_or("no value"))
+            }
+            Self::Committed { key, value } => write!(f, "{key} = {value} committed"),
         }
     }
 }

@@ -1,10 +1,7 @@
 //! The `mark` line of a lesson: what the stage points at while a note is read.
 
 use crate::language::phrase::phrase;
-use crate::model::button::{Button, WrongChoice};
-use crate::model::expect::SourceLine;
 use crate::model::pin::Pin;
-use crate::model::puzzle::PuzzleLines;
 use crate::syntax::error::ParseError;
 use crate::syntax::value;
 use crate::syntax::verb;
@@ -15,7 +12,6 @@ use raft::{Index, NodeId, NodeSet};
 
 /// Something that the stage points at, in the place of what the note's first sentence names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Marked {
     /// One entry of one server: `S1 4`.
     Entry(NodeId, Index),
@@ -39,21 +35,10 @@ pub enum Marked {
     Show(StageDetail),
     /// A detail that it hides: `no store`.
     Hide(StageDetail),
-    /// A `button` line of the goal, with its `do` lines.
-    Button(Button),
-    /// The `if` lines of a wrong choice among those buttons, with its `explain` line.
-    WrongChoice(WrongChoice),
-    /// The line of one of the task's `when` conditions.
-    #[doc(hidden)]
-    When(SourceLine),
-    /// The lines that make the task a puzzle.
-    #[doc(hidden)]
-    Puzzle(PuzzleLines),
 }
 
 /// A part of the stage whose default is guessed from the words of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StageDetail {
     /// Indexes, terms and no-ops, in the whole lesson.
     Indexes,
@@ -96,13 +81,6 @@ impl StageDetail {
 }
 
 impl Marked {
-    /// True for the lines of a task, which are stored as marks because [`crate::Goal`] cannot grow.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn is_of_task(&self) -> bool {
-        matches!(self, Self::Button(_) | Self::WrongChoice(_) | Self::When(_) | Self::Puzzle(_))
-    }
-
     /// Reads one item of the line.
     pub(crate) fn parse(words: &mut Words<'_>, servers: NodeSet) -> Result<Self, ParseError> {
         if let Some(put) = put(words) {
@@ -169,11 +147,7 @@ impl fmt::Display for Marked {
             Self::Show(detail) => f.write_str(detail.name()),
             Self::Hide(detail) => write!(f, "no {}", detail.name()),
             Self::Nothing | Self::Pin(None) => f.write_str("none"),
-            Self::Puzzle(_) => f.write_str("moves"),
-            Self::When(_) => f.write_str("when"),
             Self::Pin(Some(pin)) => pin.fmt(f),
-            Self::WrongChoice(choice) => f.write_str(choice.text.read(crate::Language::ENGLISH)),
-            Self::Button(button) => f.write_str(button.label.read(crate::Language::ENGLISH)),
         }
     }
 }

@@ -12,7 +12,6 @@ use sim::MessageId;
 
 /// A value that stays visible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Pin {
     /// A variable of every server: `votedFor`.
     Variable(Variable),
@@ -24,7 +23,6 @@ pub enum Pin {
 
 /// A variable of Figure 2, or the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Variable {
     /// `currentTerm`.
     CurrentTerm,

@@ -17,7 +17,6 @@ pub const MAX_MOVES: usize = 100;
 
 /// The lines that only a puzzle has.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PuzzleLines {
     /// The moves that each server has, as written.
     pub kinds: Vec<MoveKind>,

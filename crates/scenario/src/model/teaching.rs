@@ -4,6 +4,7 @@ use crate::language::text::Text;
 use crate::model::aim::Aim;
 use crate::model::button::{Button, WrongChoice};
 use crate::model::comparison::Comparison;
+use crate::model::expect::SourceLine;
 use crate::model::marked::Marked;
 use crate::model::moment::Moment;
 use crate::model::pin::Pin;
@@ -73,10 +74,46 @@ pub struct Goal {
     pub moment: Moment,
     /// The task.
     pub text: Text,
-    /// The facts that must hold together.
-    pub aims: Vec<Aim>,
+    /// The conditions, which must hold together.
+    pub conditions: Vec<Condition>,
     /// The reason why it worked, to read afterwards.
     pub reason: Text,
+    /// The buttons with which a reader operates a figure, in order.
+    pub buttons: Vec<Button>,
+    /// The outcomes of those buttons that have a sentence, apart from the goal.
+    pub wrong_choices: Vec<WrongChoice>,
+    /// The lines that make it a puzzle.
+    pub puzzle: Option<PuzzleLines>,
+}
+
+/// One `when` line of a goal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Condition {
+    /// The line that says it.
+    pub line: SourceLine,
+    /// The fact.
+    pub aim: Aim,
+}
+
+impl Goal {
+    /// A goal at this moment, without a text or a condition yet.
+    #[must_use]
+    pub fn at(moment: Moment) -> Self {
+        Self {
+            moment,
+            text: Text::default(),
+            conditions: Vec::new(),
+            reason: Text::default(),
+            buttons: Vec::new(),
+            wrong_choices: Vec::new(),
+            puzzle: None,
+        }
+    }
+
+    /// The facts that must hold together.
+    pub fn aims(&self) -> impl Iterator<Item = &Aim> + Clone {
+        self.conditions.iter().map(|condition| &condition.aim)
+    }
 }
 
 impl Teaching {
@@ -99,38 +136,12 @@ impl Teaching {
 
     /// The buttons of the goal, in order.
     pub fn buttons(&self) -> impl Iterator<Item = &Button> {
-        self.marks.iter().filter_map(|(_, marked)| {
-            if let Marked::Button(button) = marked { Some(button) } else { None }
-        })
-    }
-
-    /// The outcomes of those buttons that have a sentence, apart from the goal.
-    pub fn wrong_choices(&self) -> impl Iterator<Item = &WrongChoice> {
-        self.marks.iter().filter_map(|(_, marked)| {
-            if let Marked::WrongChoice(choice) = marked { Some(choice) } else { None }
-        })
+        self.goals.iter().flat_map(|goal| &goal.buttons)
     }
 
     /// The lines that make the goal a puzzle.
     pub(crate) fn puzzle(&self) -> Option<&PuzzleLines> {
-        self.marks.iter().find_map(|(_, marked)| {
-            if let Marked::Puzzle(lines) = marked { Some(lines) } else { None }
-        })
-    }
-
-    /// The line of the task's condition at this position; 0 if it was never in a text.
-    pub(crate) fn when_line(&self, position: usize) -> u32 {
-        let mut lines = self.marks.iter().filter_map(|(_, marked)| {
-            if let Marked::When(line) = marked { Some(line.0) } else { None }
-        });
-        lines.nth(position).unwrap_or_default()
-    }
-
-    /// Adds a line of a task to the last goal, after its other marks.
-    pub(crate) fn add_to_goal(&mut self, line: Marked) {
-        let Some(goal) = self.goals.last() else { return };
-        let position = self.marks.partition_point(|(moment, _)| *moment <= goal.moment);
-        self.marks.insert(position, (goal.moment, line));
+        self.goals.iter().find_map(|goal| goal.puzzle.as_ref())
     }
 
     /// True if any note has this mark.

@@ -82,7 +82,7 @@ pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
     let code = line.to_ascii_lowercase();
     let words: Vec<&str> =
         code.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty()).collect();
-    let quoted = error.found.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+    let quoted = error.found_word();
     let found = quoted.unwrap_or_default().to_ascii_lowercase();
     let is_expectation = words.first().is_some_and(|it| ["expect", "assert"].contains(it));
     let table = if is_expectation { EXPECTATIONS } else { FORMS };
@@ -95,9 +95,7 @@ pub(crate) fn advise(error: ParseError, line: &str) -> ParseError {
     let is_about_number = found.parse::<u64>().is_ok()
         || value::server(&found).is_some()
         || value::span_range(&found).is_some();
-    if !is_known
-        && (error.hint.is_some() || is_about_number || quoted.is_none() && error.column == 1)
-    {
+    if !is_known && (error.has_hint() || is_about_number || quoted.is_none() && error.column == 1) {
         return error;
     }
     if words.contains(&"rules") && limit.is_none() {

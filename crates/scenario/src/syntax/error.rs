@@ -14,12 +14,6 @@ pub struct ParseError {
     pub line: u32,
     /// The character in the line, from 1.
     pub column: u32,
-    /// The expectation, in English.
-    pub expected: String,
-    /// The text that was found, in English: a quoted word, or "the end of the line".
-    pub found: String,
-    /// A guess at the intended text, in English.
-    pub hint: Option<String>,
     more: Box<More>,
 }
 
@@ -32,7 +26,7 @@ pub enum Severity {
     Advisory,
 }
 
-/// The parts of an error that programs do not read from its fields.
+/// The large parts of an error. They are boxed, so that a `Result` stays small.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct More {
     said: Mismatch,
@@ -58,9 +52,6 @@ impl ParseError {
         Self {
             line,
             column,
-            expected: expected.say(Language::ENGLISH),
-            found: found.say(Language::ENGLISH),
-            hint: None,
             more: Box::new(More {
                 said: Mismatch { expected, found, hint: None },
                 correction: None,
@@ -77,19 +68,16 @@ impl ParseError {
     }
 
     pub(crate) fn with_hint(mut self, hint: Phrase) -> Self {
-        self.hint = Some(hint.say(Language::ENGLISH));
         self.more.said.hint = Some(hint);
         self
     }
 
     pub(crate) fn with_expected(mut self, expected: Phrase) -> Self {
-        self.expected = expected.say(Language::ENGLISH);
         self.more.said.expected = expected;
         self
     }
 
     pub(crate) fn with_found(mut self, found: Phrase) -> Self {
-        self.found = found.say(Language::ENGLISH);
         self.more.said.found = found;
         self
     }
@@ -106,6 +94,27 @@ impl ParseError {
 
     pub(crate) fn into_mismatch(self) -> Mismatch {
         self.more.said
+    }
+
+    /// The word that was found, unless that was something else, such as the end of the line.
+    pub(crate) fn found_word(&self) -> Option<&str> {
+        self.more.said.found.value_in(crate::key!("found-word"), "word")
+    }
+
+    pub(crate) fn has_hint(&self) -> bool {
+        self.more.said.hint.is_some()
+    }
+
+    /// The expectation.
+    #[must_use]
+    pub fn expected(&self, language: Language) -> String {
+        self.more.said.expected.say(language)
+    }
+
+    /// The text that was found: a quoted word, or "the end of the line".
+    #[must_use]
+    pub fn found(&self, language: Language) -> String {
+        self.more.said.found.say(language)
     }
 
     /// The edit that corrects the mistake, if one is known.
@@ -133,8 +142,14 @@ impl ParseError {
     #[must_use]
     pub fn say_in_full(&self, language: Language) -> String {
         let place = crate::say!(language, "mistake-at", line = self.line, column = self.column);
+        format!("{place}: {}", self.say_with_hint(language))
+    }
+
+    /// The same without the place: `expected …, found … (…)`.
+    #[must_use]
+    pub fn say_with_hint(&self, language: Language) -> String {
         let hint = self.say_hint(language).map(|hint| format!(" ({hint})")).unwrap_or_default();
-        format!("{place}: {}{hint}", self.more.said.say(language))
+        format!("{}{hint}", self.more.said.say(language))
     }
 
     /// The text with the mistake corrected; nothing if no correction is known.
@@ -158,12 +173,7 @@ impl ParseError {
 
 impl fmt::Display for ParseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { line, column, expected, found, hint, .. } = self;
-        write!(f, "line {line}, column {column}: expected {expected}, found {found}")?;
-        match hint {
-            Some(hint) => write!(f, " ({hint})"),
-            None => Ok(()),
-        }
+        f.write_str(&self.say_in_full(Language::ENGLISH))
     }
 }
 

@@ -169,7 +169,7 @@ impl Profile {
         &self,
         settings: &Settings,
     ) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
-        self.with_defaults(settings.back_off)
+        self.with_defaults(settings.raft.variants.back_off)
     }
 
     fn with_defaults(

@@ -105,7 +105,7 @@ fn edit(words: &mut Words<'_>, servers: NodeSet) -> Result<Edit, ParseError> {
 
 /// The error with the way to retell a bug in another field, unless it already suggests a spelling.
 fn with_other_fields(error: ParseError) -> ParseError {
-    if error.hint.is_some() { error } else { error.with_hint(phrase!("hint-other-fields")) }
+    if error.has_hint() { error } else { error.with_hint(phrase!("hint-other-fields")) }
 }
 
 /// A value of this kind.
@@ -263,7 +263,7 @@ fn several(words: &mut Words<'_>, servers: NodeSet) -> Result<Several, ParseErro
 
 /// The error with a list of the message types, unless it already suggests one.
 fn with_kinds(error: ParseError) -> ParseError {
-    if error.hint.is_some() {
+    if error.has_hint() {
         return error;
     }
     let kinds = MessageKind::ALL.map(MessageKind::id).join(", ");

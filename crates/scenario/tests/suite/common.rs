@@ -4,14 +4,14 @@
 
 use raft::{Index, NodeId, NodeSet, RequestId, Rule, Term};
 use scenario::{
-    Aim, Answer, Change, Choice, Claim, Comparison, Cost, Expect, Fact, Goal, Language, Metric,
-    Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
+    Aim, Answer, Change, Choice, Claim, Comparison, Condition, Cost, Expect, Fact, Goal, Language,
+    Metric, Moment, Profile, Question, RequestFate, Scenario, SourceLine, Teaching, Text,
 };
 use sim::{
     Act, Amount, Bounds, ClientAct, ClientId, Kind, LinkAct, LinkSelector, MessageAct, MessageId,
-    MessageKind, Mutability, Property, Script, Section, ServerAct, Several, TimedAction, Which,
+    MessageKind, Mutability, Property, RoleKind, Script, Section, ServerAct, Setting, Settings,
+    Several, Span, SpanRange, Target, Time, TimedAction, Value, Which,
 };
-use sim::{RoleKind, Setting, Settings, Span, SpanRange, Target, Time, Value};
 
 /// SplitMix64: the same numbers on every machine.
 pub(crate) struct Chance(pub(crate) u64);
@@ -330,9 +330,15 @@ fn teaching(chance: &mut Chance, scenario: &Scenario) -> Teaching {
             let property = chance.of(Property::ALL);
             let committed = Aim::Committed { key: "x".into(), value: "2".into() };
             let fact = Aim::Fact(fact(chance, servers));
-            let aims = vec![Aim::Down(2), committed, Aim::Broken(property), fact];
+            let aims = [Aim::Down(2), committed, Aim::Broken(property), fact];
+            let conditions = aims.map(|aim| Condition { line: SourceLine(0), aim }).into();
             let reason = title(&text(chance));
-            teaching.goals.push(Goal { moment, text: title(&text(chance)), aims, reason });
+            teaching.goals.push(Goal {
+                text: title(&text(chance)),
+                conditions,
+                reason,
+                ..Goal::at(moment)
+            });
         }
     }
     teaching

@@ -76,7 +76,7 @@ fn an_edit_is_read_in_any_case_and_a_wrong_one_says_what_fits() {
         ("S1 members S1 | S2", "one list"),
     ] {
         let error = parse(&format!("raft-scenario 1\nat 1s edit {edit}")).unwrap_err();
-        assert!(error.expected.contains(expected), "{edit}: {error}");
+        assert!(error.expected(Language::ENGLISH).contains(expected), "{edit}: {error}");
     }
 }
 
@@ -181,7 +181,7 @@ fn random_edits_among_all_other_faults_replay_from_text_and_link() {
 fn the_description_of_an_edited_run_has_the_old_and_the_new_value() {
     let state = |lines: &str| {
         let lines = format!("at 0us timeout S1; at 100ms add S4 learner; {lines}; end 500ms");
-        scenario::internal::full_state(&play(&scenario(&lines)).world, Language::ENGLISH)
+        scenario::described::state(&play(&scenario(&lines)).world, Language::ENGLISH)
     };
     assert_eq!((state("").modified, state("").edits), (None, Vec::new()));
 

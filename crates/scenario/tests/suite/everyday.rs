@@ -81,7 +81,10 @@ fn any_other_line_gets_the_form_that_works_and_no_guess() {
         ("expect finally term >= 2", "in term 2"),
     ] {
         let error = error(typed);
-        assert!(error.hint.as_ref().is_some_and(|it| it.contains(advice)), "{error}");
+        assert!(
+            error.say_hint(scenario::Language::ENGLISH).is_some_and(|it| it.contains(advice)),
+            "{error}"
+        );
         assert_eq!(error.correction(), None, "{typed}");
     }
 }

@@ -92,7 +92,7 @@ fn a_mistake_that_is_understood_comes_with_its_correction() {
     ] {
         let text = of(typed);
         let error = parse(&text).expect_err(typed);
-        assert_eq!(error.hint.as_deref(), Some(hint), "{typed}");
+        assert_eq!(error.say_hint(scenario::Language::ENGLISH).as_deref(), Some(hint), "{typed}");
         assert_eq!(error.correct(&text), Some(of(corrected)), "{typed}");
         assert!(parse(&of(corrected)).is_ok(), "{corrected}");
     }

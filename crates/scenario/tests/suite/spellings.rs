@@ -13,7 +13,7 @@ fn read(lines: &str) -> Scenario {
 }
 
 fn hint(lines: &str) -> String {
-    parse(&text(lines)).expect_err(lines).hint.expect(lines)
+    parse(&text(lines)).expect_err(lines).say_hint(scenario::Language::ENGLISH).expect(lines)
 }
 
 #[test]
@@ -104,5 +104,8 @@ fn a_line_without_one_meaning_is_refused() {
         let hint = hint(&format!("{SITES}{lines}"));
         assert!(hint.contains(advice), "{lines}: {hint}");
     }
-    assert_eq!(parse(&text("at 1s isolate S1 S9")).unwrap_err().found, "\"S9\"");
+    assert_eq!(
+        parse(&text("at 1s isolate S1 S9")).unwrap_err().found(scenario::Language::ENGLISH),
+        "\"S9\""
+    );
 }

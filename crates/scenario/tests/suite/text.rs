@@ -50,6 +50,9 @@ fn used(scenario: &Scenario) -> Vec<String> {
                 Fact::LogsEqual => "logs equal".into(),
                 Fact::NoLeader => "no leader".into(),
                 Fact::Request { fate, .. } => format!("request {fate}"),
+                Fact::State { .. } | Fact::Returns { .. } | Fact::Committed { .. } => {
+                    fact.id().into()
+                }
             },
             Claim::Costs(cost) => format!("costs {}", cost.metric.id()),
             Claim::Always(property) => format!("always {property:?}"),
@@ -187,7 +190,7 @@ then Three are a majority.
     let Choice::Phrase(kept) = &questions[1].answers[0].choice else { panic!("a phrase") };
     assert_eq!((kept.get(Language::ENGLISH), questions[1].answers.len()), (Some("It is kept"), 2));
     assert_eq!(kept.get(Language::KOREAN), Some("남는다"));
-    let aims: Vec<_> = goals[0].aims.iter().map(ToString::to_string).collect();
+    let aims: Vec<_> = goals[0].aims().map(ToString::to_string).collect();
     assert_eq!(aims, ["2 servers down", "x = 2 committed", "leader is leader"]);
     assert_eq!(parse(&print(&scenario)).unwrap(), scenario);
     assert_eq!(scenario::tidy(text).map(|text| parse(&text)), Ok(Ok(scenario)));

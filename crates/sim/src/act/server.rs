@@ -10,7 +10,7 @@ use crate::network::message::Fate;
 use crate::server::cached::CachedMachine;
 use crate::server::state::{Running, Server, Status};
 use alloc::vec::Vec;
-use raft::{Index, Input, Node, NodeId, Role, StableHash, Timer};
+use raft::{Index, Input, NodeId, Role, StableHash, Timer};
 
 const UP: Kind = Kind::Server(Which::Up);
 const DOWN: Kind = Kind::Server(Which::Down);
@@ -209,7 +209,7 @@ pub(super) fn restart(cluster: &mut Cluster, id: NodeId, consequences: &mut Cons
         return;
     }
 
-    server.node = Node::new(id, config, server.disk.durable().clone());
+    server.node = cluster.settings.node(id, config, server.disk.durable().clone());
     server.status =
         Status::Up(Running { memory: server.restarts_with.take(), ..Running::default() });
     if let Some(steps) = &mut cluster.captured {

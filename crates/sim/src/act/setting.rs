@@ -6,7 +6,8 @@ use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::settings::setting::{Amount, Mutability, Setting};
 use alloc::vec::Vec;
-use raft::{Input, StableHash};
+use raft::internal::use_variants;
+use raft::{Config, Input, StableHash, Variants};
 
 verbs! {
     /// Changes of settings while the cluster runs.
@@ -35,13 +36,18 @@ impl SettingAct {
         let Self::Set((setting, amount)) = self;
         let before = cluster.settings.config();
         let was_manual = cluster.settings.manual;
-        let had_back_off = cluster.settings.back_off;
         setting.set(&mut cluster.settings, *amount);
         if cluster.settings.manual != was_manual {
             cluster.switch_manual();
         }
-        let changed =
-            cluster.settings.config() != before || cluster.settings.back_off != had_back_off;
+        let after = cluster.settings.config();
+        for server in &mut cluster.servers {
+            use_variants(&mut server.node, &after);
+        }
+
+        // A step for the no-op or for a variant other than the back-off could change the digests of stored runs.
+        let variants = Variants { back_off: after.variants.back_off, ..before.variants };
+        let changed = Config { leader_noop: before.leader_noop, variants, ..after } != before;
         cluster.links.read(&cluster.settings);
         // A server that is down reads its settings when it starts.
         if changed {

@@ -192,7 +192,11 @@ mod tests {
     fn nothing_is_promised_while_a_server_that_is_no_member_may_disturb_the_others() {
         let of = |number: u8, voters: u8| {
             let id = NodeId::new(number).expect("a server's number");
-            Server::new(id, Config::new(NodeSet::first(voters)))
+            Server::new(raft::Node::new(
+                id,
+                Config::new(NodeSet::first(voters)),
+                raft::Persistent::default(),
+            ))
         };
         let (first, second, stranger) = (of(1, 3), of(2, 3), of(4, 0));
         assert!(is_quorum(&[&first, &second]));

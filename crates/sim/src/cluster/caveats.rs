@@ -51,9 +51,9 @@ impl Cluster {
 /// The caveat for a fired rule that had another timeout than its sentence names.
 pub(super) fn variant_caveat(settings: &Settings, fired: &[Fired]) -> Option<Caveat> {
     let has_fired = |rule| fired.iter().any(|it| it.rule() == rule);
-    if settings.polling && has_fired(Rule::HeardFromLeader) {
+    if settings.raft.variants.polling && has_fired(Rule::HeardFromLeader) {
         Some(Caveat::Polling)
-    } else if settings.fast_step_down && has_fired(Rule::LosesQuorum) {
+    } else if settings.raft.variants.fast_step_down && has_fired(Rule::LosesQuorum) {
         Some(Caveat::FastStepDown)
     } else {
         None

@@ -111,7 +111,6 @@ impl Cluster {
 
         let mut output = core::mem::take(&mut self.output);
         let mut before = unedited;
-        self.settings.configure(&mut server.node);
         if edit.field == Field::Members {
             force_members(&mut server.node, as_set(edit.value));
         } else if edit.field == Field::Role {

@@ -54,7 +54,6 @@ impl Cluster {
         let before = server.summary();
         let now = server.clock.shows(self.now);
         let output = &mut self.output;
-        self.settings.configure(&mut server.node);
 
         // A server in `own` runs the user's program instead of `raft::Node::step`.
         match (self.settings.own, &mut server.status) {

@@ -5,7 +5,7 @@ use crate::cluster::state::Cluster;
 use crate::server::disk::Disk;
 use crate::settings::initial::InitialRow;
 use raft::internal::{probe_from_start, start_as_leader, start_committed};
-use raft::{Index, Node, NodeId};
+use raft::{Index, NodeId};
 
 /// The revision from which an initial leader sends entries to a follower whose `nextIndex` is 1.
 const PROBES_FROM_START: u32 = 2;
@@ -20,7 +20,7 @@ impl Cluster {
             let id = server.node.id();
             let disk = self.settings.start.disk(id, all);
             self.checks.record_initial_log(&disk.log);
-            server.node = Node::new(id, config, disk.clone());
+            server.node = self.settings.node(id, config, disk.clone());
             server.disk = Disk::with_contents(disk);
         }
     }

@@ -27,7 +27,7 @@ use crate::settings::values::Settings;
 use crate::time::Time;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::{Config, NodeId, NodeSet};
+use raft::{Config, NodeId, NodeSet, Persistent};
 
 /// The state that actions change. `World` adds the records and the digest.
 #[derive(Clone, Debug)]
@@ -81,7 +81,11 @@ impl Cluster {
     /// Starts the servers, each with its initial log, which is empty by default.
     pub(crate) fn new(settings: Settings, seed: u64, consequences: &mut Consequences) -> Self {
         let config = settings.config();
-        let servers = settings.all().iter().map(|id| Server::new(id, config)).collect();
+        let servers = settings
+            .all()
+            .iter()
+            .map(|id| Server::new(settings.node(id, config, Persistent::default())))
+            .collect();
         let mut cluster = Cluster {
             settings,
             draws: Draws::new(seed),
@@ -141,7 +145,8 @@ impl Cluster {
     pub(crate) fn grow(&mut self, id: NodeId) {
         debug_assert_eq!(usize::from(id.number()), self.servers.len() + 1, "servers join in order");
         let leader = self.leader();
-        let mut server = Server::new(id, self.config(id));
+        let mut server =
+            Server::new(self.settings.node(id, self.config(id), Persistent::default()));
         server.status = Status::Down;
         self.servers.push(server);
 

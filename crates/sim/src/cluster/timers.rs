@@ -79,7 +79,7 @@ impl Cluster {
     /// Lets a server's timer expire now.
     pub(crate) fn fire_timer(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
         self.stop_timer(id, timer);
-        if self.settings.back_off && timer == Timer::Heartbeat {
+        if self.settings.raft.variants.back_off && timer == Timer::Heartbeat {
             self.report_refusals(id);
         }
         self.step_server(id, Input::Timeout(timer), consequences);
@@ -116,7 +116,9 @@ fn election_timeout(node: &Node, count: u64, settings: &Settings, draws: &Draws)
     {
         return Span(timeout.0.saturating_sub(Inspect(node).quorum_age().0));
     }
-    if settings.polling && matches!(node.role(), Role::Follower(it) if it.leader().is_some()) {
+    if settings.raft.variants.polling
+        && matches!(node.role(), Role::Follower(it) if it.leader().is_some())
+    {
         let own_draws = Draws::new(draws.word(Purpose::ElectionTimeout, server_key, count));
         return Span(range.least.0 + time_to_next_poll(range, &own_draws).0);
     }

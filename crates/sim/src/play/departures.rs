@@ -117,9 +117,6 @@ impl Reversible {
     pub(crate) fn with_present(mut self, cluster: &Cluster) -> Self {
         let Settings {
             raft,
-            early_step_down,
-            ignore_stale,
-            early_vote,
             // These keep Raft's assumptions, apart from the start, which `PastDepartures::of_start` judges.
             servers: _,
             election_timeout: _,
@@ -132,16 +129,12 @@ impl Reversible {
             group_wait: _,
             batch_wait: _,
             clients: _,
-            polling: _,
-            fast_step_down: _,
-            back_off: _,
             slow_start: _,
             transfer_delay: _,
             strict_reconfig: _,
             repairs_losses: _,
             revision: _,
             manual: _,
-            leader_noop: _,
             start: _,
             sites: _,
             own: _,
@@ -152,6 +145,7 @@ impl Reversible {
             self.disabled_rules = self.disabled_rules.or(raft.off);
         }
 
+        let raft::Variants { early_step_down, ignore_stale, early_vote, .. } = raft.variants;
         for (was_on, is_on) in
             self.variants.iter_mut().zip([early_step_down, ignore_stale, early_vote])
         {

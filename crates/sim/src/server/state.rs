@@ -10,7 +10,7 @@ use crate::server::role_kind::RoleKind;
 use crate::server::tally::Tally;
 use crate::time::Time;
 use alloc::vec::Vec;
-use raft::{Config, Index, Input, Node, NodeId, Persistent, Progress, Request, Role, Term, Timer};
+use raft::{Index, Input, Node, NodeId, Progress, Request, Role, Term, Timer};
 
 /// One server.
 #[derive(Clone, Debug)]
@@ -142,9 +142,9 @@ impl Running {
 }
 
 impl Server {
-    pub(crate) fn new(id: NodeId, config: Config) -> Self {
+    pub(crate) fn new(node: Node) -> Self {
         Self {
-            node: Node::new(id, config, Persistent::default()),
+            node,
             disk: Disk::default(),
             clock: Clock::default(),
             status: Status::Up(Running::default()),

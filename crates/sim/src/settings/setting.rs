@@ -200,7 +200,7 @@ impl Setting {
         46 "disk blocking" Disk Live Switch = false => disk_blocking;
         33 "disk group-wait" Disk Live Span(Span::ZERO, LONGEST) = Span::ZERO => group_wait;
         7 "raft fast-backtracking" Log Live Switch = true => raft.fast_backtracking;
-        40 "raft leader-noop" Log Live Switch = true => leader_noop;
+        40 "raft leader-noop" Log Live Switch = true => raft.leader_noop;
         8 "raft eager-commit" Log Live Switch = false => raft.eager_commit;
         9 "raft batch" Log Live Number(1, MAX_ENTRIES) = 64 => raft.batch;
         16 "raft batch-bytes" Log Live Number(1, MAX_BYTES) = 1 << 20 => raft.batch_bytes;
@@ -215,9 +215,9 @@ impl Setting {
         11 "raft pre-vote" Mechanisms Live Switch = false => raft.pre_vote;
         12 "raft check-quorum" Mechanisms Live Switch = false => raft.check_quorum;
         13 "raft stickiness" Mechanisms Live Switch = false => raft.stickiness;
-        47 "raft polling" Mechanisms Live Switch = false => polling;
-        48 "raft fast-step-down" Mechanisms Live Switch = false => fast_step_down;
-        49 "raft back-off" Mechanisms Live Switch = false => back_off;
+        47 "raft polling" Mechanisms Live Switch = false => raft.variants.polling;
+        48 "raft fast-step-down" Mechanisms Live Switch = false => raft.variants.fast_step_down;
+        49 "raft back-off" Mechanisms Live Switch = false => raft.variants.back_off;
         50 "raft slow-start" Mechanisms Live Switch = false => slow_start;
         51 "raft transfer-delay" Mechanisms Live Span(Span::ZERO, LONGEST) = Span::ZERO
             => transfer_delay;
@@ -225,9 +225,9 @@ impl Setting {
         26 "raft lease-reads" Mechanisms Live Switch = false => raft.lease_reads;
         27 "raft clock-drift" Mechanisms Live Share = 10_000 => raft.clock_drift_ppm;
         28 "raft catch-up-rounds" Mechanisms Live Number(0, 1_000) = 0 => raft.catch_up_rounds;
-        41 "raft early-step-down" Mechanisms Live Switch = false => early_step_down;
-        42 "raft ignore-stale" Mechanisms Live Switch = false => ignore_stale;
-        43 "raft early-vote" Mechanisms Live Switch = false => early_vote;
+        41 "raft early-step-down" Mechanisms Live Switch = false => raft.variants.early_step_down;
+        42 "raft ignore-stale" Mechanisms Live Switch = false => raft.variants.ignore_stale;
+        43 "raft early-vote" Mechanisms Live Switch = false => raft.variants.early_vote;
         29 "client sessions" Clients Live Number(0, 1_000) = 0 => clients.sessions;
         30 "client timeout" Clients Live Span(Span::ZERO, LONGEST) = Span::ZERO => clients.timeout;
         32 "client retries" Clients Live Number(0, 1_000) = 0 => clients.retries;
@@ -418,19 +418,12 @@ mod tests {
             batch_wait: _,
             clients: ClientSettings { sessions: _, timeout: _, retries: _ },
             sites: _,
-            polling: _,
-            fast_step_down: _,
-            back_off: _,
             slow_start: _,
             transfer_delay: _,
             strict_reconfig: _,
             repairs_losses: _,
             revision: _,
             manual: _,
-            leader_noop: _,
-            early_step_down: _,
-            ignore_stale: _,
-            early_vote: _,
             start: _,
             own: _,
             raft:
@@ -455,6 +448,18 @@ mod tests {
                     lease_reads: _,
                     clock_drift_ppm: _,
                     catch_up_rounds: _,
+                    leader_noop: _,
+                    variants:
+                        raft::Variants {
+                            early_step_down: _,
+                            ignore_stale: _,
+                            early_vote: _,
+                            polling: _,
+                            fast_step_down: _,
+                            back_off: _,
+                            transfer_delay: _,
+                            orders_votes: _,
+                        },
                 },
         } = Settings::default();
         assert_eq!(Setting::ALL.len(), 51, "twenty-eight of the world and twenty-three of Raft");

@@ -5,8 +5,7 @@ use crate::settings::initial::InitialLogs;
 use crate::settings::link::Link;
 use crate::settings::sites::Sites;
 use crate::time::{Span, SpanRange};
-use raft::internal::{Variants, use_variants};
-use raft::{Config, LocalSpan, NodeSet};
+use raft::{Config, LocalSpan, Node, NodeId, NodeSet, Persistent, Variants};
 
 /// The settings of a world. Each field except `start`, `sites` and `own` has a row, a `Setting`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,20 +43,6 @@ pub struct Settings {
     pub revision: u32,
     /// True if messages and timers wait for an action. Disk writes then complete at once.
     pub manual: bool,
-    /// True if a new leader appends a no-op (§8).
-    pub leader_noop: bool,
-    /// True if a removed leader steps down as soon as it appends the configuration, unlike in Raft.
-    pub early_step_down: bool,
-    /// True if a request from an older term gets no response, unlike in Raft.
-    pub ignore_stale: bool,
-    /// True if a restarted server votes at once, although a lease may rely on it.
-    pub early_vote: bool,
-    /// True if a follower checks for silence only once per election timeout, and protects its leader until then.
-    pub polling: bool,
-    /// True if check-quorum deposes a leader after half the shortest election timeout without a majority.
-    pub fast_step_down: bool,
-    /// True if a leader that fails to reach a follower waits ever longer before it sends it entries again.
-    pub back_off: bool,
     /// True if a server that is restarted or added has tripled election timeouts at first.
     pub slow_start: bool,
     /// The time for which a leader refuses writes before it transfers its leadership.
@@ -102,13 +87,6 @@ impl Default for Settings {
             repairs_losses: false,
             revision: Self::REVISION,
             manual: false,
-            leader_noop: true,
-            early_step_down: false,
-            ignore_stale: false,
-            early_vote: false,
-            polling: false,
-            fast_step_down: false,
-            back_off: false,
             slow_start: false,
             transfer_delay: Span::ZERO,
             strict_reconfig: false,
@@ -122,24 +100,6 @@ impl Default for Settings {
 impl Settings {
     /// The revision of new runs.
     pub const REVISION: u32 = 2;
-
-    /// Applies the settings that are not part of a node's `Config`.
-    pub(crate) const fn configure(&self, node: &mut raft::Node) {
-        node.repair_losses(self.repairs_losses);
-        node.use_noop(self.leader_noop);
-        let variants = Variants {
-            early_step_down: self.early_step_down,
-            ignore_stale: self.ignore_stale,
-            early_vote: self.early_vote,
-            polling: self.polling,
-            fast_step_down: self.fast_step_down,
-            back_off: self.back_off,
-            // Hardly any time passes in manual mode.
-            transfer_delay: LocalSpan(if self.manual { 0 } else { self.transfer_delay.0 }),
-            orders_votes: self.revision == 0,
-        };
-        use_variants(node, variants);
-    }
 
     /// All servers.
     #[must_use]
@@ -158,12 +118,12 @@ impl Settings {
     #[must_use]
     pub const fn longest_timeout(&self) -> Span {
         let SpanRange { least, most } = self.election_timeout;
-        if self.polling { Span(least.0 + most.0) } else { most }
+        if self.raft.variants.polling { Span(least.0 + most.0) } else { most }
     }
 
     /// The time without a majority after which a leader steps down, if that is not an election timeout.
     pub(crate) const fn step_down_timeout(&self) -> Option<Span> {
-        if self.fast_step_down && self.raft.check_quorum {
+        if self.raft.variants.fast_step_down && self.raft.check_quorum {
             Some(Span(self.election_timeout.least.0 / 2))
         } else {
             None
@@ -210,11 +170,8 @@ impl Settings {
             link,
             disk_tail_ppm,
             // These are in the longest timeout and the step-down timeout.
-            polling: _,
-            fast_step_down: _,
             // A blocked server restarts the time limits, and a back-off restarts its follower's.
             disk_blocking: _,
-            back_off: _,
             // These delay an election or a transfer by less than the time limits allow.
             slow_start: _,
             transfer_delay: _,
@@ -232,10 +189,6 @@ impl Settings {
             repairs_losses: _,
             revision: _,
             manual: _,
-            leader_noop: _,
-            early_step_down: _,
-            ignore_stale: _,
-            early_vote: _,
             start: _,
             own: _,
         } = self;
@@ -261,6 +214,19 @@ impl Settings {
     #[must_use]
     pub fn config(&self) -> Config {
         let election_timeout = LocalSpan(self.election_timeout.least.0);
-        Config { voters: self.all(), election_timeout, ..self.raft }
+        let variants = Variants {
+            // Hardly any time passes in manual mode.
+            transfer_delay: LocalSpan(if self.manual { 0 } else { self.transfer_delay.0 }),
+            orders_votes: self.revision == 0,
+            ..self.raft.variants
+        };
+        Config { voters: self.all(), election_timeout, variants, ..self.raft }
+    }
+
+    /// A server that starts from this disk.
+    pub(crate) fn node(&self, id: NodeId, config: Config, disk: Persistent) -> Node {
+        let mut node = Node::new(id, config, disk);
+        node.repair_losses(self.repairs_losses);
+        node
     }
 }

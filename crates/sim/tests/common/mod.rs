@@ -313,21 +313,19 @@ pub(crate) fn any_sites(servers: u8, dice: &mut Dice) -> sim::Sites {
 }
 
 /// Gives every third seed some mechanisms of real systems. It has its own dice, so that it shifts no other draw.
-pub(crate) fn with_real_mechanisms(settings: Settings, seed: u64) -> Settings {
+pub(crate) fn with_real_mechanisms(mut settings: Settings, seed: u64) -> Settings {
     if seed % 3 != 2 {
         return settings;
     }
     let dice = &mut Dice(!seed);
-    Settings {
-        polling: dice.below(3) > 0,
-        fast_step_down: dice.below(3) > 0,
-        disk_blocking: dice.below(3) > 0,
-        disk_tail_ppm: dice.one_of(&[0, 20_000, 100_000]),
-        disk_tail: Span::ms(dice.one_of(&[30, 80, 400])),
-        back_off: dice.below(3) > 0,
-        slow_start: dice.below(3) == 0,
-        transfer_delay: Span::ms(dice.one_of(&[0, 0, 40, 500])),
-        strict_reconfig: dice.below(4) == 0,
-        ..settings
-    }
+    settings.raft.variants.polling = dice.below(3) > 0;
+    settings.raft.variants.fast_step_down = dice.below(3) > 0;
+    settings.disk_blocking = dice.below(3) > 0;
+    settings.disk_tail_ppm = dice.one_of(&[0, 20_000, 100_000]);
+    settings.disk_tail = Span::ms(dice.one_of(&[30, 80, 400]));
+    settings.raft.variants.back_off = dice.below(3) > 0;
+    settings.slow_start = dice.below(3) == 0;
+    settings.transfer_delay = Span::ms(dice.one_of(&[0, 0, 40, 500]));
+    settings.strict_reconfig = dice.below(4) == 0;
+    settings
 }

@@ -15,10 +15,10 @@ const ACTIONS: u64 = 40;
 fn settings(dice: &mut Dice) -> Settings {
     let mut settings = Settings { servers: dice.one_of(&[2, 3, 3, 3, 5]), ..Settings::default() };
     settings.revision = dice.below(3) as u32;
-    settings.leader_noop = 0 < dice.below(4);
+    settings.raft.leader_noop = 0 < dice.below(4);
     settings.disk_sync = dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(20, 60)]);
     settings.clients.sessions = dice.one_of(&[0, 0, 4]);
-    settings.early_step_down = dice.below(8) == 0;
+    settings.raft.variants.early_step_down = dice.below(8) == 0;
     settings.raft.paxos = dice.below(6) == 0;
     settings.raft.pre_vote = dice.below(4) == 0;
     settings.raft.batch = dice.one_of(&[1, settings.raft.batch]);

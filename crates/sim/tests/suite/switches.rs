@@ -13,7 +13,7 @@ fn settings(seed: u64, dice: &mut Dice) -> Settings {
     settings.link.in_order = dice.below(2) == 0;
     settings.link.latency = dice.one_of(&[SpanRange::ms(1, 5), SpanRange::ms(5, 90)]);
     settings.disk_sync = dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(20, 60)]);
-    settings.leader_noop = dice.below(4) > 0;
+    settings.raft.leader_noop = dice.below(4) > 0;
     settings.repairs_losses = dice.below(4) == 0;
     settings.clients.sessions = dice.one_of(&[0, 4]);
 

@@ -371,7 +371,15 @@ fn fits(capture: Capture, word: &str) -> bool {
         Capture::Field(Field::Server | Field::Vote) | Capture::Leader | Capture::Peer => {
             !word.contains(['=', '"'])
         }
-        Capture::Field(Field::Time | Field::Log | Field::From | Field::Start | Field::Stop)
+        Capture::Field(
+            Field::Time
+            | Field::Log
+            | Field::From
+            | Field::Start
+            | Field::Stop
+            | Field::Group
+            | Field::Leader,
+        )
         | Capture::Group
         | Capture::Alias
         | Capture::Symptom(_)

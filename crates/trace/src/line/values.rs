@@ -3,7 +3,7 @@
 use crate::format::symptom::{ConnectionError, Symptom};
 use crate::line::report::Origin;
 use crate::text::date::Date;
-use crate::text::field::{Field, Key};
+use crate::text::field::Field;
 use crate::text::scan::Value;
 use crate::text::stamp::Unit;
 use crate::text::words::is_one_of;
@@ -154,15 +154,24 @@ impl<'a> Values<'a> {
             self.is_simulated = true;
         } else if name == "elasticsearch.node.name" {
             self.put(Field::Server, BEST_RANK, value);
-        } else if let Some((key, rank)) = Key::named(name) {
-            match key {
-                Key::Field(Field::Time) => self.take_time(name, rank, value),
-                Key::Field(field) => self.put(field, rank, value),
-                Key::Group if self.group.is_none_or(|(other, _)| rank < other) => {
+        } else if let Some((field, rank)) = Field::ranked(name) {
+            match field {
+                Field::Time => self.take_time(name, rank, value),
+                Field::Group if self.group.is_none_or(|(other, _)| rank < other) => {
                     self.group = Some((rank, value));
                 }
-                Key::Group => {}
-                Key::Leader => self.leader = Some(value),
+                Field::Group => {}
+                Field::Leader => self.leader = Some(value),
+                Field::Server
+                | Field::Role
+                | Field::Term
+                | Field::Vote
+                | Field::Commit
+                | Field::Applied
+                | Field::Log
+                | Field::From
+                | Field::Start
+                | Field::Stop => self.put(field, rank, value),
             }
         } else if is_one_of(name, &POSSIBLE_SERVERS) {
             self.possible_server = self.possible_server.or(Some(value));
@@ -226,7 +235,7 @@ impl<'a> Values<'a> {
 
     /// True if the term is called the server's own, so that it is not that of a message.
     pub(crate) fn has_current_term(&self) -> bool {
-        self.fields[Field::Term as usize].is_some_and(|(rank, _)| rank == Key::CURRENT_TERM)
+        self.fields[Field::Term as usize].is_some_and(|(rank, _)| rank == Field::CURRENT_TERM)
     }
 
     /// True if this very word of the line is its group: Neo4j puts it where other programs put the server.
@@ -237,7 +246,7 @@ impl<'a> Values<'a> {
     /// True if the group is from a field such as `cluster-id`.
     pub(crate) fn has_cluster_id(&self) -> bool {
         let Some((rank, _)) = self.group else { return false };
-        Key::named("clusterid").is_some_and(|(_, cluster_id_rank)| rank == cluster_id_rank)
+        Field::ranked("clusterid").is_some_and(|(_, cluster_id_rank)| rank == cluster_id_rank)
     }
 
     /// The field with the messages that the server sends, or with those that it receives.

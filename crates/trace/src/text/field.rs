@@ -2,7 +2,7 @@
 
 use sim::RoleKind;
 
-/// A field of a line that says something about a server.
+/// A field of a line that says something about a server or its cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Field {
     /// The time, in some unit.
@@ -27,13 +27,6 @@ pub enum Field {
     Start,
     /// True if the server stops.
     Stop,
-}
-
-/// The meaning of a field's name. It wraps [`Field`], which is released and cannot grow.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Key {
-    /// Something about the server.
-    Field(Field),
     /// The cluster, where a process serves several.
     Group,
     /// The server that this one takes for the leader.
@@ -41,28 +34,28 @@ pub(crate) enum Key {
 }
 
 /// The names of clusters that one process serves, and of known leaders, without capitals, `_` and `-`.
-const OTHERS: &[(&str, Key)] = &[
-    ("group", Key::Group),
-    ("groupid", Key::Group),
-    ("raftgroup", Key::Group),
-    ("raftgroupid", Key::Group),
-    ("regionid", Key::Group),
-    ("region", Key::Group),
-    ("rangeid", Key::Group),
-    ("range", Key::Group),
-    ("channel", Key::Group),
-    ("shard", Key::Group),
-    ("shardid", Key::Group),
-    ("partition", Key::Group),
-    ("partitionid", Key::Group),
-    ("tablet", Key::Group),
-    ("tabletid", Key::Group),
-    ("queue", Key::Group),
-    ("cluster", Key::Group),
-    ("clusterid", Key::Group),
-    ("leader", Key::Leader),
-    ("leaderid", Key::Leader),
-    ("currentleader", Key::Leader),
+const OTHERS: &[(&str, Field)] = &[
+    ("group", Field::Group),
+    ("groupid", Field::Group),
+    ("raftgroup", Field::Group),
+    ("raftgroupid", Field::Group),
+    ("regionid", Field::Group),
+    ("region", Field::Group),
+    ("rangeid", Field::Group),
+    ("range", Field::Group),
+    ("channel", Field::Group),
+    ("shard", Field::Group),
+    ("shardid", Field::Group),
+    ("partition", Field::Group),
+    ("partitionid", Field::Group),
+    ("tablet", Field::Group),
+    ("tabletid", Field::Group),
+    ("queue", Field::Group),
+    ("cluster", Field::Group),
+    ("clusterid", Field::Group),
+    ("leader", Field::Leader),
+    ("leaderid", Field::Leader),
+    ("currentleader", Field::Leader),
 ];
 
 /// The names of each field, without capitals, `_` and `-`.
@@ -133,10 +126,7 @@ const LONGEST: usize = 16;
 impl Field {
     /// The field of this name.
     pub(crate) fn named(name: &str) -> Option<Self> {
-        match Key::named(name)?.0 {
-            Key::Field(field) => Some(field),
-            Key::Group | Key::Leader => None,
-        }
+        Self::ranked(name).map(|(field, _)| field)
     }
 
     /// The name in a pattern: `{term}`.
@@ -154,19 +144,19 @@ impl Field {
             Self::From => "from",
             Self::Start => "start",
             Self::Stop => "stop",
+            Self::Group => "group",
+            Self::Leader => "leader",
         }
     }
-}
 
-impl Key {
     /// The rank of `currentTerm` among the names.
     pub(crate) const CURRENT_TERM: usize = 3;
 
-    /// The meaning of this name, and its rank among the names. A lower rank takes precedence.
-    pub(crate) fn named(name: &str) -> Option<(Self, usize)> {
+    /// The field of this name, and its rank among the names. A lower rank takes precedence.
+    pub(crate) fn ranked(name: &str) -> Option<(Self, usize)> {
         // Nearly every field has one of the documented names, spelled as here.
         if let Some(rank) = NAMES[..DOCUMENTED].iter().position(|(known, _)| *known == name) {
-            return Some((Self::Field(NAMES[rank].1), rank));
+            return Some((NAMES[rank].1, rank));
         }
 
         let mut buffer = [0_u8; LONGEST];
@@ -178,7 +168,7 @@ impl Key {
         let normalized = &buffer[..length];
 
         if let Some(rank) = NAMES.iter().position(|(known, _)| known.as_bytes() == normalized) {
-            return Some((Self::Field(NAMES[rank].1), rank));
+            return Some((NAMES[rank].1, rank));
         }
         let rank = OTHERS.iter().position(|(known, _)| known.as_bytes() == normalized)?;
         Some((OTHERS[rank].1, rank))
@@ -286,7 +276,7 @@ mod tests {
     #[test]
     fn every_name_fits() {
         assert!(NAMES.iter().all(|(name, _)| name.len() <= LONGEST));
-        assert_eq!(NAMES[Key::CURRENT_TERM].0, "currentterm");
+        assert_eq!(NAMES[Field::CURRENT_TERM].0, "currentterm");
         assert!(OTHERS.iter().all(|(name, _)| name.len() <= LONGEST));
     }
 

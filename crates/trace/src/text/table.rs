@@ -1,6 +1,6 @@
 //! CSV and TSV tables, rewritten as lines of a log.
 
-use crate::text::field::{Field, Key};
+use crate::text::field::Field;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -75,7 +75,7 @@ impl Table {
 /// True if all cells could be the names of columns, and at least two are known ones.
 fn are_column_names(names: &[String]) -> bool {
     let are_words = names.iter().all(|name| name.len() < 40 && !name.contains(['=', '{', '[']));
-    let known = names.iter().filter(|name| is_message(name) || Key::named(name).is_some());
+    let known = names.iter().filter(|name| is_message(name) || Field::named(name).is_some());
     are_words && known.count() >= 2
 }
 

@@ -108,7 +108,7 @@ impl TaskView {
 
 fn buttons(attempt: &Attempt, clickable: Option<&Attempt>, language: Language) -> Vec<ButtonView> {
     let mut buttons = Vec::new();
-    for (position, button) in attempt.buttons.iter().enumerate() {
+    for (position, button) in attempt.goal.buttons.iter().enumerate() {
         let label = button.label.read(language).to_owned();
         let disabled = clickable.is_none_or(|it| it.obstacle(position).is_some());
         buttons.push(ButtonView { label, disabled });

@@ -107,7 +107,6 @@ fn value(world: &World, id: NodeId, variable: Variable, language: Language) -> S
             Variable::NextIndex => peer().map(|it| it.next_index.to_string()),
             Variable::MatchIndex => peer().map(|it| it.match_index.to_string()),
             Variable::Store => Some(stored(server, language)).filter(|it| !it.is_empty()),
-            _ => None,
         }
     });
     text.unwrap_or_else(|| NONE.to_owned())

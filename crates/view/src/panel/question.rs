@@ -135,7 +135,7 @@ impl GoalView {
         };
         Some(Self {
             text: goal.text.read(language).to_owned(),
-            aims: goal.aims.iter().map(aim).collect(),
+            aims: goal.aims().map(aim).collect(),
             faults: lesson.reached.unwrap_or_else(|| store.play.faults_since(goal)),
             reached: lesson.reached.map(|_| goal.reason.read(language).to_owned()),
         })

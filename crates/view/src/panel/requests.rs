@@ -90,12 +90,12 @@ pub(crate) fn view(store: &Store, request: &RequestLife) -> RequestView {
             (RequestState::Pending, say!(language, "pending").to_owned(), took)
         }
         RequestStatus::Watching(watched) => {
-            text = with_last(text, watched);
+            text = with_last(text, &request.wish, watched);
             (RequestState::Watching, told(watched, language), String::new())
         }
         RequestStatus::Settled { at, outcome } => {
             if let Outcome::Closed(watched) = outcome {
-                text = with_last(text, watched);
+                text = with_last(text, &request.wish, watched);
             }
             if let Outcome::Acknowledged { response, .. } | Outcome::Read { response, .. } = outcome
                 && let Some(answer) = answer(response)
@@ -175,10 +175,10 @@ fn detail(request: &RequestLife, spent: Option<RequestCost>, language: Language)
 }
 
 /// The text of a watch with its last change: `watch x = 5`.
-fn with_last(text: String, watched: &Watched) -> String {
+fn with_last(text: String, operation: &ClientOperation, watched: &Watched) -> String {
     let Some(Told { key, value, .. }) = &watched.last else { return text };
     let value = value.as_deref().unwrap_or("–");
-    if text.ends_with('*') {
+    if matches!(operation, ClientOperation::Watch(watched) if watched.ends_with('*')) {
         format!("{text} → {key}={value}")
     } else {
         format!("{text} = {value}")

@@ -49,7 +49,7 @@ pub(super) fn of_server(
 /// The buttons that the level defines itself.
 pub(super) fn of_level(game: &Game, offered: &[Move], language: Language) -> Vec<MoveButton> {
     let mut buttons = Vec::new();
-    for action in (0..game.attempt.buttons.len()).map(Move::Button) {
+    for action in (0..game.attempt.goal.buttons.len()).map(Move::Button) {
         let label = name(action, game, language);
         buttons.push(MoveButton {
             action,
@@ -68,7 +68,7 @@ pub(super) fn name(played: Move, game: &Game, language: Language) -> String {
             let [_, name, _] = texts(kind, server, language);
             name
         }
-        Move::Button(position) => match game.attempt.buttons.get(position) {
+        Move::Button(position) => match game.attempt.goal.buttons.get(position) {
             Some(button) => button.label.read(language).to_owned(),
             None => played.to_string(),
         },

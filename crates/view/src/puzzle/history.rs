@@ -57,7 +57,7 @@ fn sentences_of(
     // The move's name tells its action. That is repeated only if nothing else has happened, or a button has several.
     let has_several_actions = match turn.played {
         Move::On(..) => false,
-        Move::Button(position) => game.attempt.buttons[position].acts.len() > 1,
+        Move::Button(position) => game.attempt.goal.buttons[position].acts.len() > 1,
     };
     if !has_several_actions && !rows.iter().all(is_action) {
         rows.retain(|row| !is_action(row));
@@ -111,7 +111,7 @@ fn sentence(
     }
 
     if let EventKind::Violation(violation, _) = &row.event.kind
-        && !game.attempt.goal.aims.contains(&Aim::Broken(violation.property))
+        && !game.attempt.goal.aims().any(|aim| *aim == Aim::Broken(violation.property))
     {
         let is_in_last_turn = game.turns.last().is_some_and(|turn| row.event.record > turn.start.1);
         if game.is_won() && is_in_last_turn {

@@ -59,12 +59,14 @@ impl Links {
                 }
                 let fault = fault(world, left.id, right.id, language);
                 match &fault {
-                    Some(text) if text.contains('→') => names.push(text.clone()),
-                    Some(text) => names.push(format!("{} ↔ {} {text}", left.id, right.id)),
+                    Some(Fault { text, names_ends: true }) => names.push(text.clone()),
+                    Some(Fault { text, .. }) => {
+                        names.push(format!("{} ↔ {} {text}", left.id, right.id))
+                    }
                     None => {}
                 }
                 let list = if fault.is_some() { &mut faulty } else { &mut working };
-                list.push(LinkLine::between(left, right, stage, fault));
+                list.push(LinkLine::between(left, right, stage, fault.map(|it| it.text)));
             }
         }
 
@@ -180,15 +182,23 @@ impl LinkLine {
     }
 }
 
-/// The fault of the links between two servers, in a few words.
-fn fault(world: &World, one: NodeId, other: NodeId, language: Language) -> Option<String> {
+/// The fault of the links between two servers.
+struct Fault {
+    /// A few words.
+    text: String,
+    /// True if the words name both servers, because only one direction has the fault.
+    names_ends: bool,
+}
+
+fn fault(world: &World, one: NodeId, other: NodeId, language: Language) -> Option<Fault> {
     let forward = Direction::of(world, one, other, language);
     let backward = Direction::of(world, other, one, language);
     let cut = say!(language, "stage-link-cut");
+    let one_way = |from, to| Fault { text: format!("{from} → {to} {cut}"), names_ends: true };
     match (forward.is_blocked(), backward.is_blocked()) {
-        (true, true) => return Some(cut.to_owned()),
-        (true, false) => return Some(format!("{one} → {other} {cut}")),
-        (false, true) => return Some(format!("{other} → {one} {cut}")),
+        (true, true) => return Some(Fault { text: cut.to_owned(), names_ends: false }),
+        (true, false) => return Some(one_way(one, other)),
+        (false, true) => return Some(one_way(other, one)),
         (false, false) => {}
     }
 
@@ -205,5 +215,5 @@ fn fault(world: &World, one: NodeId, other: NodeId, language: Language) -> Optio
     if differ || forward.len() > 1 || backward.len() > 1 {
         text += " …";
     }
-    Some(text)
+    Some(Fault { text, names_ends: forward.is_empty() || backward.is_empty() })
 }

@@ -201,7 +201,7 @@ impl Narration {
             self.large = say!(language, "stage-done").to_owned();
             return;
         }
-        self.above = say!(language, "your-turn").trim_end_matches(':').to_owned();
+        self.above = say!(language, "stage-your-turn").to_owned();
         self.large = goal.text.clone();
         self.rest = note.to_owned();
         if let Some((key, value)) = wanted_write(play) {
@@ -245,7 +245,7 @@ impl Narration {
 pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
     let world = play.timeline().world();
     let leader = world.server(world.leader()?)?.node();
-    play.lesson()?.goal()?.aims.iter().find_map(|aim| {
+    play.lesson()?.goal()?.aims().find_map(|aim| {
         let Aim::Committed { key, value } = aim else { return None };
         (!has(leader, key, value)).then(|| (key.clone(), value.clone()))
     })

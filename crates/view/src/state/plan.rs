@@ -68,7 +68,7 @@ impl Outlook {
     /// The needs of a lesson and its second run; none if it is about something that only the lab shows.
     pub(crate) fn of_lesson(lesson: &Scenario) -> Option<Self> {
         let teaching = &lesson.teaching;
-        let mut aims = teaching.goals.iter().flat_map(|goal| &goal.aims);
+        let mut aims = teaching.goals.iter().flat_map(scenario::Goal::aims);
         let has_tools = aims.all(|aim| matches!(aim, Aim::Down(_) | Aim::Committed { .. }));
         // In manual mode, a goal needs the lab's list of pending messages.
         let has_goals = !teaching.goals.is_empty();
@@ -119,7 +119,8 @@ impl Outlook {
         };
 
         // A task needs room for a click on each of its buttons.
-        let attempts = Attempt::start(scenario).map(|start| start.sequels(start.buttons.len()));
+        let attempts =
+            Attempt::start(scenario).map(|start| start.sequels(start.goal.buttons.len()));
         let mut columns = 0;
         let mut longest = 0;
         for world in attempts.iter().flatten().map(Attempt::world).chain([run.world()]) {

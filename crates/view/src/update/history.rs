@@ -279,7 +279,6 @@ impl Store {
             is_wide: self.drawer.is_wide,
             dialog: DIALOGS.iter().find(|it| Some(it.0) == self.dialogs.open).map(|it| it.1.into()),
             tab: self.tab().id().into(),
-            asks_what_if: false,
             selection,
             speed: self.player.speed(),
             window: (self.window.from.0, self.window.length.0),
@@ -291,6 +290,7 @@ impl Store {
             story_left_at: self.story.left_at.map(|(branch, moment)| (branch.0, moment.saved())),
             algorithm: self.algorithm_choice(),
             walkthrough: self.walkthrough_step(),
+            ..SavedView::default()
         }
     }
 
@@ -409,15 +409,13 @@ impl Store {
         if self.editor.is_none() || visit.table.is_none() {
             self.editor = visit.table.as_deref().and_then(Editor::restored);
         }
-        // A question needs its tool, also in a visit from when it had a panel of its own.
-        let asks = visit.entry.is_some()
-            || visit.search.is_some()
-            || visit.view.as_ref().is_some_and(|it| it.asks_what_if);
+        // A question needs its tool.
+        let asks = visit.entry.is_some() || visit.search.is_some();
         let of_question = asks.then_some(Tool::Find);
         self.drawer.tool = of_question.or(self.drawer.tool);
         let Some(view) = &visit.view else { return };
         let mut tools = Tool::ALL.iter().copied().chain([Tool::Log]);
-        self.drawer.tool = of_question.or(tools.find(|it| Some(it.id()) == view.tool.as_deref()));
+        self.drawer.tool = of_question.or(tools.find(|it| Some(it.id()) == view.tool()));
         self.drawer.is_wide = view.is_wide;
         self.resume_trials(view.trials.clone());
         self.dialogs.open =

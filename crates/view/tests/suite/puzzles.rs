@@ -104,7 +104,7 @@ fn each_level_is_translated_has_a_lesson_and_survives_printing() {
             &game.attempt.goal.reason,
         ];
         texts.extend(&game.level.lines.hints);
-        texts.extend(game.attempt.buttons.iter().map(|button| &button.label));
+        texts.extend(game.attempt.goal.buttons.iter().map(|button| &button.label));
         for language in Language::ALL {
             assert!(texts.iter().all(|text| text.get(*language).is_some()), "{}", level.name);
         }

@@ -9,8 +9,8 @@ use raft::{
     StableHash, Term, Timer, Write, WriteId,
 };
 use sim::internal::replay::effects_of_step;
-use sim::internal::{Monitor, SentVote, Summary, configure, last_vote, pending_writes};
-use sim::{Command, DiskState, Server, Settings, Violation, World};
+use sim::internal::{Monitor, SentVote, Summary, last_vote, pending_writes};
+use sim::{Command, DiskState, Server, Violation, World};
 
 /// Something that happens to one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -53,7 +53,6 @@ pub(crate) struct Replica {
 
 /// The inputs of a step other than its event, and the messages and violations that it produces.
 pub(crate) struct Context<'a> {
-    pub(crate) settings: &'a Settings,
     pub(crate) now: LocalTime,
     pub(crate) monitor: &'a mut Monitor,
     pub(crate) sent: Vec<Message>,
@@ -63,9 +62,8 @@ pub(crate) struct Context<'a> {
 impl Replica {
     /// A server of a world in which only stalled disks have unfinished writes.
     pub(crate) fn of(world: &World, server: &Server) -> Self {
-        let mut node = server.node().clone();
+        let node = server.node().clone();
         let is_set = |timer| server.running().is_some_and(|running| running.runs(timer).is_some());
-        configure(&mut node, world.settings());
         let disk = server.disk().durable();
 
         Self {
@@ -87,12 +85,11 @@ impl Replica {
 
     /// The server with only its log and commit index, once the term `phase` has begun without it. It keeps its term
     /// if its next election would start `phase`. Otherwise its term becomes 0, so that more states are equal.
-    pub(crate) fn dormant(&self, phase: Term, settings: &Settings) -> Self {
+    pub(crate) fn dormant(&self, phase: Term) -> Self {
         let is_leader = matches!(self.node.role(), Role::Leader(_));
         let can_campaign =
             self.has_election_timer && !is_leader && self.node.current_term().0 + 1 == phase.0;
-        let mut node = dormant(&self.node, Term(if can_campaign { phase.0 - 1 } else { 0 }));
-        configure(&mut node, settings);
+        let node = dormant(&self.node, Term(if can_campaign { phase.0 - 1 } else { 0 }));
 
         Self {
             node,
@@ -127,7 +124,6 @@ impl Replica {
             }
             Event::Crash => {
                 new.node.crash(disk.clone());
-                configure(&mut new.node, context.settings);
                 new.has_election_timer = true;
                 new.has_heartbeat_timer = false;
                 new.writes.clear();

@@ -210,7 +210,7 @@ impl Tables {
         let now = self.clocks[usize::from(old.node.id().number()) - 1];
         let sent = Vec::new();
         let broken = Vec::new();
-        let mut context = Context { settings: &self.settings, now, monitor, sent, broken };
+        let mut context = Context { now, monitor, sent, broken };
 
         let message =
             if let Event::Receive(number) = event { Some(&self.messages[number]) } else { None };
@@ -273,7 +273,7 @@ impl Tables {
             return *known;
         }
 
-        let number = self.add_replica(self.replicas[replica].dormant(phase, &self.settings));
+        let number = self.add_replica(self.replicas[replica].dormant(phase));
         self.dormant.insert((replica, phase), number);
         number
     }

@@ -78,9 +78,7 @@ impl Reader {
         before: Progress,
     ) -> Result<(), ParseError> {
         let head = words.clone().choice(&self.line_keywords, None).ok();
-        if head == Some(LineKind::Lesson(LessonLine::When))
-            && error.hint.is_none()
-            && error.column > 1
+        if head == Some(LineKind::Lesson(LessonLine::When)) && !error.has_hint() && error.column > 1
         {
             let examples = "when S1 is down; when S2 is leader; when no leader";
             return Err(error.with_hint(phrase!("hint-examples", examples = examples)));

@@ -149,10 +149,12 @@ impl Game {
     #[must_use]
     pub fn winning_violation(&self) -> Option<&(u64, Violation)> {
         let (_, won_in) = self.attempt.won_at?;
-        let aims = &self.attempt.goal.aims;
+        let goal = &self.attempt.goal;
         let violations = self.world().broken();
 
-        let named = violations.iter().find(|(_, it)| aims.contains(&Aim::Broken(it.property)));
+        let named = violations
+            .iter()
+            .find(|(_, it)| goal.aims().any(|aim| *aim == Aim::Broken(it.property)));
         named.or_else(|| violations.iter().rfind(|(record, _)| *record <= won_in))
     }
 
@@ -160,7 +162,7 @@ impl Game {
     #[must_use]
     pub fn lost_button(&self) -> Option<(Move, Obstacle)> {
         let played = self.moves();
-        for position in 0..self.attempt.buttons.len() {
+        for position in 0..self.attempt.goal.buttons.len() {
             if !played.contains(&Move::Button(position))
                 && self.level.start.obstacle(position).is_none()
                 && let Some(obstacle) = self.attempt.obstacle(position)
@@ -194,7 +196,7 @@ impl Game {
     fn actions(&self, next: Move) -> Vec<Act> {
         let (kind, server) = match next {
             Move::On(kind, server) => (kind, server),
-            Move::Button(position) => return self.attempt.buttons[position].acts.clone(),
+            Move::Button(position) => return self.attempt.goal.buttons[position].acts.clone(),
         };
 
         let lines = match kind {

@@ -4,6 +4,7 @@ use super::game::Game;
 use super::level::Level;
 use crate::judge::attempt::MAX_TURN_RECORDS;
 use crate::judge::solutions::Flaw;
+use crate::language::Language;
 use crate::model::puzzle::Move;
 use crate::model::scenario::Scenario;
 use crate::syntax::error::ParseError;
@@ -84,11 +85,11 @@ impl Proof {
 }
 
 fn invalid_level(error: ParseError) -> Flaw {
-    let found = match error.hint {
-        Some(hint) => format!("{}; {hint}", error.found),
-        None => error.found,
-    };
-    Flaw::new(error.line, error.expected, found)
+    let mut found = error.found(Language::ENGLISH);
+    if let Some(hint) = error.say_hint(Language::ENGLISH) {
+        found = format!("{found}; {hint}");
+    }
+    Flaw::new(error.line, error.expected(Language::ENGLISH), found)
 }
 
 fn check_idle_turns(level: &Level) -> Result<(), Flaw> {
@@ -109,7 +110,7 @@ fn check_idle_turns(level: &Level) -> Result<(), Flaw> {
         let found =
             "that waiting reaches it; change the when lines, or the actions before the goal";
         return Err(Flaw::new(
-            level.scenario.teaching.when_line(0),
+            level.scenario.teaching.goals[0].conditions[0].line.0,
             "a goal that needs a move",
             found,
         ));
@@ -136,7 +137,7 @@ fn play_solution(level: &Rc<Level>) -> Result<Game, Flaw> {
 
     let attempt = &game.attempt;
     let obstacle = match attempt.aims_held.iter().position(|has_held| !has_held) {
-        Some(position) => format!("\"{}\" never holds", attempt.goal.aims[position]),
+        Some(position) => format!("\"{}\" never holds", attempt.goal.conditions[position].aim),
         None => "its conditions never hold together".into(),
     };
     let found = format!(
@@ -157,7 +158,7 @@ fn check_rule_matters(level: &Rc<Level>) -> Result<(), Flaw> {
         level.rule.id()
     );
     Err(Flaw::new(
-        level.scenario.teaching.when_line(0),
+        level.scenario.teaching.goals[0].conditions[0].line.0,
         "a goal that needs the disabled rule",
         found,
     ))

@@ -215,7 +215,7 @@ impl Report<'_> {
     pub(super) fn back_off(&mut self) {
         let world = self.world;
         let followed = &self.record.followed;
-        if !world.settings().back_off {
+        if !world.settings().raft.variants.back_off {
             return;
         }
         let Some(message) = &followed.message else { return };

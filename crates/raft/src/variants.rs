@@ -3,7 +3,7 @@
 use crate::types::LocalSpan;
 
 /// The departures of one server.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Variants {
     /// True if a removed leader steps down as soon as it appends the configuration (thesis §4.2.2).
     pub early_step_down: bool,
@@ -24,4 +24,18 @@ pub struct Variants {
     /// True if a second vote in a term counts as durable only if it is for a higher server number. That is a bug, which
     /// the simulator's stored runs depend on.
     pub orders_votes: bool,
+}
+
+impl Variants {
+    /// Raft without a departure.
+    pub const NONE: Self = Self {
+        early_step_down: false,
+        ignore_stale: false,
+        early_vote: false,
+        polling: false,
+        fast_step_down: false,
+        back_off: false,
+        transfer_delay: LocalSpan(0),
+        orders_votes: false,
+    };
 }
