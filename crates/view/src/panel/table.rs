@@ -11,8 +11,8 @@ use playback::messages::is_usual;
 use playback::{Observed, Seen, messages};
 use raft::{Body, Index, NodeId, Term};
 use scenario::{Pin, Variable};
-use sim::RoleKind;
 use sim::internal::lanes::Copies;
+use sim::{BranchId, RoleKind};
 
 /// The distance between two cells.
 pub const GAP: f64 = 3.0;
@@ -109,27 +109,26 @@ pub(crate) struct Stack {
 impl Table {
     /// The table on the page. Its columns stay in place while the run plays or steps.
     pub(crate) fn of(store: &Store) -> Self {
-        let width = f64::from(store.layout.log_width.unwrap_or(DEFAULT_WIDTH));
         let shown = store.play.shown();
-        let widths = TableWidths::new(store, &shown, &log_rows::sample(store, &shown), width);
+        Self::new(store, &shown, TableWidths::on_page(store, &shown), kept_columns(store))
+    }
 
-        // Each run of a comparison has columns of its own.
-        let branch = store.timeline().current();
-        let mut kept = store.log_columns.borrow_mut();
-        let position = kept.iter().position(|(other, _)| *other == branch);
-        let previous = position.map(|position| kept.swap_remove(position).1).unwrap_or_default();
-        let table = Self::new(store, &shown, widths, &previous);
-        if !table.is_opened {
-            kept.push((branch, table.columns.clone()));
+    /// The columns of the table on the page, with their branch; none while the user has opened a stack.
+    pub(crate) fn columns_to_keep(store: &Store) -> Option<(BranchId, Vec<LogColumn>)> {
+        let shown = store.play.shown();
+        let slots = TableWidths::on_page(store, &shown).slots;
+        let Survey { landmarks, .. } = Survey::of(store, &shown);
+        if opened_stack(store, &landmarks, slots).is_some() {
+            return None;
         }
-        table
+        Some((store.timeline().current(), landmarks.columns(kept_columns(store), slots)))
     }
 
     /// The table in a picture of this width.
     #[must_use]
     pub fn of_picture(store: &Store, width: f64) -> Self {
         let shown = store.play.shown();
-        let widths = TableWidths::new(store, &shown, &log_rows::sample(store, &shown), width);
+        let widths = TableWidths::new(store, &shown, width);
         Self::new(store, &shown, widths, &[])
     }
 
@@ -145,16 +144,8 @@ impl Table {
         widths: TableWidths,
         previous: &[LogColumn],
     ) -> Self {
-        let leaders = shown.servers.iter().filter(|server| server.standing == RoleKind::Leader);
-        let leader = leaders.max_by_key(|it| (store.selected.server() == Some(it.id), it.term));
-        let deletions: Vec<_> =
-            shown.servers.iter().filter_map(|it| Deletion::of(store, it)).collect();
-        let (mut landmarks, diverged) = landmarks(store, shown);
-        landmarks.uncommitted = leader.map(|leader| counted_index(shown, leader).0);
-        landmarks.deleted = deletions.iter().map(|deletion| deletion.indexes).collect();
-
-        let is_folded = landmarks.last > widths.slots as u64;
-        let opened = if is_folded { store.layout.opened_stack } else { None };
+        let Survey { landmarks, diverged, leader, deletions } = Survey::of(store, shown);
+        let opened = opened_stack(store, &landmarks, widths.slots);
         let columns = match opened {
             Some(stack) => zoomed(stack, landmarks.last, widths.slots),
             None => landmarks.columns(previous, widths.slots),
@@ -182,7 +173,6 @@ impl Table {
             }
         }
 
-        let leader = leader.map(|leader| leader.id);
         Self {
             widths,
             columns,
@@ -208,6 +198,41 @@ impl Table {
             .iter()
             .filter(|(column, _)| matches!(column, SideColumn::Pinned(..)))
             .count()
+    }
+}
+
+/// The columns that the shown run had before the last message. Each run of a comparison has its own.
+fn kept_columns(store: &Store) -> &[LogColumn] {
+    let branch = store.timeline().current();
+    let kept = store.log_columns.iter().find(|(other, _)| *other == branch);
+    kept.map_or(&[], |(_, columns)| columns)
+}
+
+/// The stack that the user has opened, while the logs are so long that they have stacks.
+fn opened_stack(store: &Store, landmarks: &Landmarks, slots: usize) -> Option<LogColumn> {
+    if landmarks.last > slots as u64 { store.layout.opened_stack } else { None }
+}
+
+/// The facts about the logs from which the columns are chosen.
+struct Survey {
+    landmarks: Landmarks,
+    /// The servers whose logs the leader would truncate, each with its first conflict.
+    diverged: Vec<(NodeId, u64)>,
+    leader: Option<NodeId>,
+    deletions: Vec<Deletion>,
+}
+
+impl Survey {
+    fn of(store: &Store, shown: &Observed<'_>) -> Self {
+        let leaders = shown.servers.iter().filter(|server| server.standing == RoleKind::Leader);
+        let leader = leaders.max_by_key(|it| (store.selected.server() == Some(it.id), it.term));
+        let deletions: Vec<_> =
+            shown.servers.iter().filter_map(|it| Deletion::of(store, it)).collect();
+
+        let (mut landmarks, diverged) = landmarks(store, shown);
+        landmarks.uncommitted = leader.map(|leader| counted_index(shown, leader).0);
+        landmarks.deleted = deletions.iter().map(|deletion| deletion.indexes).collect();
+        Self { landmarks, diverged, leader: leader.map(|leader| leader.id), deletions }
     }
 }
 
@@ -271,8 +296,12 @@ impl TableWidths {
         self.slot * self.slots as f64 + side - GAP
     }
 
-    /// The widths for the run's longest command. In an imported log, that is the longest among `recent`.
-    fn new(store: &Store, shown: &Observed<'_>, recent: &[LogRow], width: f64) -> Self {
+    fn on_page(store: &Store, shown: &Observed<'_>) -> Self {
+        Self::new(store, shown, f64::from(store.layout.log_width.unwrap_or(DEFAULT_WIDTH)))
+    }
+
+    /// The widths for the run's longest command. In an imported log, that is the longest among the recent ones.
+    fn new(store: &Store, shown: &Observed<'_>, width: f64) -> Self {
         // The names of an imported log take the place of its store.
         let names = store.open_trace().map_or(&[][..], |trace| trace.servers());
         let has_names = names.iter().any(|(id, name)| !is_usual(*id, name));
@@ -299,6 +328,7 @@ impl TableWidths {
         let mut command = code_width(&store.writes.longest_command, COMMAND_SIZE);
         let mut has_given_logs = !store.timeline().world().settings().start.is_empty();
         if shown.world.is_none() {
+            let recent = log_rows::sample(store, shown);
             let cells = recent.iter().flat_map(|row| &row.cells).flatten();
             has_given_logs = cells.clone().next().is_some();
             command = cells.map(|cell| code_width(&cell.label, COMMAND_SIZE)).fold(0.0, f64::max);

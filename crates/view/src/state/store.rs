@@ -34,7 +34,7 @@ use crate::tools::scenario::state::ScenarioState;
 use crate::tools::settings::state::SettingsState;
 use crate::tools::share::state::ShareState;
 use crate::tools::story::state::StoryState;
-use crate::tools::table::state::{Editor, TableAnswers};
+use crate::tools::table::state::{Analysis, Editor};
 use playback::internal::{Health, StateReport, StepFocus};
 use playback::{Done, Opening, Playback, Remark};
 use raft::NodeId;
@@ -42,9 +42,9 @@ use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
 use sim::internal::manual_since;
 use sim::internal::table::{impossible_start, needs_unknown_logs};
-use sim::{Act, MessageId, Script, Settings, Sites, Span, Time, Timeline};
-use std::cell::RefCell;
+use sim::{Act, BranchId, MessageId, Script, Settings, Sites, Span, Time, Timeline};
 use std::fmt::Debug;
+use std::rc::Rc;
 
 pub use crate::state::effect::Effect;
 
@@ -63,12 +63,11 @@ pub struct Store {
     /// The number of times that actions were added to this run.
     pub(crate) action_count: usize,
     pub(crate) writes: Writes,
-    /// The columns that the log table of each shown branch had last.
-    pub(crate) log_columns: RefCell<Vec<(sim::BranchId, Vec<LogColumn>)>>,
-    /// A cache, which is filled only when a sentence is needed.
-    pub(crate) forecasts: RefCell<Forecasts>,
-    /// The same for the answers of the log editor.
-    pub(crate) table_answers: RefCell<TableAnswers>,
+    /// The columns that the log table of each shown branch had before the last message.
+    pub(crate) log_columns: Vec<(BranchId, Vec<LogColumn>)>,
+    pub(crate) forecasts: Forecasts,
+    /// The answers of the log editor that were computed last.
+    pub(crate) table_answers: Option<Rc<Analysis>>,
     pub(crate) window: Window,
     pub(crate) selected: Selected,
     /// The new value of the field that the card edits.
@@ -135,8 +134,13 @@ pub(crate) trait Handler: Debug {
         None
     }
 
-    /// Runs one slice of the deferred work.
-    fn resume_work(&self, _: &Store) {}
+    /// True if its view model lacks something that it has deferred.
+    fn has_work(&self, _: &Store) -> bool {
+        false
+    }
+
+    /// Runs one slice of that work.
+    fn resume_work(&self, _: &mut Store) {}
 
     /// The word of an address that restores the tool, if its state alone does not tell.
     fn save(&self, _: &Store) -> Option<String> {
@@ -201,8 +205,8 @@ impl Store {
             long_timeout,
             held_health: None,
             action_count: 0,
-            forecasts: RefCell::default(),
-            table_answers: RefCell::default(),
+            forecasts: Forecasts::default(),
+            table_answers: None,
             window: Window { from: Time::ZERO, length: Window::usual(long_timeout) },
             selected: Selected::default(),
             edited_value: String::new(),
@@ -210,7 +214,7 @@ impl Store {
             console: Console { input: writes.suggestion(), ..Console::default() },
             writes,
             step_focuses: Vec::new(),
-            log_columns: RefCell::default(),
+            log_columns: Vec::new(),
             opened: None,
             layout: Layout::default(),
             story: StoryState::default(),
@@ -454,9 +458,9 @@ impl Store {
         facts
     }
 
-    /// True if the last report lacks a forecast that is still to come.
+    /// True if the report lacks a forecast that is still to come.
     pub(crate) fn is_forecasting(&self) -> bool {
-        self.forecasts.borrow().is_wanted
+        self.toolbox.get(ToolId::Forecast).is_some_and(|tool| tool.has_work(self))
     }
 
     /// True if the screen has the panel Why.

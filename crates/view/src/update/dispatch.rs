@@ -137,6 +137,8 @@ impl Store {
         let old_script = self.script_version();
         let elapsed = if let Msg::Tick(ms) = msg { ms } else { 0.0 };
 
+        self.keep_log_columns();
+
         let mut effects = Vec::new();
         // Any message from the user ends a hold, and cancels a long seek.
         self.player.is_held &= is_background;
@@ -164,7 +166,7 @@ impl Store {
             self.update_writes();
         }
         if !is_continuous && self.shown_moment() != old_moment {
-            self.log_columns.get_mut().clear();
+            self.log_columns.clear();
         }
 
         let is_navigation = kind == Kind::Address;

@@ -2,7 +2,7 @@
 
 use crate::state::headline::HeldHealth;
 use crate::state::store::Store;
-use playback::internal::Health;
+use playback::internal::{Health, StateReport};
 
 impl Store {
     /// Updates the sentence. It lags only while the run plays and the user does nothing.
@@ -17,8 +17,8 @@ impl Store {
             Some(mut held) if is_background => {
                 held.pass(&health, elapsed_ms);
                 if held.needs_review(&health) {
-                    let report = self.report(&health);
-                    if !self.is_forecasting() {
+                    let (report, is_interim) = self.review_report(&health);
+                    if !is_interim {
                         held.review(health, report);
                     } else if held.cannot_wait(&health) {
                         held = HeldHealth::new(health, report, true);
@@ -27,9 +27,20 @@ impl Store {
                 held
             }
             Some(_) | None => {
-                let report = self.report(&health);
-                HeldHealth::new(health, report, self.is_forecasting())
+                let (report, is_interim) = self.review_report(&health);
+                HeldHealth::new(health, report, is_interim)
             }
         });
+    }
+
+    /// The report for a playing run, and true if it lacks its forecast, which is then requested.
+    fn review_report(&mut self, health: &Health) -> (StateReport, bool) {
+        let report = self.report(health);
+        let is_interim = self.is_forecasting();
+        self.forecasts.is_requested = is_interim;
+        if !is_interim {
+            self.forecasts.described = Some(health.clone());
+        }
+        (report, is_interim)
     }
 }

@@ -13,6 +13,7 @@ mod health;
 mod history;
 mod lesson;
 mod log;
+mod log_columns;
 mod menu;
 mod notes;
 mod pace;

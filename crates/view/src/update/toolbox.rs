@@ -27,11 +27,11 @@ impl Store {
         for tool in tools.installed {
             if self.toolbox.get(tool.id()).is_none() {
                 self.toolbox.installed.push(tool);
-                // A tool that has only now arrived has nothing to ask of the browser.
-                tool.after_message(self);
                 if tool.id() == ToolId::Forecast {
                     self.held_health = None;
                 }
+                // A tool that has only now arrived has nothing to ask of the browser.
+                tool.after_message(self);
             }
         }
         let waiting = core::mem::take(&mut self.toolbox.waiting).into_iter();
@@ -46,6 +46,9 @@ impl Store {
     pub fn defer_work(&mut self, is_on: bool) {
         self.toolbox.defers_work = is_on;
         self.held_health.take_if(|held| held.is_interim);
+        if let Some(forecaster) = self.toolbox.get(ToolId::Forecast) {
+            forecaster.after_message(self);
+        }
     }
 
     /// A copy that leaves nothing out.
@@ -59,23 +62,25 @@ impl Store {
         copy
     }
 
-    /// True if the last view model has left something out.
+    /// True if the view model leaves something out.
     #[doc(hidden)]
     #[must_use]
     pub fn has_deferred_work(&self) -> bool {
         let store = self.on_screen();
-        store.is_forecasting() || store.table_answers.borrow().is_wanted
+        store.toolbox.installed.iter().any(|tool| tool.has_work(store))
     }
 
     /// Runs one slice of the deferred work.
     #[doc(hidden)]
-    pub fn resume_work(&self) {
-        self.on_screen().resume_own_work();
-    }
+    pub fn resume_work(&mut self) {
+        if let Some(walkthrough) = &mut self.walkthrough {
+            return walkthrough.resume_work();
+        }
 
-    pub(crate) fn resume_own_work(&self) {
-        for tool in &self.toolbox.installed {
-            tool.resume_work(self);
+        for tool in self.toolbox.installed.clone() {
+            if tool.has_work(self) {
+                tool.resume_work(self);
+            }
         }
     }
 

@@ -12,15 +12,13 @@ use view::store::Store;
 const HEALTHY: &str = "at 0s timeout S1; end 1s";
 const WORKS: &str = "Writes can commit.";
 
-/// Computes the page and the deferred work, as a browser does. Returns the number of slices.
+/// Does the deferred work, as a browser does. Returns the number of slices.
 fn settle(store: &mut Store) -> usize {
-    let _ = Page::of(store, false);
     let mut slices = 0;
     while store.has_deferred_work() {
         store.resume_work();
         slices += 1;
     }
-    let _ = Page::of(store, false);
     slices
 }
 
@@ -47,7 +45,6 @@ fn deferred_work_ends_in_the_same_page() {
             // The forecast of the previous moment is abandoned half done.
             for store in [&mut immediate, &mut deferred] {
                 store.dispatch(Msg::StepBack);
-                let _ = Page::of(store, false);
                 store.resume_work();
                 store.dispatch(msg.clone());
             }
@@ -217,4 +214,34 @@ fn no_fix_is_offered_while_no_earlier_forecast_has_been_shown() {
 
     settle(&mut store);
     assert!(!headline(&mut store).repairs.is_empty());
+}
+
+#[test]
+fn computing_a_page_changes_nothing() {
+    let mut store = deferring("at 0s timeout S1; at 500ms put x 1; end 1s");
+    let keys = KEYS.map(|key| Msg::EditTable(Edit::Key(key.to_owned())));
+    let msgs =
+        [crash(2), Msg::Seek(Time::ms(700)), Msg::PlayOrPause, Msg::Tick(16.0), Msg::PlayOrPause];
+
+    for (position, msg) in msgs.iter().chain(&keys).enumerate() {
+        if position == msgs.len() {
+            edit_logs(&mut store, 30);
+        }
+        store.dispatch(msg.clone());
+
+        let before = format!("{store:?}");
+        let _ = Page::of(&mut store, true);
+        assert!(format!("{store:?}") == before, "after {msg:?}");
+    }
+}
+
+#[test]
+fn a_message_requests_the_deferred_work_without_a_page() {
+    let mut store = deferring(HEALTHY);
+    store.dispatch(crash(1));
+    assert!(store.has_deferred_work());
+
+    edit_logs(&mut store, 30);
+    store.dispatch(Msg::EditTable(Edit::Key("7".to_owned())));
+    assert!(store.has_deferred_work());
 }

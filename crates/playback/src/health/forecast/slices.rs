@@ -23,7 +23,7 @@ impl<T> Sliced<T> {
     }
 
     /// Runs all slices.
-    pub(super) fn finish(mut self) -> T {
+    pub fn finish(mut self) -> T {
         loop {
             if let Poll::Ready(result) = self.resume() {
                 return result;

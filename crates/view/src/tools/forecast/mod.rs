@@ -7,7 +7,8 @@ use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
 use core::task::Poll;
 use playback::internal::{Forecast, Health, StateReport};
-use state::{Finished, Forecasts, Subject};
+use state::{Forecasts, Latest, Subject};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 #[derive(Debug)]
@@ -22,36 +23,71 @@ impl Handler for Forecaster {
         None
     }
 
-    fn report(&self, store: &Store, health: &Health) -> Option<StateReport> {
-        let forecasts = &mut *store.forecasts.borrow_mut();
-        let subject = Subject::of(store);
-        forecasts.is_wanted = subject.is_some_and(|it| !forecasts.has_answer(it, store));
-        while forecasts.is_wanted && !store.toolbox.defers_work {
-            forecasts.resume(store);
+    fn after_message(&self, store: &mut Store) -> Option<Effect> {
+        let subject = Subject::of(store)?;
+        if !store.toolbox.defers_work {
+            if store.forecasts.exactly(subject).is_none() {
+                store.forecasts = Forecasts::of(subject, OnceCell::new());
+            }
+        } else if store.held_health.is_none() && store.forecasts.has_answer(subject, store) {
+            store.forecasts.described = Some(Health::of(store.timeline().world()));
         }
-
-        let subject = subject?;
-        let last = forecasts.last.as_ref()?;
-        let world = store.timeline().world();
-        if forecasts.is_wanted {
-            let earlier = forecasts.described.as_ref()?;
-            return Some(last.forecast.as_ref()?.interim_report(
-                earlier,
-                last.subject.has_action_of(subject),
-                world,
-                health,
-                store.language,
-            ));
-        }
-
-        forecasts.described = Some(health.clone());
-        Some(last.forecast.as_ref()?.report(world, health, store.language))
+        None
     }
 
-    fn resume_work(&self, store: &Store) {
-        let mut forecasts = store.forecasts.borrow_mut();
-        if forecasts.is_wanted {
-            forecasts.resume(store);
+    fn report(&self, store: &Store, health: &Health) -> Option<StateReport> {
+        let subject = Subject::of(store)?;
+        let forecasts = &store.forecasts;
+        let world = store.timeline().world();
+        let report =
+            |it: &Option<Forecast>| Some(it.as_ref()?.report(world, health, store.language));
+        let compute = || Forecast::start(store.timeline(), subject.origin).finish();
+
+        if !store.toolbox.defers_work {
+            return match forecasts.exactly(subject) {
+                Some(last) => report(last.forecast.get_or_init(compute)),
+                None => report(&compute()),
+            };
+        }
+
+        let last = forecasts.last.as_ref()?;
+        let forecast = last.forecast.get()?;
+        if forecasts.has_answer(subject, store) {
+            return report(forecast);
+        }
+
+        let earlier = forecasts.described.as_ref()?;
+        let has_same_action = last.subject.has_action_of(subject);
+        Some(forecast.as_ref()?.interim_report(
+            earlier,
+            has_same_action,
+            world,
+            health,
+            store.language,
+        ))
+    }
+
+    fn has_work(&self, store: &Store) -> bool {
+        let is_needed = store.held_health.is_none() || store.forecasts.is_requested;
+        store.toolbox.defers_work
+            && is_needed
+            && Subject::of(store).is_some_and(|it| !store.forecasts.has_answer(it, store))
+    }
+
+    /// An unfinished forecast for another moment is dropped.
+    fn resume_work(&self, store: &mut Store) {
+        let Some(current) = Subject::of(store) else { return };
+        let is_moving = store.is_moving();
+        let running = &mut store.forecasts.running;
+
+        running.take_if(|(subject, _)| !subject.serves(current, is_moving));
+        let (subject, computation) = running.get_or_insert_with(|| {
+            (current, Forecast::start(store.play.timeline(), current.origin))
+        });
+
+        if let Poll::Ready(forecast) = computation.resume() {
+            store.forecasts = Forecasts::of(*subject, forecast.into());
+            self.after_message(store);
         }
     }
 }
@@ -74,29 +110,21 @@ impl Subject {
 }
 
 impl Forecasts {
-    /// True if the last forecast is for this subject, or has just finished while the run played on.
-    fn has_answer(&self, subject: Subject, store: &Store) -> bool {
-        let is_new = self.described.is_none();
-        self.last
-            .as_ref()
-            .is_some_and(|last| last.subject.serves(subject, store.is_moving() && is_new))
+    fn of(subject: Subject, forecast: OnceCell<Option<Forecast>>) -> Self {
+        Self { last: Some(Rc::new(Latest { subject, forecast })), ..Self::default() }
     }
 
-    /// Runs one slice of the forecast for the store's moment. An unfinished one for another moment is dropped.
-    fn resume(&mut self, store: &Store) {
-        let Some(current) = Subject::of(store) else {
-            self.is_wanted = false;
-            return;
-        };
+    /// The last forecast, if it is for this very subject.
+    fn exactly(&self, subject: Subject) -> Option<&Latest> {
+        self.last.as_deref().filter(|last| last.subject == subject)
+    }
 
-        self.running.take_if(|(subject, _)| !subject.serves(current, store.is_moving()));
-        let (subject, computation) = self
-            .running
-            .get_or_insert_with(|| (current, Forecast::start(store.timeline(), current.origin)));
-
-        if let Poll::Ready(forecast) = computation.resume() {
-            let last = Rc::new(Finished { subject: *subject, forecast });
-            *self = Self { last: Some(last), ..Self::default() };
-        }
+    /// True if the last forecast is finished, and is for this subject, or has just finished while the run played on.
+    fn has_answer(&self, subject: Subject, store: &Store) -> bool {
+        let is_new = self.described.is_none();
+        self.last.as_ref().is_some_and(|last| {
+            last.forecast.get().is_some()
+                && last.subject.serves(subject, store.is_moving() && is_new)
+        })
     }
 }

@@ -1,6 +1,7 @@
 //! The forecast that was computed last, and the one that is being computed.
 
 use playback::internal::{Forecast, Health, Origin, Sliced};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// The moment and the version of the run that a forecast is for.
@@ -10,22 +11,22 @@ pub(super) struct Subject {
     pub(super) revision: u64,
 }
 
-/// A finished forecast, which serves every frame until its subject changes.
+/// A forecast, which serves every frame until its subject changes.
 #[derive(Debug)]
-pub(super) struct Finished {
+pub(super) struct Latest {
     pub(super) subject: Subject,
-    /// None if the budget was spent without a result.
-    pub(super) forecast: Option<Forecast>,
+    /// None if the budget was spent without a result. A store that defers no work computes it at its first use.
+    pub(super) forecast: OnceCell<Option<Forecast>>,
 }
 
 /// The forecasts of a store.
 #[derive(Debug, Default)]
 pub(crate) struct Forecasts {
-    pub(super) last: Option<Rc<Finished>>,
+    pub(super) last: Option<Rc<Latest>>,
     /// The health that the last one has described most recently; none until it is first used.
-    pub(super) described: Option<Health>,
-    /// True if the sentence waits for a newer one.
-    pub(crate) is_wanted: bool,
+    pub(crate) described: Option<Health>,
+    /// True if the sentence of a playing run waits for a newer one. That of a paused run always does.
+    pub(crate) is_requested: bool,
     pub(super) running: Option<(Subject, Sliced<Option<Forecast>>)>,
 }
 
@@ -35,7 +36,7 @@ impl Clone for Forecasts {
         Self {
             last: self.last.clone(),
             described: self.described.clone(),
-            is_wanted: self.is_wanted,
+            is_requested: self.is_requested,
             running: None,
         }
     }

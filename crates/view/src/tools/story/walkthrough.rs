@@ -103,18 +103,13 @@ impl Store {
     }
 
     /// The steps up to the current moment.
-    fn steps(&self) -> Vec<StoryStep> {
+    fn steps(&mut self) -> Vec<StoryStep> {
         // The last step is written once, so it waits for the forecast.
-        let health = Health::of(self.timeline().world());
-        let mut report = self.report(&health);
-        if self.is_forecasting() {
-            while self.is_forecasting() {
-                self.resume_own_work();
-            }
-            report = self.report(&health);
+        while self.is_forecasting() {
+            self.resume_work();
         }
 
-        let outcome = report.without_figures();
+        let outcome = self.report(&Health::of(self.timeline().world())).without_figures();
         let branch = self.timeline().branch();
         Narrator::of(&self.play, self.language).walkthrough(branch, self.play.now(), &outcome)
     }

@@ -17,23 +17,28 @@ const MAX_ENTRIES_AT_ONCE: usize = 80;
 impl Analysis {
     /// The answers to show now. If the store defers its work, a large table has only those that the last key left true.
     pub(super) fn shown(store: &Store, editor: &Editor) -> Option<Rc<Self>> {
-        let mut answers = store.table_answers.borrow_mut();
-        let subject = (editor.start, editor.cursor, store.language);
-        let last = answers.last.clone().filter(|it| it.rows.len() == usize::from(editor.servers));
-        let entries: usize = editor.rows().iter().map(|row| row.entries.len()).sum();
-
-        answers.is_wanted = false;
-        match last {
-            Some(last) if last.subject == subject => Some(last),
-            Some(last) if store.toolbox.defers_work && entries > MAX_ENTRIES_AT_ONCE => {
-                answers.is_wanted = true;
+        match &store.table_answers {
+            Some(last) if last.is_for(editor, store.language) => Some(Rc::clone(last)),
+            Some(last) if Self::is_deferred(store, editor) => {
                 Some(Rc::new(last.interim(editor, store.language)))
             }
-            Some(_) | None => {
-                answers.last = Self::of(store, editor).map(Rc::new);
-                answers.last.clone()
-            }
+            Some(_) | None => Self::of(store, editor).map(Rc::new),
         }
+    }
+
+    /// True if the answers are outdated, and the new ones wait for the paint.
+    pub(super) fn is_deferred(store: &Store, editor: &Editor) -> bool {
+        let Some(last) = &store.table_answers else { return false };
+        let entries: usize = editor.rows().iter().map(|row| row.entries.len()).sum();
+        store.toolbox.defers_work
+            && entries > MAX_ENTRIES_AT_ONCE
+            && last.rows.len() == usize::from(editor.servers)
+            && !last.is_for(editor, store.language)
+    }
+
+    fn is_for(&self, editor: &Editor, language: Language) -> bool {
+        self.rows.len() == usize::from(editor.servers)
+            && self.subject == (editor.start, editor.cursor, language)
     }
 
     /// The part of these answers that still holds for the editor's table and cursor.

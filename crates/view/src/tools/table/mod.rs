@@ -10,7 +10,7 @@ use crate::state::choice::{Place, Tool};
 use crate::state::msg::Msg;
 use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
-use state::{Analysis, TableAnswers};
+use state::Analysis;
 use std::rc::Rc;
 use view::EditorView;
 
@@ -30,21 +30,24 @@ impl Handler for Table {
         (!was_open && store.entry.is_some()).then_some(Effect::Focus(Place::Drawer))
     }
 
-    fn resume_work(&self, store: &Store) {
-        let mut answers = store.table_answers.borrow_mut();
-        if answers.is_wanted {
-            let analysis = store.editor.as_ref().and_then(|editor| Analysis::of(store, editor));
-            *answers = TableAnswers { last: analysis.map(Rc::new), is_wanted: false };
+    fn after_message(&self, store: &mut Store) -> Option<Effect> {
+        if !self.has_work(store) {
+            store.table_answers = store.editor.as_ref().and_then(|it| Analysis::shown(store, it));
         }
+        None
+    }
+
+    fn has_work(&self, store: &Store) -> bool {
+        store.editor.as_ref().is_some_and(|editor| Analysis::is_deferred(store, editor))
+    }
+
+    fn resume_work(&self, store: &mut Store) {
+        let analysis = store.editor.as_ref().and_then(|editor| Analysis::of(store, editor));
+        store.table_answers = analysis.map(Rc::new);
     }
 }
 
 /// Adds the view model, if the tool is open.
 pub(super) fn add_view(store: &Store, views: &mut Views) {
     views.editor = store.editor.as_ref().and_then(|it| EditorView::of(store, it).map(Rc::new));
-
-    // The next table must not start with the answers about this one.
-    if views.editor.is_none() {
-        store.table_answers.take();
-    }
 }

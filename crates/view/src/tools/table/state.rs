@@ -7,7 +7,6 @@ use scenario::internal::{Pasted, TableReading};
 use scenario::{Language, Scenario};
 use sim::internal::InitialRow;
 use sim::{InitialLogs, Time};
-use std::rc::Rc;
 
 /// A message to the log editor, or a question about an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -131,17 +130,9 @@ pub(crate) enum InputError {
     Text,
 }
 
-/// The answers that were computed last.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct TableAnswers {
-    pub(super) last: Option<Rc<Analysis>>,
-    /// True if the editor waits for newer ones.
-    pub(crate) is_wanted: bool,
-}
-
 /// The answers about one table and its selection. `EditorView` explains the fields.
 #[derive(Clone, Debug)]
-pub(super) struct Analysis {
+pub(crate) struct Analysis {
     /// The table, the cursor and the language that they are for.
     pub(super) subject: (InitialLogs, (NodeId, usize), Language),
     pub(super) rows: Vec<RowAnswers>,

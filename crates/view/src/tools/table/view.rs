@@ -83,7 +83,7 @@ impl EditorView {
             rows,
             columns: (longest + 1).clamp(FEWEST_COLUMNS, InitialLogs::MAX_ENTRIES),
             cursor: editor.cursor,
-            is_interim: store.table_answers.borrow().is_wanted,
+            is_interim: Analysis::is_deferred(store, editor),
             is_possible: analysis.is_possible,
             verdict: analysis.verdict.clone(),
             marked: analysis.marked.clone(),

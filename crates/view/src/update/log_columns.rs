@@ -1,0 +1,13 @@
+//! The columns of the log table, which stay in place while the run plays or steps.
+
+use crate::panel::table::Table;
+use crate::state::store::Store;
+
+impl Store {
+    /// Remembers the columns that are shown now, before a change. The next table starts from them.
+    pub(crate) fn keep_log_columns(&mut self) {
+        let shown = Table::columns_to_keep(self);
+        let compared = self.of_other(Table::columns_to_keep).flatten();
+        self.log_columns = shown.into_iter().chain(compared).collect();
+    }
+}
