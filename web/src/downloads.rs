@@ -2,8 +2,7 @@
 
 use crate::ports;
 use js_sys::{Array, Reflect};
-use scenario::internal::{has_lessons, install_language, install_lessons, is_installed};
-use scenario::say;
+use scenario::{has_lessons, install_language, install_lessons, is_installed, say};
 use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;

@@ -4,13 +4,12 @@ use crate::preferences::{colours, languages};
 use crate::scene::{AGAIN, PAUSE, PLAY, glyph, scene};
 use crate::shell::Shell;
 use crate::{ports, site};
-use scenario::internal::typography::{needs_space, period};
+use scenario::typography::{needs_space, period};
 use scenario::{key, say};
 use std::cell::RefCell;
-use view::internal::Section;
-use view::shapes;
 use view::stage::{Press, unbroken};
 use view::start::{Door, Msg, Start, View};
+use view::{Section, shapes};
 use web_sys::Element;
 use yew::prelude::*;
 

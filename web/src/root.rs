@@ -9,10 +9,10 @@ use crate::{
     downloads, flight, front, own, page, ports, puzzle, shell, task, tools, whole_player, workers,
 };
 use gloo_timers::callback::Timeout;
-use scenario::internal::has_lessons;
+use scenario::has_lessons;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use view::internal::Route;
+use view::Route;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, Event};
 use yew::{AppHandle, Callback, Renderer};

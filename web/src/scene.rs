@@ -8,11 +8,11 @@ use raft::Index;
 use scenario::{key, say};
 use sim::{MessageKind, RoleKind};
 use view::geometry::Round;
-use view::internal::measures::{CROWN_TRANSFORM, TERM_BASELINE, name_baseline, vote_box_left};
-use view::internal::{Arrow, EntryMark, FlightMark, LinkLine, ServerMark, StageMark, marks};
 use view::shapes::{CROWN, shape_id};
+use view::stage::measures::{CROWN_TRANSFORM, TERM_BASELINE, name_baseline, vote_box_left};
 use view::stage::{
-    Actor, EntryView, Flight, Kind, Lane, Members, Place, Press, Ring, Scene, Stage,
+    Actor, Arrow, EntryMark, EntryView, Flight, FlightMark, Kind, Lane, LinkLine, Members, Place,
+    Press, Ring, Scene, ServerMark, Stage, StageMark, marks,
 };
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The interface between the root and the screens, of which only the first is in the first download.
 
-use view::internal::Route;
+use view::Route;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::Callback;

@@ -3,7 +3,7 @@
 use crate::panel::symbols;
 use crate::ports::Listener;
 use crate::{ports, single_file};
-use view::internal::{Location, Route};
+use view::{Location, Route};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Event, KeyboardEvent};

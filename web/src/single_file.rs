@@ -1,7 +1,7 @@
 //! The page and a run in one file, which opens without a network.
 
 use crate::ports;
-use view::panel::PageFile;
+use view::tools::PageFile;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -2,8 +2,8 @@
 
 use crate::ports;
 use scenario::say;
-use view::internal::{Route, Section};
 use view::words::Language;
+use view::{Route, Section};
 use yew::prelude::*;
 
 /// The product's name, the links, and the menu into which the links and these preferences fold.

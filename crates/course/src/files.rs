@@ -12,18 +12,16 @@ pub(crate) fn read(file: &Path) -> Outcome<Vec<u8>> {
 /// The text of a file in UTF-8 or UTF-16, without a byte order mark and with plain line breaks.
 pub(crate) fn read_text(file: &Path) -> Outcome<String> {
     let bytes = read(file)?;
-    let text = scenario::decode(&bytes).map_err(|error| {
-        figure::internal::Error::from(&error).located(&file.display().to_string(), 0)
-    })?;
+    let text = scenario::decode(&bytes)
+        .map_err(|error| figure::Error::from(&error).located(&file.display().to_string(), 0))?;
     Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
 }
 
 /// Parses a scenario that follows the line `start` of a file, and checks its expectations.
 pub(crate) fn checked_scenario(text: &str, file: &Path, start: usize) -> Outcome<Scenario> {
     let name = file.display().to_string();
-    let scenario = scenario::internal::parse_built_in(text).map_err(|errors| {
-        let errors =
-            errors.iter().map(|it| figure::internal::Error::from(it).located(&name, start));
+    let scenario = scenario::parse_built_in(text).map_err(|errors| {
+        let errors = errors.iter().map(|it| figure::Error::from(it).located(&name, start));
         errors.collect::<Vec<_>>().join("\n")
     })?;
 

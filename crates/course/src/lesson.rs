@@ -1,12 +1,13 @@
 //! A lesson as the lesson view shows it, step by step.
 
 use crate::Outcome;
-use figure::internal::percent_encode;
+use figure::percent_encode;
 use scenario::{Language, Scenario, lessons};
 use sim::{MessageKind, Time};
+use view::Page;
 use view::choice::Theme;
-use view::internal::{LessonPanel, Page, Pinned};
 use view::msg::Msg;
+use view::panel::{LessonPanel, Pinned};
 use view::stage::{Flight, Lane, Scene};
 use view::store::Store;
 

@@ -35,10 +35,5 @@ mod texts;
 
 /// The result of an operation that can fail. The error is a sentence for the user.
 type Outcome<T = ()> = Result<T, String>;
-
-/// Items for our own crates, which can change at any time.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::course::{build, rebuild};
-    pub use crate::publish::{Publication, publish};
-}
+pub use course::{build, rebuild};
+pub use publish::{Publication, publish};

@@ -1,7 +1,7 @@
 //! `course FOLDER [URL]` adds the course's static pages to a built playground, and `course FOLDER --only NAME` writes
 //! one article again. `cargo xtask build` and `cargo xtask serve` run it.
 
-use course::internal::{build, rebuild};
+use course::{build, rebuild};
 use std::path::Path;
 use std::process::ExitCode;
 

@@ -14,7 +14,6 @@ use crate::random::generator::Generator;
 use crate::random::theme::Theme;
 use crate::shrink::Shrinker;
 use crate::target::Target;
-use sim::internal::script_so_far;
 use sim::{Run, Timeline};
 
 /// The work in one turn of each search: about 50 ms in a browser.
@@ -69,7 +68,7 @@ fn mix(timeline: &Timeline) -> Mix {
 /// The generator of random runs from the current moment, and its counters; none if the run is too long.
 fn random_search(timeline: &Timeline, goal: Goal) -> Option<(Generator, Played)> {
     let target = Target::new(goal, timeline.world());
-    let begin = Attempt::towards(script_so_far(timeline), timeline.now(), target)?;
+    let begin = Attempt::towards(timeline.script_so_far(), timeline.now(), target)?;
     let played = Played { max_records: begin.max_records, target: Some(target), ..Played::NONE };
 
     let settings = *timeline.world().settings();

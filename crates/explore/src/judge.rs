@@ -4,10 +4,9 @@ use crate::faults::Mix;
 use crate::liveness::{Liveness, LivenessWatch};
 use crate::target::Target;
 use raft::RuleSet;
-use sim::internal::ServerFault;
 use sim::{
-    Act, Amount, LinkAct, Property, Run, Script, SettingAct, Settings, Span, Time, TimedAction,
-    Violation, World,
+    Act, Amount, LinkAct, Property, Run, Script, ServerFault, SettingAct, Settings, Span, Time,
+    TimedAction, Violation, World,
 };
 
 /// The subject of a search.

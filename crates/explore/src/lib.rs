@@ -24,7 +24,7 @@
 //! records: the same start finds the same run on every machine.
 //!
 //! The module `exhaustive` instead tries every order of events within bounds, and `combined` asks both
-//! searches one question. Both are exported only through `internal`.
+//! searches one question.
 //!
 //! # Layout
 //!
@@ -75,29 +75,24 @@ pub mod history {
     pub use crate::linearizability::*;
 }
 
+pub use combined::{Combined, refusal};
+pub use exhaustive::bounds::{Bound, Bounds};
+pub use exhaustive::goal::Goal;
+pub use exhaustive::ladder::{Requirement, requirement, small_cluster};
+pub use exhaustive::model::{Model, State, Step};
+pub use exhaustive::pass::{Pass, Status};
+pub use exhaustive::reductions::Reductions;
+pub use exhaustive::replay::Example;
+pub use exhaustive::search::{Answer, Exhaustive, Halt, Plan, Report};
+pub use exhaustive::start::{Obstacle, Start, obstacle};
 pub use faults::{Fault, Mix, Share};
+pub use judge::is_limit;
 pub use judge::{Failure, Found, MAX_RECORDS, Wanted};
+pub use liveness::{Liveness, LivenessWatch, Stall};
 pub use random::coverage::Reached;
 pub use random::search::{Phase, Progress, Search};
+pub use random::search::{half_shortened, is_at_limit, run_length};
 pub use shrink::effect::{Effect, effects};
-
-/// Items for the other crates of this workspace. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::combined::{Combined, refusal};
-    pub use crate::exhaustive::bounds::{Bound, Bounds};
-    pub use crate::exhaustive::goal::Goal;
-    pub use crate::exhaustive::ladder::{Requirement, requirement, small_cluster};
-    pub use crate::exhaustive::model::{Model, State, Step};
-    pub use crate::exhaustive::pass::{Pass, Status};
-    pub use crate::exhaustive::reductions::Reductions;
-    pub use crate::exhaustive::replay::Example;
-    pub use crate::exhaustive::search::{Answer, Exhaustive, Halt, Plan, Report};
-    pub use crate::exhaustive::start::{Obstacle, Start, obstacle};
-    pub use crate::judge::is_limit;
-    pub use crate::liveness::{Liveness, LivenessWatch, Stall};
-    pub use crate::random::search::{half_shortened, is_at_limit, run_length};
-    pub use crate::shrink::shrink;
-    pub use crate::table::answers::{Fate, Occurrence, Question, Unsupported, is_safely_committed};
-    pub use crate::table::witness::{Driver, Origin, Witness};
-}
+pub use shrink::shrink;
+pub use table::answers::{Fate, Occurrence, Question, Unsupported, is_safely_committed};
+pub use table::witness::{Driver, Origin, Witness};

@@ -304,13 +304,13 @@ fn initial_writes(world: &World, key: &str) -> Vec<Operation> {
     let servers = settings.start.rows(settings.servers);
     let initial_commit_index =
         servers.iter().map(|server| u64::from(server.commit_index)).max().unwrap_or(0);
-    let mut commands = sim::internal::initial_commands(settings);
+    let mut commands = settings.initial_commands();
     commands.sort_by_key(|(position, _)| position.index);
 
     let mut writes = Vec::new();
     for (position, command) in commands {
         let Command::Put { key: put_key, value } = command else { continue };
-        if put_key != key || !sim::internal::is_committed(world, position) {
+        if put_key != key || !world.is_committed(position) {
             continue;
         }
 

@@ -6,7 +6,6 @@
 
 use alloc::vec::Vec;
 use raft::{Index, Node, Term, Timer};
-use sim::internal::{back_offs, broadcast_time, elects_reliably};
 use sim::{Act, DiskAct, LinkAct, Outcome, RoleKind, Script, Server, ServerAct, Span, Time, World};
 
 /// The number of election timeouts within which a leader must be stable.
@@ -107,7 +106,7 @@ impl LivenessWatch {
         }
 
         // A back-off from a running follower ends by itself.
-        let mut back_offs = world.servers().iter().flat_map(|server| back_offs(world, server));
+        let mut back_offs = world.servers().iter().flat_map(|server| world.back_offs(server));
         if back_offs.any(|(id, _)| running(world).any(|server| server.node().id() == id)) {
             calm_from = calm_from.max(world.now());
             self.calm_from = Some(calm_from);
@@ -129,7 +128,7 @@ impl LivenessWatch {
             if world.now() <= calm_from + Span(ELECTION_TIMEOUTS * timeout.0) {
                 return None;
             }
-            if !elects_reliably(world) {
+            if !world.elects_reliably() {
                 return Some(Liveness::Unknown);
             }
         }
@@ -165,7 +164,7 @@ impl LivenessWatch {
 
         // A longer log takes longer to repair.
         let entries = leader.log().last_index().0;
-        let pace = settings.heartbeat.max(broadcast_time(world));
+        let pace = settings.heartbeat.max(world.broadcast_time());
         let max_wait = Span((HEARTBEATS + HEARTBEATS_PER_ENTRY * entries) * pace.0);
         let max_records =
             u64::from(settings.servers) * (RECORDS_PER_SERVER + 10 * entries * entries);
@@ -230,7 +229,7 @@ fn is_calm(script: &Script, world: &World) -> bool {
         && !world.settings().manual
         && world.allows(&LinkAct::Heal().into()).is_err()
         && running(world).count() >= world.all().majority()
-        && running(world).all(sim::internal::is_healthy)
+        && running(world).all(sim::Server::is_healthy)
         && !script.acts.iter().any(|timed| is_lasting(&timed.act))
 }
 
@@ -245,6 +244,6 @@ fn calm_from(world: &World) -> Time {
     let timeout = world.settings().longest_timeout();
     let election_ends = elections.map(|(_, end)| Time(end.0.saturating_sub(timeout.0)));
 
-    let earliest = world.now().max(sim::internal::links_clear_at(world));
+    let earliest = world.now().max(world.links_clear_at());
     arrivals.chain(heartbeat_ends).chain(election_ends).fold(earliest, Time::max)
 }

@@ -2,7 +2,6 @@
 
 use crate::exhaustive::goal::{Goal, restores};
 use raft::{Entry, Index, Log, LogPosition, NodeId, NodeSet, StableHash, Term};
-use sim::internal::stay_down;
 use sim::{RoleKind, Server, Violation, World};
 
 /// A goal, with the facts of the moment at which it was asked.
@@ -32,7 +31,7 @@ impl Target {
         let mut target = Self {
             goal,
             record: world.record().number,
-            down: stay_down(world),
+            down: world.stay_down(),
             last: LogPosition::default(),
             operation: None,
         };

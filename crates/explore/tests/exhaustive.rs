@@ -2,14 +2,11 @@
 
 #![allow(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-use explore::internal::Bound::{
-    Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts,
+use explore::Bound::{Commands, Crashes, Duplicates, Heartbeats, Stalls, Terms, Timeouts};
+use explore::{
+    Answer, Bound, Bounds, Driver, Example, Exhaustive, Goal, Halt, Model, Obstacle, Origin, Pass,
+    Plan, Reductions, Report, Start, Status, small_cluster,
 };
-use explore::internal::{
-    Answer, Bound, Bounds, Example, Exhaustive, Goal, Halt, Model, Obstacle, Pass, Plan,
-    Reductions, Report, Start, Status, small_cluster,
-};
-use explore::internal::{Driver, Origin};
 use raft::{Index, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use sim::{
     Act, ClientAct, DiskAct, DiskState, MessageAct, MessageId, Property, Run, Script, ServerAct,

@@ -5,9 +5,8 @@ mod common;
 
 use common::{Dice, act, ask, play, put, report};
 use explore::history::{Verdict, judge_all};
-use explore::internal::{Occurrence, Question};
-use sim::internal::InitialRow;
-use sim::{Command, InitialLogs, Script, Settings, Target, Time, Timeline};
+use explore::{Occurrence, Question};
+use sim::{Command, InitialLogs, InitialRow, Script, Settings, Target, Time, Timeline};
 
 /// Rows that are prefixes of one or two logs, with commands, commit indexes and perhaps a leader.
 fn rows(dice: &mut Dice) -> Vec<InitialRow> {

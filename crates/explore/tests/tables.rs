@@ -4,11 +4,12 @@
 mod common;
 
 use common::{Dice, do_something, play, server};
-use explore::internal::{Fate, Occurrence, Question, Unsupported, Witness};
+use explore::{Fate, Occurrence, Question, Unsupported, Witness};
 use raft::Index;
-use sim::internal::InitialRow;
-use sim::internal::table::Logs;
-use sim::{Act, DiskAct, InitialLogs, Script, ServerAct, Settings, Time, Timeline, World};
+use sim::table::Logs;
+use sim::{
+    Act, DiskAct, InitialLogs, InitialRow, Script, ServerAct, Settings, Time, Timeline, World,
+};
 use std::collections::BTreeSet;
 
 type Table = Vec<Vec<u64>>;

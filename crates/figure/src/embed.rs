@@ -3,16 +3,16 @@
 use crate::error::Error;
 use crate::options::{MOVING, Options, embed_line, escape, percent_encode};
 use crate::task::with_task;
-use picture::Passage;
-use picture::internal::{Responsive, responsive, responsive_puzzle};
-use scenario::internal::{Severity, graded_warnings};
+use picture::{Passage, Responsive, responsive, responsive_puzzle};
+use scenario::{Severity, graded_warnings};
 use view::choice::Theme;
 use view::embed::Embed;
-use view::internal::puzzle::{Address, Session};
-use view::internal::{Chrome, TaskView, puzzle_fragment};
 use view::msg::Msg;
+use view::panel::Chrome;
+use view::puzzle::{Address, Session};
 use view::store::Store;
-use view::words::{self, Language};
+use view::words::Language;
+use view::{TaskView, puzzle_fragment, words};
 
 /// A code block or an element, as its author wrote it.
 #[derive(Clone, Copy, Debug, Default)]
@@ -106,7 +106,7 @@ impl Figure {
 
         let mut figure = Self {
             src: options.get("src").unwrap_or_default().to_owned(),
-            autoplays: view::internal::autoplays(&embed),
+            autoplays: view::autoplays(&embed),
             options,
             title: String::new(),
             link: None,
@@ -271,7 +271,7 @@ impl Figure {
 
 /// The text of a scenario with one final line break, or its errors.
 fn validated(text: &str) -> Result<Option<String>, Vec<Error>> {
-    match scenario::internal::parse_built_in(text) {
+    match scenario::parse_built_in(text) {
         Ok(_) => Ok(Some(format!("{}\n", text.trim_end()))),
         Err(errors) => Err(errors.iter().map(Error::from).collect()),
     }

@@ -1,7 +1,6 @@
 //! An error in a code block or an element.
 
-use scenario::ParseError;
-use scenario::internal::Severity;
+use scenario::{ParseError, Severity};
 
 /// An error in a code block or an element.
 #[derive(Clone, Debug, PartialEq, Eq)]

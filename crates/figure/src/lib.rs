@@ -16,12 +16,7 @@ mod options;
 mod page;
 mod scan;
 mod task;
-
-/// Items for our own crates, which can change at any time.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::embed::{Context, Figure, ReadFile, Source};
-    pub use crate::error::Error;
-    pub use crate::options::{escape, percent_encode};
-    pub use crate::page::{Rendered, render_page};
-}
+pub use embed::{Context, Figure, ReadFile, Source};
+pub use error::Error;
+pub use options::{escape, percent_encode};
+pub use page::{Rendered, render_page};

@@ -4,7 +4,7 @@ use crate::embed::{Context, Figure, Source, is_file};
 use crate::error::Error;
 use crate::options::escape;
 use crate::scan::{Found, Script, scan};
-use scenario::internal::Severity;
+use scenario::Severity;
 use std::ops::Range;
 
 /// The result for one page.

@@ -5,7 +5,7 @@
 use crate::task::TASK_CLASS;
 use encoding_rs::{Encoding, UTF_8};
 use html5gum::{DefaultEmitter, StartTag, State, Token, Tokenizer, naive_next_state};
-use picture::internal::FIGURE_CLASS;
+use picture::FIGURE_CLASS;
 use std::ops::Range;
 
 const ELEMENT: &str = "raft-playground";

@@ -1,6 +1,6 @@
 //! Rendering the pages of a built site.
 
-use figure::internal::render_page;
+use figure::render_page;
 
 const SCENARIO: &str =
     "raft-scenario 1\ntitle A &lt;b&gt; &amp; 한\nservers 3\nat 700ms cut S2&lt;-&gt;all\n";

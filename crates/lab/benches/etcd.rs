@@ -6,7 +6,7 @@
 mod clusters;
 
 use clusters::{failovers, program};
-use playback::internal::failover::{Options, Study, Trial, percentile_rank};
+use playback::failover::{Options, Study, Trial, percentile_rank};
 use sim::{Run, Time};
 use std::process::Command;
 

@@ -1,6 +1,6 @@
 //! `raft-lab trace --algorithm`: the handlers of a record, as text and as JSON.
 
-use listing::internal::{Listing, Row, State, Value};
+use listing::{Listing, Row, State, Value};
 use raft::{Index, Log};
 use scenario::Language;
 use serde_json::{Map, json};
@@ -28,8 +28,7 @@ pub(crate) fn text(world: &World, listings: &[Listing], language: Language) -> S
         }
     }
     for violation in &record.followed.violations {
-        let sentence =
-            scenario::internal::explain_violation_in(world, record.number, violation, language);
+        let sentence = scenario::explain_violation_in(world, record.number, violation, language);
         lines.push(format!("  VIOLATED {}: {sentence}", violation.property.id()));
     }
     lines.join("\n") + "\n"

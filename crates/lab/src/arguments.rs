@@ -1,15 +1,13 @@
 //! The command line. Help, completions and the man page are generated from these types.
 
 use clap::{Args, Parser, Subcommand};
-use explore::internal::Bound;
-use explore::{Fault, Share};
-use picture::internal::Moment;
+use explore::{Bound, Fault, Share};
+use picture::Moment;
 use raft::NodeId;
 use scenario::Language;
 use sim::Time;
 use std::path::PathBuf;
-use trace::internal::Assumption;
-use trace::{DateOrder, Unit};
+use trace::{Assumption, DateOrder, Unit};
 
 const COMPARE_HELP: &str = "\
 Example: raft-lab compare split.raft --with 'raft pre-vote on'
@@ -483,7 +481,7 @@ pub(crate) struct New {
     pub(crate) language: LanguageOption,
     /// Create a JavaScript server instead: the reference server (whole), or an exercise with its tests.
     #[arg(long, value_name = "EXERCISE", num_args = 0..=1, default_missing_value = "whole",
-        value_parser = own::internal::COURSE.map(|exercise| exercise.name))]
+        value_parser = own::COURSE.map(|exercise| exercise.name))]
     pub(crate) server: Option<String>,
 }
 

@@ -1,7 +1,7 @@
 //! The judge's findings about a user's server, in words.
 
-use explore::internal::Stall;
-use own::internal::{Blame, Part};
+use explore::Stall;
+use own::{Blame, Part};
 use raft::Rule;
 use scenario::Language;
 

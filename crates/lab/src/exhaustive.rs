@@ -1,7 +1,7 @@
 //! Running a search from a moment for a given time, and its result as JSON.
 
 use crate::{Result, interrupt};
-use explore::internal::{Answer, Bound, Bounds, Report};
+use explore::{Answer, Bound, Bounds, Report};
 use scenario::Language;
 use serde::Serialize;
 use sim::World;
@@ -53,7 +53,7 @@ impl Summary {
                 "found",
                 if result.is_random { None } else { Some((result.bounds, result.states)) },
             ),
-            Answer::NoneWithin(bounds, states) if sim::internal::has_unknown_logs(world) => {
+            Answer::NoneWithin(bounds, states) if world.has_unknown_logs() => {
                 ("not known", Some((bounds, states)))
             }
             Answer::NoneWithin(bounds, states) => ("none", Some((bounds, states))),
@@ -74,7 +74,7 @@ impl Summary {
             found_by: if found { Some(method) } else { None },
             random_runs: result.random_runs,
             assumptions: scenario::say!(Language::ENGLISH, "search-assumes"),
-            unfinished_writes: playback::internal::search::is_writing(world),
+            unfinished_writes: playback::messages::search::is_writing(world),
             seconds: took.as_secs_f64(),
         }
     }

@@ -123,7 +123,7 @@ fn check_start(campaign: &Campaign, has_user_server: bool) -> Result<()> {
 
     if has_user_server
         && let Some((script, _)) = &campaign.continues_from
-        && let Some(feature) = ::own::internal::unsupported(script)
+        && let Some(feature) = ::own::unsupported(script)
     {
         return Err(format!(
             "--at: user servers do not support {feature}; choose an earlier moment"
@@ -136,13 +136,13 @@ fn check_start(campaign: &Campaign, has_user_server: bool) -> Result<()> {
 
 /// Refuses initial logs from which a violation would prove nothing.
 fn check_initial_logs(settings: &sim::Settings) -> Result<()> {
-    if let Some((logs, flaw)) = sim::internal::table::impossible_start(settings) {
-        let flaw = playback::internal::table::flaw(&logs, flaw, Language::ENGLISH);
+    if let Some((logs, flaw)) = sim::table::impossible_start(settings) {
+        let flaw = playback::messages::table::flaw(&logs, flaw, Language::ENGLISH);
         return Err(format!(
             "expected initial logs that can occur, since any violation may follow from these. {flaw}"
         ));
     }
-    if sim::internal::table::needs_unknown_logs(settings) {
+    if sim::table::needs_unknown_logs(settings) {
         return Err(scenario::say!(Language::ENGLISH, "unsupported-unknown").to_owned());
     }
     Ok(())

@@ -7,7 +7,7 @@ use scenario::{Language, OpenError, OpenedRun, Run, Scenario};
 use std::fs;
 use std::io::{Read, stdin};
 use std::path::{Path, PathBuf};
-use view::internal::puzzle::Address;
+use view::puzzle::Address;
 
 /// The contents of a file, the standard input or a link.
 #[derive(Clone, Debug)]
@@ -52,7 +52,7 @@ impl Source {
     /// Prints the warnings about its lines to the standard error.
     pub(crate) fn print_warnings(&self) {
         let Ok(text) = scenario::decode(&self.bytes) else { return };
-        for (line, why) in scenario::internal::static_warnings(&text, Language::ENGLISH) {
+        for (line, why) in scenario::static_warnings(&text, Language::ENGLISH) {
             note!("warning: {}: line {line}: {why}", self.name);
         }
     }

@@ -3,14 +3,13 @@
 use crate::input::Source;
 use crate::own::Server;
 use crate::{Result, blame, own};
-use ::own::internal::{Judgement, Outcome, unsupported};
-use explore::internal::is_limit;
-use scenario::internal::{
-    CHECKED_MOVES, LineWarning, Proof, Solutions, Warning, blind_spot, has_expectation_for,
-    line_warnings,
-};
+use ::own::{Judgement, Outcome, unsupported};
+use explore::is_limit;
 use scenario::limits::MAX_RECORDS;
-use scenario::{Claim, Language, Played, Scenario};
+use scenario::{
+    CHECKED_MOVES, Claim, Language, LineWarning, Played, Proof, Scenario, Solutions, Warning,
+    blind_spot, has_expectation_for, line_warnings,
+};
 use sim::{Property, World};
 use std::time::Duration;
 
@@ -69,9 +68,7 @@ fn text_warnings(
 /// The warnings about the actions, a line each. They are no failure.
 fn action_warnings(scenario: &Scenario, language: Language) -> Vec<String> {
     let mut lines = Vec::new();
-    for Warning { position, act, is_idle, why, .. } in
-        scenario::internal::warnings(scenario, language)
-    {
+    for Warning { position, act, is_idle, why, .. } in scenario::warnings(scenario, language) {
         let at = scenario::Moment::new(scenario.script.acts[position].at);
         let effect = if is_idle { "no effect, " } else { "" };
         lines.push(format!("at {at} {}: {effect}{why}", scenario::written(&act)));
@@ -223,7 +220,7 @@ impl Examined {
             }
             Outcome::Violation(_) => {
                 // The judge stops at the violation, so it has not seen a later exception.
-                if let Some(fault) = sim::internal::faults(&played.world).first() {
+                if let Some(fault) = played.world.program_faults().first() {
                     let text = server.exception_sentence(fault.server, fault.time, &fault.value);
                     failures.push(Failed::stopped(&fault.value, text));
                 }
@@ -252,18 +249,16 @@ impl Examined {
 fn setting_remarks(scenario: &Scenario, world: &World, language: Language) -> Vec<String> {
     let settings = &scenario.script.settings;
     let mut remarks = Vec::new();
-    if let Some((logs, flaw)) = sim::internal::table::impossible_start(settings) {
-        let flaw = playback::internal::table::flaw(&logs, flaw, language);
-        let start = playback::internal::table::unsupported(
-            explore::internal::Unsupported::ImpossibleStart,
-            language,
-        );
+    if let Some((logs, flaw)) = sim::table::impossible_start(settings) {
+        let flaw = playback::messages::table::flaw(&logs, flaw, language);
+        let start =
+            playback::messages::table::unsupported(explore::Unsupported::ImpossibleStart, language);
         remarks.push(format!("{start} {flaw}"));
     }
-    if sim::internal::table::needs_unknown_logs(settings) {
+    if sim::table::needs_unknown_logs(settings) {
         remarks.push(scenario::say!(language, "start-needs-unknown").to_owned());
     }
-    remarks.extend(playback::internal::table::unknown_logs(settings, language));
+    remarks.extend(playback::messages::table::unknown_logs(settings, language));
 
     let raft = world.settings().raft;
     if raft.lease_reads && !raft.stickiness {
@@ -276,7 +271,7 @@ fn setting_remarks(scenario: &Scenario, world: &World, language: Language) -> Ve
 fn unmet_requirements(source: &Source, server: Option<&Server>) -> Vec<Failed> {
     let text = scenario::decode(&source.bytes).unwrap_or_default();
     let mut failures = Vec::new();
-    for requirement in scenario::internal::requirements(&text) {
+    for requirement in scenario::requirements(&text) {
         let line = Some(requirement.line);
         let Some(server) = server else {
             let found = "the built-in Raft; pass your file with --server FILE";
@@ -345,8 +340,7 @@ fn unexpected_violations(
             continue;
         }
 
-        let sentence =
-            scenario::internal::explain_violation_in(world, *record, violation, language);
+        let sentence = scenario::explain_violation_in(world, *record, violation, language);
         unexpected.push(UnexpectedViolation { property, sentence });
     }
     unexpected

@@ -3,7 +3,7 @@
 use crate::arguments::{Link, Text};
 use crate::input::Source;
 use crate::{Result, browser, built, input, print};
-use picture::internal::Moment;
+use picture::Moment;
 use playback::Destination;
 use scenario::{Language, Run};
 use std::process::ExitCode;

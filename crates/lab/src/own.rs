@@ -2,10 +2,9 @@
 
 use crate::input::Source;
 use crate::{Context, Result};
-use own::internal::{Definition, Judgement, Mistake, Session};
+use own::{Definition, Judgement, Mistake, Session};
 use raft::NodeId;
-use scenario::Scenario;
-use scenario::internal::HANDLERS;
+use scenario::{HANDLERS, Scenario};
 use sim::{Fault, Time};
 use std::fs;
 use std::path::Path;
@@ -59,8 +58,7 @@ impl Server {
         end: Time,
         max_records: u64,
     ) -> Result<Judgement> {
-        own::internal::judge(&self.code, script, end, max_records)
-            .map_err(|why| self.load_error(&why))
+        own::judge(&self.code, script, end, max_records).map_err(|why| self.load_error(&why))
     }
 
     /// The location of an exception, such as `line 4, requestVote`. Line 0 is unknown.

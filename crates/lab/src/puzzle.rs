@@ -4,13 +4,12 @@ use crate::arguments::Puzzle;
 use crate::input::Source;
 use crate::table::aligned;
 use crate::{Context, Result, print};
-use scenario::internal::typography::join;
-use scenario::internal::{Game, Level, Move};
-use scenario::{Language, say};
+use scenario::typography::join;
+use scenario::{Game, Language, Level, Move, say};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
-use view::internal::puzzle::{Address, LEVELS, Rescue, history, violation};
+use view::puzzle::{Address, LEVELS, Rescue, history, violation};
 
 pub(crate) fn puzzle(args: &Puzzle) -> Result<ExitCode> {
     let language = args.language.value;

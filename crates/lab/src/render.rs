@@ -2,7 +2,7 @@
 
 use crate::arguments::Render;
 use crate::{Context, FAILED, Result, print};
-use figure::internal::render_page;
+use figure::render_page;
 use output::{File, Replaces};
 use std::collections::BTreeSet;
 use std::fs;

@@ -10,15 +10,12 @@ use crate::arguments::Run;
 use crate::input::Source;
 use crate::judge::{Examined, Failed, examine};
 use crate::{FAILED, Result, own, print};
-use playback::internal::{
-    Forecast, Health, Narrator, StateReport, fault_label, network_labels, removed_servers,
-};
-use playback::{Destination, Playback};
+use playback::messages::{Narrator, StateReport, fault_label, network_labels};
+use playback::{Destination, Forecast, Health, Playback, removed_servers};
 use report::{ClusterState, ServerState};
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, Played, described, say};
-use sim::internal::{PastDeparture, ServerFault, past_departures};
-use sim::{RequestStatus, Server, Timeline, World};
+use sim::{PastDeparture, RequestStatus, Server, ServerFault, Timeline, World};
 use std::process::ExitCode;
 use text::{row, scenario_lines};
 use violations::FirstViolation;
@@ -84,7 +81,7 @@ fn print_text(
     if server.is_some() {
         print(&row("tested", own::implementation_name(server.as_ref())))?;
     }
-    if !sim::internal::console(&played.world).is_empty() {
+    if !played.world.console().is_empty() {
         print(&row("console", "`raft-lab trace` shows the output"))?;
     }
     for mut paragraph in remarks.iter().cloned().chain(failures.iter().map(Failed::sentence)) {
@@ -131,10 +128,10 @@ fn summary(
     language: Language,
 ) -> String {
     let mut text = row("time", format!("{} after {} records", world.now(), state.record));
-    if let Some(list) = scenario::internal::modifications(world, language) {
+    if let Some(list) = scenario::modifications(world, language) {
         text += &row("modified Raft", list);
     }
-    for departure in past_departures(world).since_start() {
+    for departure in world.past_departures().since_start() {
         if let PastDeparture::DisabledRule(rule) = departure
             && world.firing(rule).missed == 0
             && world.settings().own.is_none()
@@ -186,7 +183,7 @@ fn summary(
 fn leaders(state: &ClusterState, world: &World) -> String {
     let leaders = state.servers.iter().filter(|server| server.standing == "leader");
     let leaders: Vec<&str> = leaders.map(|server| server.id.as_str()).collect();
-    if leaders.len() > 1 && past_departures(world).may_be_split() {
+    if leaders.len() > 1 && world.past_departures().may_be_split() {
         return leaders.join(", ");
     }
     state.leader.clone().unwrap_or_else(|| "none".to_owned())
@@ -195,7 +192,7 @@ fn leaders(state: &ClusterState, world: &World) -> String {
 /// A server's role, term and log. One that is down has no commit index.
 fn server_line(server: &ServerState, simulated: &Server, world: &World) -> String {
     let ServerState { standing, term, commit_index, log, .. } = server;
-    let state = playback::internal::ServerState::of(world, simulated);
+    let state = playback::ServerState::of(world, simulated);
     let name = state.name(Language::ENGLISH).to_lowercase();
     let is_down = *standing == "down";
     let role = if is_down && name != *standing { format!("{name}, down") } else { name };

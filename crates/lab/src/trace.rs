@@ -4,19 +4,19 @@ use crate::arguments::Trace;
 use crate::input::Source;
 use crate::records::too_long;
 use crate::{Result, algorithm, own, print, shiviz, tla};
-use listing::internal::{LineId, Listing};
+use listing::{LineId, Listing};
 use playback::clock;
-use playback::internal::Narrator;
+use playback::messages::Narrator;
 use raft::{Log, NodeId};
 use report::{LogChange, RunRecord};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Language, Scenario, described};
 use serde::Serialize;
-use sim::internal::replay::step_run;
+use sim::replay::step_run;
 use sim::{Run, Timeline, World};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
-use view::internal::parse_line;
+use view::tools::parse_line;
 
 /// The first line of a trace in JSON.
 #[derive(Debug, Serialize)]
@@ -90,12 +90,12 @@ fn print_story(scenario: &Scenario, language: Language) -> Result<()> {
         print(&format!("{:>8}  {sentence}\n", clock::brief(row.event.time)))?;
     }
 
-    if let Some(list) = scenario::internal::modifications(timeline.world(), language) {
+    if let Some(list) = scenario::modifications(timeline.world(), language) {
         note!("{}", scenario::say!(language, "non-standard", list = list));
     }
-    if sim::internal::table::impossible_start(&scenario.script.settings).is_some() {
-        let start = explore::internal::Unsupported::ImpossibleStart;
-        note!("{}", playback::internal::table::unsupported(start, language));
+    if sim::table::impossible_start(&scenario.script.settings).is_some() {
+        let start = explore::Unsupported::ImpossibleStart;
+        note!("{}", playback::messages::table::unsupported(start, language));
     }
     if let Some(limit) = narrator.limit() {
         note!("{limit}");
@@ -123,7 +123,7 @@ fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result
             return Ok(());
         }
 
-        let printed = sim::internal::printed_in(world, world.record().number);
+        let printed = world.printed_in(world.record().number);
         let line = Line {
             record: RunRecord { log, ..described::last_record(world, language) },
             console: printed.iter().map(|line| &*line.value).collect(),

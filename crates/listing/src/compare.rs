@@ -3,10 +3,10 @@
 use crate::row::{Row, State};
 use crate::text::Handler;
 use crate::walk::{Sent, Variables, Walk, messages};
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{Body, Effect, Fired, Index, NodeId, Role, Rule, Timer, Verdict};
 use sim::RoleKind;
-use sim::internal::replay::StepResult;
+use sim::replay::StepResult;
 
 type Agreement = Result<(), &'static str>;
 

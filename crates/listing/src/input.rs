@@ -3,7 +3,7 @@
 use crate::text::Handler;
 use crate::value::{Value, joined};
 use raft::{Body, Change, Input, MemberChange, Message, ReadMode, Role, Timer, Verdict};
-use sim::internal::replay::ServerStep;
+use sim::replay::ServerStep;
 
 type Fields = Vec<(&'static str, Value)>;
 

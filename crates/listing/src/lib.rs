@@ -1,8 +1,8 @@
 //! Raft's handlers as pseudocode, with the values of one step. Only our own crates use it.
 //!
 //! ```
-//! use listing::internal::{Handler, Listing};
-//! use sim::{Run, Script, Time, internal::replay::step_run};
+//! use listing::{Handler, Listing};
+//! use sim::{Run, Script, Time, replay::step_run};
 //!
 //! let script = Script::default();
 //! let steps = step_run(&mut Run::new(&script), &script, Time::NEVER).unwrap();
@@ -35,12 +35,7 @@ mod tests;
 mod text;
 mod value;
 mod walk;
-
-/// The items for our own crates, which may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::listing::{Change, Listing, NoListing};
-    pub use crate::row::{Row, State};
-    pub use crate::text::{Handler, Line, LineId};
-    pub use crate::value::Value;
-}
+pub use listing::{Change, Listing, NoListing};
+pub use row::{Row, State};
+pub use text::{Handler, Line, LineId};
+pub use value::Value;

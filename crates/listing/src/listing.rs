@@ -8,7 +8,7 @@ use crate::value::Value;
 use crate::walk::{Variables, Walk};
 use raft::{Body, Fired, Index, Input, Log, Message, NodeId, ReadMode};
 use sim::RoleKind;
-use sim::internal::replay::ServerStep;
+use sim::replay::ServerStep;
 
 /// A handler with the values of one step.
 #[derive(Clone, Debug)]

@@ -8,7 +8,7 @@ use crate::text::{Handler, LineId};
 use crate::walk::PLANTED;
 use common::{Dice, any, try_something};
 use raft::Rule;
-use sim::internal::replay::{ServerStep, step_run};
+use sim::replay::{ServerStep, step_run};
 use sim::{Act, Run, Script, Settings, Span, Timeline};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -7,7 +7,7 @@
 mod bugs;
 
 use explore::{MAX_RECORDS, Mix, Search, Wanted};
-use own::internal::{Judgement, Session, first_failure, judge};
+use own::{Judgement, Session, first_failure, judge};
 use sim::Script;
 use std::time::Instant;
 

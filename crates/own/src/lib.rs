@@ -37,23 +37,18 @@ mod refused;
 pub mod tokens;
 
 pub use exercises::Exercise;
+pub use exercises::{COURSE, standalone_server};
+pub use host::difference::{Difference, Part};
 pub use host::program::OwnServer;
+pub use host::session::Session;
+pub use js::engine::Definition;
 pub use js::engine::SERVER;
+pub use js::mistake::Mistake;
+pub use js::source::normalized;
+pub use judge::blame::{Blame, trail};
+pub use judge::evidence::{Ballot, Suspect};
+pub use judge::features::unsupported;
 pub use judge::trail::Trail;
+pub use judge::verdict::{Judgement, Outcome, judge};
+pub use prepared::{FailedRun, first_failure};
 pub use refused::Refused;
-
-/// Items for the other crates of this workspace. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::exercises::{COURSE, standalone_server};
-    pub use crate::host::difference::{Difference, Part};
-    pub use crate::host::session::Session;
-    pub use crate::js::engine::Definition;
-    pub use crate::js::mistake::Mistake;
-    pub use crate::js::source::normalized;
-    pub use crate::judge::blame::{Blame, trail};
-    pub use crate::judge::evidence::{Ballot, Suspect};
-    pub use crate::judge::features::unsupported;
-    pub use crate::judge::verdict::{Judgement, Outcome, judge};
-    pub use crate::prepared::{FailedRun, first_failure};
-}

@@ -57,8 +57,7 @@ fn shortened(
 ) -> Result<FailedRun, Mistake> {
     let session = Session::new(code)?;
     let found = Found { script: session.script(script), failure: Failure::Broken(violation), at };
-    let (Found { mut script, at: end, .. }, lengths) =
-        explore::internal::shrink(found, SHRINK_BUDGET);
+    let (Found { mut script, at: end, .. }, lengths) = explore::shrink(found, SHRINK_BUDGET);
 
     // The session ends with this function, so the script must not refer to it.
     script.settings.own = None;

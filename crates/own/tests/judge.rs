@@ -1,10 +1,8 @@
 //! The judge from both sides: correct servers in many styles pass, and absent or broken ones do not.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use explore::internal::Stall;
-use explore::{MAX_RECORDS, Mix, Search, Wanted};
-use own::SERVER;
-use own::internal::{COURSE, Judgement, Outcome, Session, first_failure, judge, standalone_server};
+use explore::{MAX_RECORDS, Mix, Search, Stall, Wanted};
+use own::{COURSE, Judgement, Outcome, SERVER, Session, first_failure, judge, standalone_server};
 use scenario::Scenario;
 use sim::{Run, Script, ServerAct, Time, Timeline};
 use std::fs;
@@ -91,7 +89,7 @@ fn each_template_fails_all_its_tests_and_its_solution_passes_them() {
         for text in task.tests {
             let test = scenario::parse(text).unwrap();
             assert!(!passes(task.code, &test) && passes(&solution, &test), "{text}");
-            assert!(scenario::internal::requirements(text)[0].handler.is_some());
+            assert!(scenario::requirements(text)[0].handler.is_some());
         }
         assert_eq!(first_failure(&solution), Ok(None));
     }
@@ -204,7 +202,7 @@ fn a_field_on_disk_survives_a_crash_once_its_event_is_synced_and_a_variable_neve
         ));
         let session = Session::new(&code).unwrap();
         let world = scenario::play(&Scenario { script: session.script(&run.script), ..run }).world;
-        assert_eq!(&*sim::internal::console(&world)[1].value, printed);
+        assert_eq!(&*world.console()[1].value, printed);
     }
 }
 
@@ -223,7 +221,7 @@ fn a_branch_from_the_past_is_the_run_that_its_script_gives() {
         let mut plain = Run::new(&script);
         while plain.step(&script, Time::ms(11_000)).is_some() {}
         let [branched, plain] = [timeline.world(), plain.world()]
-            .map(|it| (it.leader().unwrap(), it.digest(), sim::internal::console(it)));
+            .map(|it| (it.leader().unwrap(), it.digest(), it.console()));
         assert_eq!(branched, plain, "{name}");
     }
 }
@@ -365,6 +363,6 @@ fn a_user_server_refuses_an_edit_with_its_remedy() {
     let session = Session::new(own::SERVER).unwrap();
     let scenario = Scenario { script: session.script(&edited.script), ..edited };
 
-    assert!(sim::internal::edits(&scenario::play(&scenario).world).is_empty());
+    assert!(scenario::play(&scenario).world.edits().is_empty());
     assert!(scenario::trace(&scenario).contains("your own server off"));
 }

@@ -7,9 +7,7 @@
 #[path = "../tests/common/mod.rs"]
 mod common;
 
-use explore::internal::{
-    Answer, Bound, Bounds, Combined, Exhaustive, Goal, Pass, Plan, small_cluster,
-};
+use explore::{Answer, Bound, Bounds, Combined, Exhaustive, Goal, Pass, Plan, small_cluster};
 use ours::{Rule, RuleSet};
 use sim::{Script, Settings, Timeline};
 use std::alloc::{GlobalAlloc, Layout, System};

@@ -4,9 +4,9 @@ use crate::palette::Palette;
 use crate::pen::Pen;
 use crate::shape::svg;
 use sim::MessageKind;
+use view::RunView;
+use view::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons};
 use view::geometry::{Ring, Size};
-use view::internal::RunView;
-use view::internal::drawing::{Colour, Mark, MessageDrawing, RingDrawing, Shape, icons};
 use view::panel::Motion;
 
 /// The height of the ring, as in an embedded playground.

@@ -11,10 +11,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use view::choice::{Panel, Theme};
 use view::embed::rate;
-use view::internal::{ALGORITHM, AlgorithmMsg, Purpose};
 use view::msg::Msg;
 use view::stage::Plan;
 use view::store::Store;
+use view::tools::{ALGORITHM, AlgorithmMsg, Purpose};
 use view::words::Language;
 
 /// Draw a moment of a run as SVG or PNG, or a time span as an animated SVG.
@@ -171,11 +171,11 @@ fn is_file_name(word: &str) -> bool {
 fn opened(name: &str, language: Language) -> Result<OpenedRun, String> {
     let bytes = run(name)?;
     if let Ok(text) = scenario::decode(&bytes) {
-        for (line, why) in scenario::internal::static_warnings(&text, language) {
+        for (line, why) in scenario::static_warnings(&text, language) {
             eprintln!("warning: {name}: line {line}: {why}");
         }
     }
-    scenario::internal::open_built_in(&bytes).map_err(|error| {
+    scenario::open_built_in(&bytes).map_err(|error| {
         if name.as_bytes() != bytes {
             let lines = error.say_all(language);
             lines.iter().map(|text| format!("{name}: {text}")).collect::<Vec<_>>().join("\n")

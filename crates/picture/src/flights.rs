@@ -7,8 +7,8 @@ use crate::shape::svg;
 use crate::stage::Look;
 use raft::{NodeId, Timer};
 use sim::{Fate, MessageId, MessageKind, RoleKind, Server, Span, Time, World};
+use view::drawing::{CROSSED_FROM, icons};
 use view::geometry::{Point, Round, along, path, translate};
-use view::internal::drawing::{CROSSED_FROM, icons};
 
 /// The messages and timers that have been recorded so far.
 #[derive(Debug)]

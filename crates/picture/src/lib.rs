@@ -35,40 +35,36 @@ mod shape;
 mod stage;
 mod timeline;
 
+pub use bare::{BareStage, adaptive_colours, message_symbol};
+#[cfg(feature = "command")]
+pub use command::Moment;
 #[cfg(feature = "command")]
 pub use command::command;
 pub use mermaid::{MermaidError, mermaid};
 pub use moving::{NoMotion, Passage};
 pub use palette::Palette;
+pub use plot::{bare_plot, plot_description, plot_file};
 #[cfg(feature = "png")]
 pub use png::png;
-
-/// Items for our own crates, which can change at any time.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::bare::{BareStage, adaptive_colours, message_symbol};
-    #[cfg(feature = "command")]
-    pub use crate::command::Moment;
-    pub use crate::plot::{bare_plot, plot_description, plot_file};
-    #[cfg(feature = "png")]
-    pub use crate::png::{Fonts, png_with_fonts};
-    pub use crate::puzzle::responsive_puzzle;
-    pub use crate::responsive::{FIGURE_CLASS, Responsive, drawable, responsive};
-}
+#[cfg(feature = "png")]
+pub use png::{Fonts, png_with_fonts};
+pub use puzzle::responsive_puzzle;
+pub use responsive::{FIGURE_CLASS, Responsive, drawable, responsive};
 
 use pen::Pen;
 use stage::Staged;
 use std::fmt;
 use std::rc::Rc;
+use view::RunView;
 use view::choice::{Panel, Tab, Theme};
+use view::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
 use view::geometry::{Point, Round, text_width};
-use view::internal::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
-use view::internal::measures::figure;
-use view::internal::{AlgorithmView, Chrome, Headline, RunView, StoryView, Table};
 use view::msg::Msg;
-use view::panel::{Header, Motion, Why};
+use view::panel::{Chrome, Header, Headline, Motion, Table, Why};
 use view::stage::Plan;
+use view::stage::measures::figure;
 use view::store::Store;
+use view::tools::{AlgorithmView, StoryView};
 use view::words::Language;
 
 const FONTS: &str = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
@@ -279,7 +275,7 @@ fn caption(store: &Store, rows: usize) -> Option<String> {
     let mut sentences: Vec<String> = past.take(rows).map(|row| row.sentence).collect();
     sentences.reverse();
     sentences.push(Headline::of(store).sentence);
-    Some(scenario::internal::typography::join(sentences))
+    Some(scenario::typography::join(sentences))
 }
 
 /// The caption of a still, which has room for earlier lost writes and for the reason of the state. An embed shows
@@ -292,7 +288,7 @@ fn full_caption(store: &Store) -> Option<String> {
 
     let mut sentences = StoryView::earlier_losses(store, STORY_ROWS);
     sentences.extend([caption, Headline::of(store).other]);
-    Some(scenario::internal::typography::join(sentences))
+    Some(scenario::typography::join(sentences))
 }
 
 /// Draws the title, and the kind of Raft with the time. If they do not fit on one line, each gets its own.
@@ -421,8 +417,7 @@ pub fn open(
     at: Option<sim::Time>,
     language: Language,
 ) -> Result<Store, String> {
-    let opened =
-        scenario::internal::open_built_in(run.as_ref()).map_err(|error| error.say(language))?;
+    let opened = scenario::open_built_in(run.as_ref()).map_err(|error| error.say(language))?;
     show(opened, at, language)
 }
 

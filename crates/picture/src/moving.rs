@@ -13,14 +13,15 @@ use scenario::Text;
 use sim::Time;
 use std::fmt;
 use std::rc::Rc;
+use view::RunView;
 use view::choice::{Panel, Tab, Theme};
+use view::drawing::ScreenSpeed;
 use view::geometry::Round;
-use view::internal::drawing::ScreenSpeed;
-use view::internal::{Chrome, RunView, StageMark, StoryMsg, Table, marks};
 use view::msg::Msg;
-use view::panel::{Header, Motion};
-use view::stage::Plan;
+use view::panel::{Chrome, Header, Motion, Table};
+use view::stage::{Plan, StageMark, marks};
 use view::store::Store;
+use view::tools::StoryMsg;
 
 /// The most records of a moving picture.
 const MAX: usize = 1_500;

@@ -1,10 +1,10 @@
 //! Writes SVG from top to bottom.
 
 use crate::palette::Palette;
-use scenario::internal::typography::breakable;
+use scenario::typography::breakable;
 use std::fmt::Write as _;
+use view::drawing::Font;
 use view::geometry::text_width;
-use view::internal::drawing::Font;
 use view::words::Language;
 
 /// Writes SVG from top to bottom.

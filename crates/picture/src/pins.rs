@@ -2,9 +2,9 @@
 
 use crate::Picture;
 use crate::pen::{Pen, lines};
+use view::drawing::Font;
 use view::geometry::Round;
-use view::internal::Pinned;
-use view::internal::drawing::Font;
+use view::panel::Pinned;
 use view::shapes::CLIENT;
 
 const ROW: f64 = 19.0;

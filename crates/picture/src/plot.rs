@@ -3,11 +3,11 @@
 use crate::palette::Palette;
 use crate::pen::{Pen, escaped, lines};
 use crate::{FONTS, Picture};
-use scenario::internal::typography::{colon, comma, join};
+use scenario::typography::{colon, comma, join};
 use view::choice::Theme;
+use view::drawing::{Colour, Font, PlotDrawing, Shape};
 use view::geometry::{Anchor, Point, Round, Size};
-use view::internal::drawing::{Colour, Font, PlotDrawing, Shape};
-use view::internal::failover::Report;
+use view::tools::failover::Report;
 use view::words::Language;
 
 const WIDTH: f64 = 640.0;

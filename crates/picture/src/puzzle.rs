@@ -4,12 +4,13 @@ use crate::palette::Palette;
 use crate::pen::{Pen, lines};
 use crate::responsive::{FOOTER, Layout, NARROW, Responsive, WIDE, centred, framed};
 use crate::{Picture, cluster, in_words, logs};
+use view::RunView;
+use view::drawing::{Font, ScreenSpeed};
 use view::geometry::{Point, Rect, Round, Size};
-use view::internal::drawing::{Font, ScreenSpeed};
-use view::internal::puzzle::{FigureLayout, MoveButton, PuzzleView, Session};
-use view::internal::{Pointed, RunView, Table};
-use view::panel::Motion;
+use view::panel::{Motion, Table};
+use view::puzzle::{FigureLayout, MoveButton, PuzzleView, Session};
 use view::store::Store;
+use view::tools::Pointed;
 
 const MARGIN: f64 = Picture::MARGIN;
 const MOVE_ROW: f64 = FigureLayout::MOVE_ROW as f64;

@@ -9,14 +9,15 @@ use crate::palette::Palette;
 use crate::pen::{Pen, escaped, lines};
 use crate::{FONTS, Picture, in_words, paragraph};
 use std::rc::Rc;
+use view::RunView;
 use view::choice::{Panel, Tab, Theme};
+use view::drawing::{Font, ScreenSpeed};
 use view::geometry::Round;
-use view::internal::drawing::{Font, ScreenSpeed};
-use view::internal::measures::figure;
-use view::internal::{Chrome, LessonPanel, Pointed, RunView, Table};
-use view::panel::{Header, Motion};
+use view::panel::{Chrome, Header, LessonPanel, Motion, Table};
 use view::stage::Plan;
+use view::stage::measures::figure;
 use view::store::Store;
+use view::tools::Pointed;
 
 /// The class of the picture.
 pub const FIGURE_CLASS: &str = "raft-figure";

@@ -2,9 +2,9 @@
 
 use crate::Picture;
 use crate::pen::Pen;
+use view::RunView;
+use view::drawing::{Colour, Font, RolesDrawing, Shape};
 use view::geometry::{Anchor, Point, Round, Size};
-use view::internal::RunView;
-use view::internal::drawing::{Colour, Font, RolesDrawing, Shape};
 
 /// The height of the diagram, as in an embedded playground.
 const HEIGHT: f64 = 200.0;

@@ -2,8 +2,8 @@
 
 use crate::palette::Palette;
 use crate::pen::{Pen, escaped};
+use view::drawing::{Colour, Form, Shape};
 use view::geometry::{Point, Round, Size, translate};
-use view::internal::drawing::{Colour, Form, Shape};
 
 pub(crate) const CODE_FONTS: &str = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace";
 

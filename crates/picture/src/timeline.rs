@@ -3,9 +3,9 @@
 use crate::Picture;
 use crate::pen::Pen;
 use sim::Time;
+use view::RunView;
+use view::drawing::TimelineDrawing;
 use view::geometry::{Point, Size, Tracks};
-use view::internal::RunView;
-use view::internal::drawing::TimelineDrawing;
 
 /// From one band to the next.
 const BAND: f64 = 14.0;

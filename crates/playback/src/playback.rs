@@ -96,7 +96,6 @@ impl Playback {
     }
 
     /// The origin of this moment's forecast. None in a lesson, whose next step or answer it would give away.
-    #[doc(hidden)]
     #[must_use]
     pub fn forecast_origin(&self) -> Option<Origin> {
         let is_lesson = self.lesson().is_some_and(|lesson| {
@@ -269,11 +268,10 @@ impl Playback {
     }
 
     /// The number of edits among the actions of this branch, up to the violation that is being explained.
-    #[doc(hidden)]
     #[must_use]
     pub fn edit_count(&self) -> usize {
         let record = self.account().map_or(0, |account| account.broke);
-        let edits = sim::internal::branch_edits(self.timeline.branch().history());
+        let edits = self.timeline.branch().history().edits();
         edits.partition_point(|past| past.record <= record)
     }
 

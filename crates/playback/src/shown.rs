@@ -3,9 +3,8 @@
 use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
 use raft::{Index, NodeId, NodeSet, Role, Term};
-use sim::internal::quorum::{Count, Group, votes_needed};
+use sim::quorum::{Count, Group, votes_needed};
 use sim::{History, Property, RoleKind, Server, Time, Violation, World};
-use trace::internal::Details;
 use trace::{Field, Moment};
 
 /// A cluster at a moment.
@@ -96,11 +95,7 @@ fn seen(server: &Server) -> Seen {
     let node = server.node();
     Seen {
         id: node.id(),
-        standing: if sim::internal::is_stopped(server) {
-            RoleKind::Down
-        } else {
-            server.standing()
-        },
+        standing: if server.is_stopped() { RoleKind::Down } else { server.standing() },
         term: node.current_term(),
         voted_for: node.voted_for(),
         votes: match node.role() {

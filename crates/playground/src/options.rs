@@ -97,7 +97,7 @@ impl Options {
 }
 
 fn open_link(link: &str) -> Result<InitialRun, String> {
-    let opened = scenario::internal::open_built_in(link.as_bytes());
+    let opened = scenario::open_built_in(link.as_bytes());
     let opened = opened.map_err(|error| error.say(Language::ENGLISH))?;
 
     match opened.run {
@@ -123,7 +123,6 @@ fn run_of_script(script: sim::Script) -> InitialRun {
 
 /// A scenario's text, at its beginning.
 fn parse_scenario(text: &str) -> Result<InitialRun, String> {
-    let scenario =
-        scenario::internal::parse_built_in(text).map_err(|mistakes| mistakes.first.to_string())?;
+    let scenario = scenario::parse_built_in(text).map_err(|mistakes| mistakes.first.to_string())?;
     Ok(InitialRun::Scenario(Box::new(scenario)))
 }

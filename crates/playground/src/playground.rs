@@ -116,8 +116,8 @@ impl Playground {
     /// # Errors
     /// The text is invalid, or the action is impossible now. Nothing has changed then.
     pub fn act(&mut self, text: &str) -> Result<RunRecord, String> {
-        let acts = scenario::internal::acts(text, self.timeline.world())
-            .map_err(|error| error.to_string())?;
+        let acts =
+            scenario::acts(text, self.timeline.world()).map_err(|error| error.to_string())?;
 
         let mut any_succeeded = false;
         let mut refusal = String::new();

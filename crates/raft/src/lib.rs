@@ -29,8 +29,6 @@ extern crate alloc;
 
 mod config;
 mod election;
-#[doc(hidden)]
-pub mod internal;
 mod io;
 mod log;
 mod membership;
@@ -39,6 +37,8 @@ mod quorum;
 mod read;
 mod replication;
 mod rule;
+#[doc(hidden)]
+pub mod simulation;
 mod snapshot;
 mod storage;
 mod types;

@@ -54,30 +54,60 @@ mod play;
 mod syntax;
 mod view_option;
 
+pub use explain::cause::{Circumstances, explain_violation_in, modifications};
+pub use explain::counts;
 pub use explain::departure::{Departure, departures, setting};
 pub use explain::described;
 pub use explain::difference::explain_difference;
+pub use explain::edit::{edit_label, explain_edit};
+pub use explain::recovery::explain_cost;
+pub use explain::rejection::rejection_in;
+pub use explain::rules::did_in;
 pub use explain::rules::{Explained, did, explain, explain_in};
+pub use explain::sentences::explain_named;
 pub use explain::sentences::{
     bounds, by_weight, explain_link_error, explain_violation, headline, headline_of_program, mark,
     shown, verb, why_not,
 };
+pub use explain::sites::{describe_site_act, site_mark};
 pub use format::comments::with_comments;
 pub use format::complete::{Completion, complete};
+pub use format::default_end::default_end;
+pub use format::outline::Outline;
 pub use format::parameters::{Fresh, ParameterError, fresh, moment, parameters};
 pub use format::parse::{Mistakes, TEXT_VERSION, parse, parse_all};
+pub use format::parse::{outline, parse_built_in, requirements};
 pub use format::print::print;
+pub use format::print::written_among;
 pub use format::tidy::tidy;
+pub use format::unreal_profile::UnrealProfile;
+pub use judge::attempt::{Attempt, Obstacle};
+pub use judge::blind_spots::{blind_spot, has_expectation_for};
 pub use judge::check::{Failure, Played, Verdict, check, holds, play, verdicts};
 pub use judge::idle::{Idle, idle};
 pub use judge::progress::{Progress, progress};
+pub use judge::puzzle::game::{BadMove, Game, Turn};
+pub use judge::puzzle::level::Level;
+pub use judge::puzzle::proof::{CHECKED_MOVES, Proof};
+pub use judge::solutions::{Flaw, Solutions};
+pub use judge::text_warnings::{
+    LineWarning, all_warnings, graded_warnings, line_warnings, static_warnings,
+};
+pub use judge::trace::response_text;
 pub use judge::trace::trace;
 pub use judge::warnings::stays_silent;
+pub use judge::warnings::{Warning, warnings};
 pub use language::glossary::Word;
 pub use language::text::Text;
 pub use language::{Language, Line, fill, line};
+pub use language::{exercise_text, missing_text, row_text, typography};
+#[cfg(feature = "fetched-texts")]
+pub use language::{install_language, is_installed};
 pub use library::corpus;
+#[cfg(feature = "fetched-texts")]
+pub use library::fetched::{has_lessons, install_lessons};
 pub use library::lessons;
+pub use library::puzzles::{BuiltIn, LEVELS};
 pub use library::template::template;
 pub use model::aim::{Aim, server_name};
 pub use model::button::{Button, WrongChoice};
@@ -88,64 +118,23 @@ pub use model::expect::{Claim, Expect, Fact, RequestFate, SourceLine};
 pub use model::marked::{Marked, StageDetail};
 pub use model::moment::Moment;
 pub use model::pin::{Pin, Variable};
+pub use model::puzzle::{MAX_MOVES, Move, MoveKind, PuzzleLines};
+pub use model::require::{HANDLERS, Requirement};
 pub use model::scenario::{Note, Scenario};
 pub use model::teaching::{Answer, Choice, Condition, Goal, Question, Teaching};
 pub use open::{OpenError, OpenedRun, Run, open};
+pub use open::{ends_address, is_task, open_built_in, puzzle_in};
+pub use paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
 pub use syntax::encoding::decode;
+pub use syntax::error::Severity;
 pub use syntax::error::{Correction, ParseError};
+pub use syntax::group::acts;
 pub use syntax::limits;
 pub use syntax::percent::{decoded, unescaped};
+pub use syntax::profile::etcd_differences;
 pub use syntax::profile::{Figure, Profile};
 pub use syntax::setting::{read as amount, say as say_amount};
 pub use syntax::value::span;
 pub use syntax::verb::{act, written};
-
-/// Items for the other crates of this workspace. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::explain::cause::{Circumstances, explain_violation_in, modifications};
-    pub use crate::explain::counts;
-    pub use crate::explain::edit::{edit_label, explain_edit};
-    pub use crate::explain::recovery::explain_cost;
-    pub use crate::explain::rejection::rejection_in;
-    pub use crate::explain::rules::did_in;
-    pub use crate::explain::sentences::explain_named;
-    pub use crate::explain::sites::{describe_site_act, site_mark};
-    pub use crate::format::default_end::default_end;
-    pub use crate::format::outline::Outline;
-    pub use crate::format::parse::{outline, parse_built_in, requirements};
-    pub use crate::format::print::written_among;
-    pub use crate::format::unreal_profile::UnrealProfile;
-    pub use crate::judge::attempt::{Attempt, Obstacle};
-    pub use crate::judge::blind_spots::{blind_spot, has_expectation_for};
-    pub use crate::judge::puzzle::game::{BadMove, Game, Turn};
-    pub use crate::judge::puzzle::level::Level;
-    pub use crate::judge::puzzle::proof::{CHECKED_MOVES, Proof};
-    pub use crate::judge::solutions::{Flaw, Solutions};
-    pub use crate::judge::text_warnings::{
-        LineWarning, all_warnings, graded_warnings, line_warnings, static_warnings,
-    };
-    pub use crate::judge::trace::response_text;
-    pub use crate::judge::warnings::{Warning, warnings};
-    pub use crate::language::{exercise_text, missing_text, row_text, typography};
-    #[cfg(feature = "fetched-texts")]
-    pub use crate::language::{install_language, is_installed};
-    #[cfg(feature = "fetched-texts")]
-    pub use crate::library::fetched::{has_lessons, install_lessons};
-    pub use crate::library::puzzles::{BuiltIn, LEVELS};
-    pub use crate::model::puzzle::{MAX_MOVES, Move, MoveKind, PuzzleLines};
-    pub use crate::model::require::{HANDLERS, Requirement};
-    pub use crate::open::{ends_address, is_task, open_built_in, puzzle_in};
-    pub use crate::paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
-    pub use crate::syntax::error::Severity;
-    pub use crate::syntax::group::acts;
-    pub use crate::syntax::profile::etcd_differences;
-    pub use crate::syntax::words::distance;
-    pub use crate::view_option::ViewOption;
-
-    /// The heading under which the course lists a lesson.
-    #[must_use]
-    pub fn heading(lesson: &crate::lessons::Lesson, language: crate::Language) -> &'static str {
-        crate::lessons::heading_of(lesson, language)
-    }
-}
+pub use syntax::words::distance;
+pub use view_option::ViewOption;

@@ -69,8 +69,6 @@ mod check;
 mod client;
 mod cluster;
 mod draw;
-#[doc(hidden)]
-pub mod internal;
 mod machine;
 mod network;
 pub mod parity;
@@ -80,21 +78,30 @@ mod records;
 mod server;
 mod settings;
 mod sorted;
-mod table;
+pub mod table;
 mod time;
 
 pub use act::action::Action;
 pub use act::event::Event;
+pub use act::setting::set;
+pub use act::site::{ServerVerb, SiteAct, SiteFold, SiteLinks, crossing_links};
 pub use act::{
     Act, CallerAct, ClientAct, ClockAct, DiskAct, Kind, Leaves, LinkAct, MemberAct, MessageAct,
     Prior, ServerAct, SettingAct, Several, TroubleAct, Value, Verb, Which,
 };
+pub use check::properties::SentVote;
+pub use check::properties::monitor::Monitor;
 pub use check::violation::{Property, Violation};
 pub use client::request::{
     ClientId, ClientOperation, Outcome, ReadBy, RequestLife, RequestStatus, Target,
 };
 pub use cluster::consequences::{Caveat, Consequences, Rerouted, Unsynced};
+pub use cluster::console::Stamped;
+pub use cluster::edit::{Edit, EditTarget, Field, PastEdit};
 pub use cluster::faults::{Faults, RandomFaults};
+pub use cluster::manual::STEP;
+pub use cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
+pub use cluster::refusal::EditRefusal;
 pub use cluster::refusal::Refusal;
 pub use draw::{Draws, Purpose};
 pub use machine::command::{Command, Keys};
@@ -104,36 +111,86 @@ pub use machine::response::Response;
 pub use machine::session::{Serial, Session, Sessions};
 pub use machine::state::{Applied, Asked, StateMachine};
 pub use machine::watch::{Told, Watched};
+pub use network::fault::LinkFault;
 pub use network::flight::{Flight, MessageKind};
 pub use network::message::{Fate, InFlight, MessageId};
 pub use play::blame::Mistake;
 pub use play::branch::{Branch, BranchId, Kept};
 pub use play::cause::{CausalChain, Step};
 pub use play::cost::RequestCost;
+pub use play::departures::{HARMFUL_VARIANTS, PastDeparture, PastDepartures};
 pub use play::divergence::{Difference, DivergenceSearch};
+pub use play::faults::NetworkFault;
 pub use play::figures::{Baseline, Figures};
+pub use play::figures::{Disruptions, LeaderlessPeriod, leaderless};
+pub use play::recovery_cost::{AffectedWrite, CostError, RecoveryCost};
 pub use play::role::{FOLLOWER, LEADER, roles};
 pub use play::run::{Run, Script, TimedAction};
 pub use play::schedule::Schedule;
+pub use play::site_folds::site_folds;
 pub use play::timeline::{NotActed, Timeline};
+pub use play::working_leader::WorkingLeader;
 pub use play::world::{Firing, World};
 pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};
 pub use records::digest::Digest;
 pub use records::history::{History, Lead, LeftOut};
+pub use records::mark::is_routine;
 pub use records::mark::{Mark, MarkKind, Marker};
 pub use records::record::Record;
+pub use records::transition::{Transition, TransitionCount, Transitions, Trigger, diagram_role};
 pub use server::clock::Clock;
 pub use server::disk::{Disk, DiskState};
+pub use server::fault::ServerFault;
 pub use server::role_kind::{Edge, RoleChange, RoleKind};
+pub use server::state::Summary;
 pub use server::state::{Frozen, Running, Server, Status};
 pub use server::tally::Tally;
 pub use settings::initial::InitialLogs;
+pub use settings::initial::InitialRow;
+pub use settings::link::ALL_LOST_PPM;
 pub use settings::link::{Link, LinkSelector};
 pub use settings::setting::{Amount, Bounds, Mutability, OutOfBounds, Section, Setting};
 pub use settings::sites::{Site, Sites};
 pub use settings::values::{ClientSettings, Settings};
 pub use sorted::{Sorted, ascend};
 pub use time::{Span, SpanRange, Time};
+
+/// The exchanges in the lanes of the log table.
+pub mod lanes {
+    pub use crate::play::lanes::Lanes;
+    pub use crate::play::lanes::commit::Copies;
+    pub use crate::play::lanes::mark::{Arriving, LaneMark};
+    pub use crate::records::exchange::{Ballot, Check, CheckResult, Denial};
+}
+
+/// Majorities and reachability.
+pub mod quorum {
+    pub use crate::play::quorum::{
+        Count, Group, passes, reached_by, runs, servers_where, votes_needed,
+    };
+}
+
+/// The steps of servers within a record.
+pub mod replay {
+    pub use crate::cluster::capture::{ServerStep, StepResult, effects_of_step};
+    pub use crate::play::replay::{add_branch, run_before, step_run, step_world};
+}
+
+/// The story of a run.
+pub mod story {
+    pub use crate::play::observer::entries::holders;
+    pub use crate::play::observer::sequel::Sequel;
+    pub use crate::records::story::attempts::Attempts;
+    pub use crate::records::story::defeat::{Defeat, Denials};
+    pub use crate::records::story::event::{
+        Content, Entry, Event, EventKind, Loss, Overwrite, Performed, Request, Sender, Step,
+        Subject, Votes,
+    };
+    pub use crate::records::story::index::MAX_EVENTS;
+    pub use crate::records::story::rows::{Row, Story};
+    pub use crate::records::story::split::SplitVote;
+    pub use crate::records::story::write::{WriteHistory, WriteState};
+}
 
 /// The version of the engine: it grows when the same script gives another digest than before.
 pub const ENGINE_VERSION: u32 = 3;

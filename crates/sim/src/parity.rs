@@ -99,19 +99,19 @@ fn script(seed: u64) -> Script {
             let position = count.checked_sub(90);
             match position.and_then(|position| named(&PROCEDURE_MECHANISMS).nth(position as usize))
             {
-                Some((setting, _)) => crate::internal::set(setting.name, setting.default),
+                Some((setting, _)) => crate::set(setting.name, setting.default),
                 None => any_act(run.world(), count, draw),
             }
         } else if seed <= WRITTEN || seed > STRICT {
             Some(act(run.world(), count, draw))
         } else if seed > EAGER && count == 90 {
-            crate::internal::set("raft back-off", Amount::Switch(false))
+            crate::set("raft back-off", Amount::Switch(false))
         } else if seed > IDEALIZED {
             match count
                 .checked_sub(80)
                 .and_then(|position| named(&REAL_MECHANISMS).nth(position as usize))
             {
-                Some((setting, _)) => crate::internal::set(setting.name, setting.default),
+                Some((setting, _)) => crate::set(setting.name, setting.default),
                 None => any_act(run.world(), count, draw),
             }
         } else if UNEDITED < seed && count % 2 == 0 {
@@ -125,11 +125,11 @@ fn script(seed: u64) -> Script {
                 Act::Recovery(recovery)
             })
         } else if AUTOMATIC < seed && count % 30 == 29 {
-            crate::internal::set_manual(!run.world().settings().manual)
+            Act::set_manual(!run.world().settings().manual)
         } else if AUTOMATIC < seed && count == 70 {
-            crate::internal::set("raft leader-noop", Amount::Switch(true))
+            crate::set("raft leader-noop", Amount::Switch(true))
         } else if UNVARIED < seed && (71..74).contains(&count) {
-            crate::internal::set(VARIANTS[count as usize - 71], Amount::Switch(false))
+            crate::set(VARIANTS[count as usize - 71], Amount::Switch(false))
         } else {
             any_act(run.world(), count, draw)
         };

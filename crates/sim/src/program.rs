@@ -28,14 +28,12 @@ pub trait Program: Sync + Debug {
     );
 
     /// The memory with which a crashed server restarts, given the number of its last writes that were lost.
-    #[doc(hidden)]
     fn after_crash(&self, _memory: &Memory, _lost_writes: usize) -> Memory {
         None
     }
 
     /// True if the program keeps state of its own on disk, which a torn write would leave inconsistent
     /// with the log.
-    #[doc(hidden)]
     fn needs_atomic_writes(&self) -> bool {
         false
     }
@@ -50,7 +48,6 @@ pub trait ProgramOut: Out {
     /// Reports that our algorithm would have done otherwise.
     fn deviate(&mut self, deviation: Deviation);
     /// Reports a line of console output.
-    #[doc(hidden)]
     fn print(&mut self, _text: Note) {}
 }
 

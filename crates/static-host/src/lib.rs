@@ -2,8 +2,9 @@
 //!
 //! Invariant: no request reads a file outside the folder.
 
-#[doc(hidden)]
-pub mod internal;
+mod url;
+
+pub use url::folder_url;
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};

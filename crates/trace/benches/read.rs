@@ -3,8 +3,7 @@
 #![allow(clippy::float_arithmetic, reason = "a benchmark prints seconds")]
 
 use std::time::Instant;
-use trace::Trace;
-use trace::internal::{Log, Options};
+use trace::{Log, Options, Trace};
 
 const LINES: u64 = 1_000_000;
 

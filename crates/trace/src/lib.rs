@@ -73,12 +73,10 @@
 extern crate alloc;
 
 mod cluster;
-mod diagnosis;
+pub mod diagnosis;
 mod export;
 mod file;
 mod format;
-#[doc(hidden)]
-pub mod internal;
 mod journal;
 mod line;
 mod log;
@@ -86,15 +84,28 @@ mod log;
 mod samples;
 mod text;
 
+pub use cluster::check::Suspect;
 pub use cluster::check::{Broken, Cause, Evidence, Fact};
 pub use cluster::entries::Place;
+pub use cluster::findings::{Finding, Quote};
 pub use cluster::leaders::Leadership;
+pub use cluster::opening::Opening;
+pub use cluster::options::Options;
+pub use cluster::outage::Outage;
+pub use cluster::proof::Assumption;
 pub use cluster::state::{Moment, State};
+pub use cluster::status::Status;
 pub use cluster::trace::{Counts, Entry, Trace};
+pub use export::Export;
 pub use file::LeftOut;
+pub use file::{Limit, Note, Skipped};
 pub use format::pattern::{NoPattern, Pattern};
+pub use format::symptom::{ConnectionError, Exit, Symptom};
 pub use format::{Format, lines as pattern_lines};
 pub use line::Unread;
+pub use log::{Log, most};
 pub use text::calendar::{DateDoubt, DateOrder};
 pub use text::field::Field;
+pub use text::path::{is_log, oldest_first};
+pub use text::scan::unescaped;
 pub use text::stamp::Unit;

@@ -5,7 +5,6 @@ extern crate std;
 use crate::cluster::options::Options;
 use crate::format::pattern::Pattern;
 use crate::format::{Format, Formats};
-use crate::internal::Details;
 use crate::log::Log;
 use alloc::format;
 use alloc::string::String;

@@ -8,10 +8,11 @@ use scenario::Language;
 use sim::{ServerAct, Time};
 use std::hint::black_box;
 use std::time::Instant;
+use view::Page;
 use view::choice::Theme;
-use view::internal::{AlgorithmView, Page};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::AlgorithmView;
 
 const ROUNDS: usize = 200;
 

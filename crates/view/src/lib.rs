@@ -43,13 +43,13 @@
     reason = "places on the page are floats; nothing of a run depends on them"
 )]
 
-mod drawing;
+pub mod drawing;
 pub mod geometry;
 mod host;
 mod page;
 pub mod panel;
 pub mod portable;
-mod puzzle;
+pub mod puzzle;
 mod route;
 mod run;
 mod site;
@@ -58,7 +58,7 @@ pub mod start;
 mod state;
 mod task;
 mod text;
-mod tools;
+pub mod tools;
 mod update;
 
 pub use geometry::shapes;
@@ -77,106 +77,21 @@ pub mod words {
     pub use crate::text::words::{Language, of_codes, parts, refusal};
 }
 
-/// Items for the other crates of this workspace. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::update::recent::{RecentRun, RunKeeper};
-    /// The panels as shapes.
-    pub mod drawing {
-        pub use crate::drawing::*;
-    }
-
-    /// The puzzles of Break it.
-    pub mod puzzle {
-        pub use crate::puzzle::*;
-    }
-
-    pub use crate::geometry::diagram::RolePair;
-    pub use crate::geometry::folds::LogColumn;
-    pub use crate::geometry::sites::SiteBox;
-    pub use crate::host::task::{ButtonView, TaskView};
-    pub use crate::page::Page;
-    pub use crate::panel::card::CardPanel;
-    pub use crate::panel::chrome::Chrome;
-    pub use crate::panel::client::ClientPanel;
-    pub use crate::panel::cluster::ClusterPanel;
-    pub use crate::panel::drawer::DrawerPanel;
-    pub use crate::panel::entries::CarriedEntry;
-    pub use crate::panel::headline::Headline;
-    pub use crate::panel::key_modes::Keystroke;
-    pub use crate::panel::leadership::Leadership;
-    pub use crate::panel::lesson::LessonPanel;
-    pub use crate::panel::listing::{Fact, FactPart, LineView, ListingView};
-    pub use crate::panel::logs::{LogControls, LogsPanel};
-    pub use crate::panel::names::ServerNames;
-    pub use crate::panel::pending::{Pending, PendingMessage};
-    pub use crate::panel::pins::{Pinned, PinnedCard, PinnedVariable};
-    pub use crate::panel::roles::RolesPanel;
-    pub use crate::panel::sites::SiteDetails;
-    pub use crate::panel::table::Table;
-    pub use crate::panel::timeline::{LeaderBand, TimelinePanel};
-    pub use crate::panel::why::WhyPanel;
-    pub use crate::route::{Location, Route, puzzle_fragment};
-    pub use crate::run::RunView;
-    pub use crate::site::{PUZZLES, Section};
-    pub use crate::stage::clients::{ClientCard, Clients};
-    pub use crate::stage::clusters::Cluster;
-    pub use crate::stage::drawing::{Arrow, EntryMark, FlightMark, ServerMark, StageMark, marks};
-    pub use crate::stage::faults::ListedFaults;
-    pub use crate::stage::links::{LinkLine, Links};
-    pub use crate::stage::measures;
-    pub use crate::stage::narration::captioned;
-    pub use crate::stage::panel::StagePanel;
-    pub use crate::stage::runs::RunTab;
-    pub use crate::stage::texts::server_names;
-    pub use crate::state::embed::autoplays;
-    pub use crate::state::figure::FigureMsg;
-    pub use crate::state::past::HistoryStep;
-    pub use crate::state::selection::CardEdit;
-    pub use crate::state::selection::CardSection;
-    pub use crate::state::store::{Effect, Toolbox};
-    pub use crate::state::tool_id::ToolGroup;
-    pub use crate::state::writes::NextWrite;
-    pub use crate::task::TaskPlayer;
-    pub use crate::text::{file_name, sources};
-    pub use crate::tools::algorithm::names::parse_line;
-    pub use crate::tools::algorithm::state::{ALGORITHM, AlgorithmMsg, Purpose};
-    pub use crate::tools::algorithm::view::{AlgorithmView, Pointed};
-    pub use crate::tools::card::edit::{Editable, Editing};
-    pub use crate::tools::card::groups::CardRow;
-    pub use crate::tools::card::view::{CardView, Subject};
-    pub use crate::tools::compare::state::CompareMsg;
-    pub use crate::tools::compare::trials::deployment::Deployment;
-    pub use crate::tools::compare::trials::state::TrialsMsg;
-    pub use crate::tools::compare::trials::view::{StudyView, TrialProgress, TrialsView};
-    pub use crate::tools::compare::trials::worker::{TrialBatch, TrialTask};
-    pub use crate::tools::course::state::CourseMsg;
-    pub use crate::tools::find::question::model::Answers;
-    pub use crate::tools::find::question::model::{Offer, SearchView};
-    pub use crate::tools::find::question::state::SearchMsg;
-    pub use crate::tools::find::question::view::figure_8_title;
-    pub use crate::tools::find::question::worker::{SearchProgress, SearchTask};
-    pub use crate::tools::find::state::FindMsg;
-    pub use crate::tools::import::state::ImportMsg;
-    pub use crate::tools::import::state::Load;
-    pub use crate::tools::import::view::{ImportView, LogReport};
-    pub use crate::tools::list::ToolSet;
-    pub use crate::tools::scenario::state::ScenarioMsg;
-    pub use crate::tools::scenario::task::TaskPreview;
-    pub use crate::tools::settings::sites::{LAYOUTS, SiteInput, SitesView};
-    pub use crate::tools::settings::state::SettingsMsg;
-    pub use crate::tools::settings::state::{SiteField, SitesMsg};
-    pub use crate::tools::share::state::ShareMsg;
-    pub use crate::tools::share::view::{Exports, ShareView, is_local};
-    pub use crate::tools::story::state::StoryMsg;
-    pub use crate::tools::story::view::{StoryRow, StoryView};
-    pub use crate::tools::table::state::{Claim, Edit, PRESETS, RowEdit};
-    pub use crate::tools::table::view::{EditorRow, EditorView};
-    pub use crate::tools::views::Viewers;
-    pub use crate::tools::violation::state::ViolationMsg;
-    pub use crate::tools::violation::view::ViolationView;
-    pub use listing::internal::{Handler, State};
-    pub use playback::internal::{RowReason, RowStep, failover};
-    pub use trace::internal::{Limit, Note, Skipped, is_log};
-    pub use trace::{DateOrder, Unit};
-}
+pub use host::task::{ButtonView, TaskView};
+pub use listing::{Handler, State};
+pub use page::Page;
+pub use playback::messages::{RowReason, RowStep};
+pub use route::{Location, Route, puzzle_fragment};
+pub use run::RunView;
+pub use site::{PUZZLES, Section};
+pub use state::embed::autoplays;
+pub use state::figure::FigureMsg;
+pub use state::past::HistoryStep;
+pub use state::selection::{CardEdit, CardSection};
+pub use state::store::{Effect, Toolbox};
+pub use state::tool_id::ToolGroup;
+pub use state::writes::NextWrite;
+pub use task::TaskPlayer;
+pub use text::{file_name, sources};
+pub use trace::{DateOrder, Limit, Note, Skipped, Unit, is_log};
+pub use update::recent::{RecentRun, RunKeeper};

@@ -3,7 +3,7 @@
 use crate::site::PUZZLES;
 use crate::state::embed::Embed;
 use crate::{start, state::user_code};
-use scenario::internal::{is_task, open_built_in, puzzle_in};
+use scenario::{is_task, open_built_in, puzzle_in};
 
 /// A screen of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

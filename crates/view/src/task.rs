@@ -11,8 +11,7 @@ use crate::state::embed::Embed;
 use crate::state::msg::Msg;
 use crate::state::store::{Store, Toolbox};
 use crate::tools::algorithm::view::Pointed;
-use scenario::Language;
-use scenario::internal::ViewOption;
+use scenario::{Language, ViewOption};
 
 /// A task that plays in a store of its own, so that no other run can change.
 #[derive(Clone, Debug)]

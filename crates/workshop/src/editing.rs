@@ -2,7 +2,7 @@
 
 use crate::dots::Dots;
 use crate::state::{Phase, Request, Workshop};
-use own::internal::normalized;
+use own::normalized;
 use own::tokens::tokens;
 
 /// The cell position in `Msg::Type` that stands for the whole file.

@@ -90,7 +90,7 @@ pub fn console(workshop: &Workshop) -> String {
     const MAX_LINES: usize = 200;
     let Some(replay) = &workshop.replay else { return String::new() };
 
-    let lines = sim::internal::console(replay.play.timeline().world());
+    let lines = replay.play.timeline().world().console();
     let recent = lines.iter().skip(lines.len().saturating_sub(MAX_LINES));
     recent.map(|line| format!("{} {} › {}\n", line.time, line.server, line.value)).collect()
 }
@@ -136,7 +136,7 @@ fn blame_mark(Report { blame, answers, .. }: &Report, language: Language) -> Opt
     let answers = if blame.key == "forgot" { &[] } else { &answers[..] };
     let votes: Vec<String> =
         answers.iter().map(|answer| vote_label(answer.candidate, true, language)).collect();
-    let says = votes.join(scenario::internal::typography::comma(language));
+    let says = votes.join(scenario::typography::comma(language));
     Some(Mark { line: blame.line, says, tone: Tone::Wrong })
 }
 

@@ -1,6 +1,6 @@
 //! The exercises: a template, the runs that test it first, and the steps to a correct server.
 
-use own::internal::COURSE;
+use own::COURSE;
 use scenario::Scenario;
 use sim::Time;
 

@@ -2,9 +2,8 @@
 
 use crate::report::{Outcome, Report};
 use crate::trial::{play_to_end, printed, report, trial};
-use explore::internal::{is_at_limit, shrink};
-use explore::{Mix, Phase, Search, Wanted};
-use own::internal::{Mistake, Session, first_failure};
+use explore::{Mix, Phase, Search, Wanted, is_at_limit, shrink};
+use own::{Mistake, Session, first_failure};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Script, Span};

@@ -33,18 +33,13 @@ mod update;
 mod view_model;
 
 pub use dots::Dots;
+pub use editing::{WHOLE_FILE, archive, earlier, follow, set_saved};
+pub use editor::{API, cells, console, marks};
 pub use editor::{CellView, Line, Mark, Tone};
+pub use exercise::EXERCISES;
 pub use exercise::Exercise;
 pub use job::{Job, News, Work};
 pub use proof::Proof;
 pub use state::{Kept, Msg, Request, Workshop};
+pub use texts::row;
 pub use view_model::{Choice, ViewModel};
-
-/// Items for the other crates of this workspace. They may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::editing::{WHOLE_FILE, archive, earlier, follow, set_saved};
-    pub use crate::editor::{API, cells, console, marks};
-    pub use crate::exercise::EXERCISES;
-    pub use crate::texts::row;
-}

@@ -4,8 +4,7 @@ use crate::report::{Blame, Outcome, Report};
 use crate::state::Workshop;
 use crate::texts::row;
 use raft::Rule;
-use scenario::internal::HANDLERS;
-use scenario::{Language, say};
+use scenario::{HANDLERS, Language, say};
 
 /// The evidence for a failure. Parts that it does not have are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use crate::report::{Blame, Outcome, Report};
 use crate::state::{Phase, Workshop};
 use crate::texts::row;
 use core::fmt::Display;
-use playback::internal::search::grouped;
+use playback::messages::search::grouped;
 use raft::Rule;
 use scenario::{Language, Line, fill, key, say};
 use sim::Property;

@@ -1,7 +1,6 @@
 //! The texts that belong to a row of the exercise tables, such as an exercise or a step.
 
-use scenario::Language;
-use scenario::internal::{exercise_text, missing_text};
+use scenario::{Language, exercise_text, missing_text};
 
 /// The text `exercise.ID`.
 #[must_use]

@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 use view::choice::{MenuOf, Theme};
 
 use view::store::Store;
-use workshop::internal::EXERCISES;
-use workshop::{Kept, Msg, News, Request, Tone, ViewModel, Workshop};
+use workshop::{EXERCISES, Kept, Msg, News, Request, Tone, ViewModel, Workshop};
 
 /// An exercise with a browser around it.
 struct Page {
@@ -244,10 +243,10 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_act_that_the_code_lacks(
     assert_eq!(kept.timeline().world().digest(), lab.timeline().world().digest());
     assert!(playback::Playback::returned(&lab.visit()).is_none(), "never with our algorithm");
     // The quote marks a sentence that is shown: the page also holds the language with all its texts.
-    assert!(!format!("{:?}", view::internal::Page::of_one_run(&lab)).contains("\"Nothing changed"));
+    assert!(!format!("{:?}", view::Page::of_one_run(&lab)).contains("\"Nothing changed"));
     assert_eq!(lab.scenario().program, EXERCISES[1].template);
     lab.dispatch(view::msg::Msg::Menu(MenuOf::Server(raft::NodeId::new(1).unwrap())));
-    let menu = format!("{:?}", view::internal::Page::of_one_run(&lab).run.card.menu);
+    let menu = format!("{:?}", view::Page::of_one_run(&lab).run.card.menu);
     assert!(
         menu.contains("Crash") && !menu.contains("Remove") && !menu.contains("Compact"),
         "{menu}"
@@ -445,7 +444,7 @@ fn every_version_that_was_started_over_can_be_brought_back() {
     let versions = ["// one", "// two", "// three"].map(with_line);
     let mut page = Page::open("own", None);
     for code in &versions {
-        page.tell(Msg::Type(workshop::internal::WHOLE_FILE, code.clone()));
+        page.tell(Msg::Type(workshop::WHOLE_FILE, code.clone()));
         page.tell(Msg::StartOver);
     }
     for code in versions.iter().rev().cycle().take(4) {

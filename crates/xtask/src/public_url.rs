@@ -1,7 +1,7 @@
 //! The address of the public playground, to which the share links of a built page lead.
 
 use crate::Outcome;
-use static_host::internal::folder_url;
+use static_host::folder_url;
 use std::path::Path;
 use std::{env, fs};
 

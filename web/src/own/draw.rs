@@ -3,12 +3,12 @@
 use super::kept;
 use crate::ports;
 use crate::scene::scene;
-use scenario::internal::typography::needs_space;
 use scenario::say;
+use scenario::typography::needs_space;
 use view::stage::Press;
 use view::words::Language;
 use web_sys::HtmlInputElement;
-use workshop::{Choice, Dots, Exercise, Msg, Proof, ViewModel, Workshop, internal};
+use workshop::{Choice, Dots, Exercise, Msg, Proof, ViewModel, Workshop};
 use yew::prelude::*;
 
 /// The links to all exercises.
@@ -27,11 +27,11 @@ pub(super) fn exercises(open: &Exercise, language: Language) -> Html {
                 aria-current={(it.name == open.name).then_some("page")}
             >
                 { sign }
-                <span>{ " " }{ internal::row(language, &format!("name-{}", it.name)) }</span>
+                <span>{ " " }{ workshop::row(language, &format!("name-{}", it.name)) }</span>
             </a>
         }
     };
-    html! { <nav>{ for internal::EXERCISES.iter().map(link) }</nav> }
+    html! { <nav>{ for workshop::EXERCISES.iter().map(link) }</nav> }
 }
 
 /// Everything below the header. `shared` is a link, and true if it was copied.
@@ -44,7 +44,7 @@ pub(super) fn exercise(
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
     let act = sheet.act.clone();
-    let console = internal::console(workshop);
+    let console = workshop::console(workshop);
     let press =
         notify.filter_reform(move |press| if press == Press::Button { act.clone() } else { None });
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
@@ -101,7 +101,7 @@ pub(super) fn exercise(
                         if *is_copied {
                             <b role="status">{ " · " }{ say!(language, "exercise.copied") }</b>
                         }
-                        if view::internal::is_local(url) {
+                        if view::tools::is_local(url) {
                             { " " }{ say!(language, "link-local") }
                         }
                         <input
@@ -300,7 +300,7 @@ fn reference(workshop: &Workshop, language: Language) -> Html {
             }
             <details>
                 <summary>{ say!(language, "exercise.api") }</summary>
-                <pre tabindex="0" lang="en" translate="no">{ internal::API }</pre>
+                <pre tabindex="0" lang="en" translate="no">{ workshop::API }</pre>
             </details>
         </div>
     }

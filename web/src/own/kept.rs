@@ -2,7 +2,7 @@
 
 use crate::ports;
 use std::cell::RefCell;
-use workshop::{Exercise, Kept, Msg, Request, Workshop, internal};
+use workshop::{Exercise, Kept, Msg, Request, Workshop};
 
 /// The separator between earlier versions of the code.
 const BETWEEN: &str = "\0";
@@ -17,15 +17,15 @@ pub(super) fn restore_unsaved(workshop: &mut Workshop, has_link: bool) -> Vec<Re
     let name = workshop.exercise().name;
     let mut newest = None;
     for (_, code) in UNSAVED.with_borrow(Clone::clone).into_iter().filter(|it| it.0 == name) {
-        internal::archive(workshop, newest.insert(code));
+        workshop::archive(workshop, newest.insert(code));
     }
     if has_link {
         return Vec::new();
     }
     let Some(code) = newest else { return Vec::new() };
     let stored = workshop.code().to_owned();
-    internal::archive(workshop, &stored);
-    workshop.update(Msg::Type(internal::WHOLE_FILE, code))
+    workshop::archive(workshop, &stored);
+    workshop.update(Msg::Type(workshop::WHOLE_FILE, code))
 }
 
 fn key(exercise: &Exercise, part: &str) -> String {
@@ -61,7 +61,7 @@ impl Stored {
             && let Some(earlier) = &self.earlier
         {
             for version in earlier.split(BETWEEN) {
-                internal::archive(workshop, version);
+                workshop::archive(workshop, version);
             }
         }
         if self.code == known.code { None } else { self.code.clone() }
@@ -69,14 +69,14 @@ impl Stored {
 
     /// Shows what another tab has stored.
     pub(super) fn follow(&mut self, workshop: &mut Workshop) -> Vec<Request> {
-        self.refresh(workshop).map_or(Vec::new(), |code| internal::follow(workshop, code))
+        self.refresh(workshop).map_or(Vec::new(), |code| workshop::follow(workshop, code))
     }
 
     /// Stores the code and its earlier versions, and tells the workshop whether that worked.
     pub(super) fn keep(&mut self, workshop: &mut Workshop, kept: &Kept) {
         // A suspended tab misses storage events, and is about to overwrite newer code.
         if let Some(newer) = self.refresh(workshop) {
-            internal::archive(workshop, &newer);
+            workshop::archive(workshop, &newer);
         }
         let exercise = workshop.exercise();
         let write = |part, value: Option<&str>| {
@@ -85,19 +85,19 @@ impl Stored {
             })
         };
         // The stored code is overwritten only once its archived copy is safe.
-        let earlier = internal::earlier(workshop).join(BETWEEN);
+        let earlier = workshop::earlier(workshop).join(BETWEEN);
         let is_saved = write("earlier", Some(&earlier))
             && write("code", kept.code.as_deref())
             && write("done", kept.is_done.then_some("yes"));
         UNSAVED.with_borrow_mut(|all| {
             all.retain(|it| it.0 != exercise.name);
             if !is_saved {
-                let versions = internal::earlier(workshop).iter().chain(&kept.code);
+                let versions = workshop::earlier(workshop).iter().chain(&kept.code);
                 all.extend(versions.map(|code| (exercise.name, code.clone())));
             }
             ports::set_saved(ports::Work::Code, all.is_empty());
         });
-        internal::set_saved(workshop, is_saved);
+        workshop::set_saved(workshop, is_saved);
         *self = Self::read(exercise);
     }
 }

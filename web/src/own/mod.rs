@@ -12,9 +12,9 @@ use crate::screen::{OpenScreen, Screen};
 use crate::{downloads, page, ports};
 use playback::Playback;
 use screen::{Own, Props};
-use view::internal::{Route, Toolbox};
 use view::store::Store;
 use view::user_code::UserCode;
+use view::{Route, Toolbox};
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
 

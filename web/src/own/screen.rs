@@ -11,9 +11,9 @@ use gloo_timers::callback::Timeout;
 use playback::Playback;
 use scenario::{Line, key, say};
 use view::choice::Theme;
-use view::internal::{Route, Section};
 use view::user_code::UserCode;
 use view::words::Language;
+use view::{Route, Section};
 use workshop::{Msg, Request, ViewModel, Workshop};
 use yew::prelude::*;
 

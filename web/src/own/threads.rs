@@ -39,7 +39,7 @@ impl Engine {
         let edited = on_msg.clone();
         let edits = Closure::new(move |input: JsValue| {
             edited(match input.as_string() {
-                Some(code) => Msg::Type(workshop::internal::WHOLE_FILE, code),
+                Some(code) => Msg::Type(workshop::WHOLE_FILE, code),
                 None => Msg::Fold(input.as_f64().unwrap_or_default() as usize),
             });
         });

@@ -7,10 +7,9 @@ use crate::panel::button::{on_click, sign_button};
 use crate::tools::tool::{Slot, Tools};
 use crate::{ports, site};
 use scenario::say;
-use sim::internal::set_manual;
 use std::rc::Rc;
+use view::Section;
 use view::choice::{Opening, Tab, Theme, Tool};
-use view::internal::Section;
 use view::keys::ZOOM;
 use view::msg::Msg;
 use view::panel::{BranchView, Dialog, Header};
@@ -157,7 +156,8 @@ fn menu(props: &Props) -> Html {
     } else {
         Tool::ALL
     };
-    let mode_item = set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act)));
+    let mode_item =
+        sim::Act::set_manual(!props.is_manual).map(|act| item(other_mode, None, Msg::Act(act)));
     let tool_items =
         tools.iter().map(|it| item(language.part("panel", it.id(), 0), None, Msg::OpenTool(*it)));
     let language_items =

@@ -6,7 +6,7 @@ use super::waiting::Downloads;
 use crate::downloads::Request;
 use crate::tools::{self, Factory};
 use gloo_timers::callback::Timeout;
-use view::internal::ToolGroup;
+use view::ToolGroup;
 use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -6,10 +6,10 @@ use crate::panel::{MENU, client, drawer, lesson};
 use crate::ports;
 use gloo_timers::callback::Timeout;
 use view::choice::Place;
-use view::internal::{Effect, HistoryStep};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::visit::Visit;
+use view::{Effect, HistoryStep};
 use yew::prelude::*;
 
 /// The delay before the address is updated, in milliseconds. Browsers limit how often it may change.

@@ -14,9 +14,10 @@ use crate::scene::scene;
 use scenario::say;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
-use view::internal::{FigureMsg, Page, StagePanel};
 use view::msg::Msg;
 use view::panel::EmbedView;
+use view::stage::StagePanel;
+use view::{FigureMsg, Page};
 use yew::prelude::*;
 
 impl App {

@@ -2,7 +2,7 @@
 
 use super::app::App;
 use crate::ports;
-use view::internal::FigureMsg;
+use view::FigureMsg;
 use view::msg::Msg;
 use yew::Context;
 

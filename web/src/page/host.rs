@@ -6,8 +6,9 @@
 use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
 use serde::{Deserialize, Serialize};
+use view::TaskView;
 use view::events::{Teller, Told};
-use view::internal::{Chrome, TaskView};
+use view::panel::Chrome;
 use view::queries::{Asked, State};
 use view::store::Store;
 use wasm_bindgen::closure::Closure;

@@ -2,8 +2,8 @@
 
 use super::app::App;
 use crate::ports;
-use view::internal::Keystroke;
 use view::keys;
+use view::panel::Keystroke;
 use yew::prelude::*;
 
 impl App {

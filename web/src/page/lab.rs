@@ -13,8 +13,8 @@ use crate::ports;
 use crate::tools::tool::Slot;
 use scenario::say;
 use std::rc::Rc;
+use view::Page;
 use view::choice::{Panel, Tab, Tool};
-use view::internal::Page;
 use yew::prelude::*;
 
 impl App {

@@ -2,8 +2,8 @@
 
 use crate::dispatch::Dispatch;
 use crate::{ports, site};
+use view::Section;
 use view::choice::Opening;
-use view::internal::Section;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;

@@ -41,7 +41,7 @@ use crate::screen::{DroppedFile, Screen};
 use app::App;
 use events::AppMsg;
 use std::cell::RefCell;
-use view::internal::Route;
+use view::Route;
 use view::store::Store;
 use web_sys::Element;
 use yew::{AppHandle, Renderer};

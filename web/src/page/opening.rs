@@ -3,10 +3,11 @@
 use crate::{downloads, ports, shell, single_file};
 use scenario::Run;
 use view::embed::Embed;
-use view::internal::{ImportMsg, PUZZLES, Route, Toolbox, puzzle_fragment};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::ImportMsg;
 use view::visit::Visit;
+use view::{PUZZLES, Route, Toolbox, puzzle_fragment};
 
 /// The saved visit that belongs to this address: a recent run, or the one in this entry of the browser's
 /// history. An entry's visit is ignored if it was saved under another address.
@@ -64,7 +65,7 @@ pub(super) fn names_puzzle(fragment: &str) -> bool {
 
 /// True if a run is a lesson of the course, or a share link into one.
 pub(super) fn names_lesson(run: &str) -> bool {
-    let Ok(opened) = scenario::internal::open_built_in(run.as_bytes()) else { return false };
+    let Ok(opened) = scenario::open_built_in(run.as_bytes()) else { return false };
     match opened.run {
         Run::Lesson(_) => true,
         Run::Link(link) => link.lesson.is_some_and(|reading| !reading.name.is_empty()),

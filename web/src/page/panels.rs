@@ -17,7 +17,7 @@ use crate::ports;
 use crate::tools::tool::Slot;
 use std::rc::Rc;
 use view::choice::{Panel, Tab};
-use view::internal::{NextWrite, RunView};
+use view::{NextWrite, RunView};
 use yew::prelude::*;
 
 impl App {

@@ -2,7 +2,7 @@
 
 use crate::ports;
 use scenario::say;
-use view::internal::RecentRun;
+use view::RecentRun;
 use view::words::Language;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;

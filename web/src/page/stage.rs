@@ -11,14 +11,15 @@ use crate::panel::question::{aims, verdict};
 use crate::panel::word::{Reach, definition, with_glossary};
 use crate::scene::{AGAIN, glyph, scene};
 use crate::site;
-use scenario::internal::typography::colon;
+use scenario::typography::colon;
 use scenario::{Word, say};
+use view::Section;
 use view::choice::Opening;
-use view::internal::sources::further_reading;
-use view::internal::{Edit, LessonPanel, Section, StagePanel, ViolationMsg};
 use view::msg::Msg;
-use view::panel::{AnswerView, QuestionView};
-use view::stage::{Screen, unbroken};
+use view::panel::{AnswerView, LessonPanel, QuestionView};
+use view::sources::further_reading;
+use view::stage::{Screen, StagePanel, unbroken};
+use view::tools::{Edit, ViolationMsg};
 use yew::prelude::*;
 
 impl App {

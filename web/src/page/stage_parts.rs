@@ -7,10 +7,9 @@ use crate::panel::term_class;
 use crate::scene::{at, percent};
 use raft::Term;
 use scenario::say;
-use view::internal::{ClientCard, Clients, RunTab, server_names};
 use view::msg::Msg;
 use view::shapes::CLIENT;
-use view::stage::{Lane, Scene};
+use view::stage::{ClientCard, Clients, Lane, RunTab, Scene, server_names};
 use view::words::Language;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The lab's changes to what all tabs share: the recent runs, the progress and the reader's own lessons.
 
 use crate::ports::{self, Work};
-use view::internal::RunKeeper;
+use view::RunKeeper;
 use view::learned::Learned;
 use view::msg::Msg;
 use view::store::Store;

@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::say;
+use view::Page;
 use view::choice::Tab;
-use view::internal::Page;
 use view::msg::Msg;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::events::AppMsg;
 use crate::downloads::Request;
 use crate::screen::DroppedFile;
 use gloo_timers::callback::Timeout;
-use view::internal::ToolGroup;
+use view::ToolGroup;
 
 /// The state of the tools' downloads.
 #[derive(Default)]

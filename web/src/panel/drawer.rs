@@ -8,8 +8,8 @@ use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
 use view::choice::Tool;
-use view::internal::DrawerPanel;
 use view::msg::Msg;
+use view::panel::DrawerPanel;
 use view::words::Language;
 use yew::prelude::*;
 

@@ -3,12 +3,13 @@
 use super::button::button;
 use crate::dispatch::Dispatch;
 use crate::ports;
-use scenario::internal::typography::join;
 use scenario::say;
+use scenario::typography::join;
 use sim::LinkAct;
 use std::rc::Rc;
-use view::internal::{Headline, StoryMsg};
 use view::msg::Msg;
+use view::panel::Headline;
+use view::tools::StoryMsg;
 use view::words::Language;
 use yew::prelude::*;
 

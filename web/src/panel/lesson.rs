@@ -8,10 +8,11 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use scenario::say;
 use std::rc::Rc;
-use view::internal::sources::further_reading;
-use view::internal::{Edit, LessonPanel, Pinned, SearchMsg, figure_8_title};
 use view::msg::Msg;
+use view::panel::{LessonPanel, Pinned};
+use view::sources::further_reading;
 use view::stage::Screen;
+use view::tools::{Edit, SearchMsg, figure_8_title};
 use view::words::Language;
 use yew::prelude::*;
 

@@ -2,12 +2,13 @@
 
 use super::term_class;
 use scenario::say;
-use view::internal::{Fact, FactPart, LineView, State};
+use view::State;
+use view::panel::{Fact, FactPart, ListingLine};
 use view::words::Language;
 use yew::prelude::*;
 
 /// The classes of a line. `ends_path` is true for the last one that the step reached.
-pub(crate) fn line_class(line: &LineView, ends_path: bool) -> Classes {
+pub(crate) fn line_class(line: &ListingLine, ends_path: bool) -> Classes {
     classes!(
         format!("is-{}", line.state.id()),
         line.line.is_replacement.then_some("is-replacement"),
@@ -18,7 +19,7 @@ pub(crate) fn line_class(line: &LineView, ends_path: bool) -> Classes {
 }
 
 /// The pseudocode of a line, and its values.
-pub(crate) fn line_text(line: &LineView, has_values: bool, language: Language) -> Html {
+pub(crate) fn line_text(line: &ListingLine, has_values: bool, language: Language) -> Html {
     let spoken_state = match line.state {
         State::Struck => say!(language, "algorithm-struck"),
         State::Skipped if has_values => say!(language, "algorithm-skipped"),

@@ -8,12 +8,12 @@ use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::{NodeId, Timer};
 use scenario::{Pin, say};
-use sim::internal::set_manual;
 use sim::{MessageAct, ServerAct};
 use std::rc::Rc;
-use view::internal::{AlgorithmView, Pending, PendingMessage};
 use view::msg::Msg;
+use view::panel::{Pending, PendingMessage};
 use view::shapes::shape_id;
+use view::tools::AlgorithmView;
 use view::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// The switch between automatic and manual mode.
 pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> Html {
     let modes = [(false, say!(language, "mode-auto")), (true, say!(language, "mode-manual"))];
-    let buttons = modes.map(|(selects_manual, label)| match set_manual(selects_manual) {
+    let buttons = modes.map(|(selects_manual, label)| match sim::Act::set_manual(selects_manual) {
         Some(act) if selects_manual != is_manual => {
             choice("", label, false, Msg::Act(act), dispatch)
         }

@@ -4,8 +4,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::Rule;
 use scenario::say;
-use view::internal::SettingsMsg;
 use view::msg::Msg;
+use view::tools::SettingsMsg;
 use view::words::Language;
 use yew::prelude::*;
 

@@ -8,10 +8,10 @@ use super::word::{Reach, named};
 use crate::dispatch::Dispatch;
 use scenario::say;
 use std::rc::Rc;
+use view::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
 use view::geometry::{Round, Size};
-use view::internal::RolesPanel;
-use view::internal::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
 use view::msg::Msg;
+use view::panel::RolesPanel;
 use view::words::Language;
 use yew::prelude::*;
 

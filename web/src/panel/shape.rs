@@ -2,7 +2,7 @@
 
 use super::drawing::Drawing;
 use raft::{NodeId, Term};
-use view::internal::drawing::{Colour, Form, Shape};
+use view::drawing::{Colour, Form, Shape};
 use view::shapes::TERM_COLOURS;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;

@@ -3,7 +3,7 @@
 use super::shape;
 use crate::ports;
 use sim::MessageKind;
-use view::internal::drawing::{Colour, icons};
+use view::drawing::{Colour, icons};
 use view::shapes::shape_id;
 use yew::prelude::*;
 

@@ -13,8 +13,8 @@ pub(crate) use overview::{NOW, OVERVIEW};
 use std::rc::Rc;
 pub(crate) use tracks::{PLAYHEAD, VEIL, kind_class};
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button};
-use view::internal::drawing::TimelineDrawing;
-use view::internal::{Pending, TimelinePanel};
+use view::drawing::TimelineDrawing;
+use view::panel::{Pending, TimelinePanel};
 
 use super::note;
 use super::overflow::{command, overflow_menu};

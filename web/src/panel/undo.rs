@@ -3,8 +3,8 @@
 use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::say;
-use view::internal::Chrome;
 use view::msg::Msg;
+use view::panel::Chrome;
 use view::words::Language;
 use yew::prelude::*;
 

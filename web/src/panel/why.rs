@@ -9,9 +9,10 @@ use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use scenario::say;
 use std::rc::Rc;
-use view::internal::{AlgorithmView, Page, StoryMsg, StoryView};
+use view::Page;
 use view::msg::Msg;
 use view::panel::{Names, Reason};
+use view::tools::{AlgorithmView, StoryMsg, StoryView};
 use view::words::Language;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use super::walk::walk;
 use scenario::Word;
-use scenario::internal::typography::closing_length;
+use scenario::typography::closing_length;
 use view::words::Language;
 use yew::prelude::*;
 

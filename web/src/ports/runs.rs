@@ -3,7 +3,7 @@
 use super::storage::{keep_json, recall, recall_json, storage};
 use super::unsaved::{Work, set_saved};
 use std::cell::RefCell;
-use view::internal::RecentRun;
+use view::RecentRun;
 use wasm_bindgen::JsCast;
 
 const RECENT_RUNS: &str = "raft-playground.runs";

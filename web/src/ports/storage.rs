@@ -5,8 +5,8 @@
 use super::address::is_embedded;
 use super::document::{document, media_matches, window};
 use view::choice::Theme;
-use view::internal::Chrome;
 use view::learned::Learned;
+use view::panel::Chrome;
 use view::words::{self, Language};
 use wasm_bindgen::JsValue;
 use web_sys::Storage;

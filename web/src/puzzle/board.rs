@@ -7,11 +7,11 @@ use crate::panel::logs::table::Selection;
 use crate::panel::{cluster, logs, shape};
 use raft::NodeId;
 use scenario::say;
+use view::RunView;
+use view::drawing::RingDrawing;
 use view::geometry::{Round, Size, translate};
-use view::internal::RunView;
-use view::internal::drawing::RingDrawing;
-use view::internal::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
 use view::msg::Msg;
+use view::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
 use yew::prelude::*;
 
 /// Draws the board, with a ring of this size. `dispatch` takes the messages of the log table.

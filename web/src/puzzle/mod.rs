@@ -9,7 +9,7 @@ pub(crate) use board::ring;
 
 use crate::screen::{OpenScreen, Screen};
 use screen::{Props, Puzzle};
-use view::internal::Route;
+use view::Route;
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
 

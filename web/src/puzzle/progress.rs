@@ -1,7 +1,7 @@
 //! The reader's moves and solved levels. Each has a key of its own, so that two tabs cannot undo each other's work.
 
 use crate::ports;
-use view::internal::puzzle::{Address, LEVELS, Session};
+use view::puzzle::{Address, LEVELS, Session};
 
 /// The prefixes of the keys, which end with the level.
 const MOVES: &str = "raft-playground.puzzle.moves.";

@@ -16,13 +16,12 @@ use scenario::say;
 use view::choice::Theme;
 use view::embed::Embed;
 use view::geometry::Size;
-use view::internal::puzzle::{
-    Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session,
-};
-use view::internal::{Route, Section, is_local};
 use view::panel::Motion;
+use view::puzzle::{Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
 use view::queries::{Asked, Question, State};
+use view::tools::is_local;
 use view::words::Language;
+use view::{Route, Section};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -4,8 +4,8 @@ use super::progress;
 use crate::panel::listing::{facts, line_class, line_text};
 use crate::ports;
 use scenario::say;
-use view::internal::ListingView;
-use view::internal::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView};
+use view::panel::ListingView;
+use view::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView};
 use view::words::Language;
 use yew::prelude::*;
 

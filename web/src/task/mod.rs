@@ -6,7 +6,7 @@ mod screen;
 use crate::panel::symbols;
 use crate::screen::{OpenScreen, Screen};
 use screen::TaskScreen;
-use view::internal::Route;
+use view::Route;
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
 

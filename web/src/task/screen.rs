@@ -5,9 +5,9 @@ use crate::preferences::{colours, languages};
 use crate::puzzle::ring;
 use crate::{downloads, ports, site};
 use scenario::say;
+use view::TaskView;
 use view::choice::Theme;
 use view::geometry::Size;
-use view::internal::TaskView;
 use view::words::Language;
 use yew::prelude::*;
 

@@ -21,7 +21,8 @@ use crate::downloads::{self, Failure};
 use crate::split::split;
 use std::rc::Rc;
 use tool::Tool;
-use view::internal::{ToolGroup, ToolSet};
+use view::ToolGroup;
+use view::tools::ToolSet;
 use wasm_bindgen::JsValue;
 
 /// A function that creates a group of tools: their code for the store, and their components.

@@ -3,12 +3,11 @@
 use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use std::rc::Rc;
-use view::internal::{
-    AlgorithmView, CardView, DrawerPanel, EditorView, Effect, Page, StoryView, ViolationView,
-};
-use view::panel::{Dialog, MenuView};
+use view::panel::{Dialog, DrawerPanel, MenuView};
 use view::store::Store;
+use view::tools::{AlgorithmView, CardView, EditorView, StoryView, ViolationView};
 use view::words::Language;
+use view::{Effect, Page};
 use yew::Html;
 
 /// A place in which a tool is drawn, with its view model.

@@ -6,7 +6,7 @@ use crate::Outcome;
 use crate::article::Article;
 use crate::lesson::Lesson;
 use crate::texts::Texts;
-use scenario::internal::heading;
+use scenario::lessons::heading_of;
 use scenario::{Language, lessons};
 use std::path::{Path, PathBuf};
 
@@ -94,7 +94,7 @@ impl Edition {
             let lesson = Lesson::built_in(name)?;
             let article = written(&folder.join(file_name(name, language)))?
                 .unwrap_or_else(|| Article::of_notes(&lesson.scenario, &texts));
-            let chapter = heading(listed, language).to_owned();
+            let chapter = heading_of(listed, language).to_owned();
             entries.push(Entry { name, chapter, lesson: Some((number, lesson)), article });
         }
 

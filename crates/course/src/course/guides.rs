@@ -3,7 +3,7 @@
 use super::site::HOME;
 use crate::texts::Texts;
 use maud::{Markup, html};
-use view::internal::puzzle::{Address, LEVELS};
+use view::puzzle::{Address, LEVELS};
 
 /// The key of each link's text, its address, and the articles that have it.
 const GUIDES: [(&str, &str, &[&str]); 4] = [

@@ -6,7 +6,7 @@ use crate::texts::Texts;
 use maud::{Markup, html};
 use pulldown_cmark::HeadingLevel;
 use scenario::{Language, say};
-use view::internal::Section;
+use view::Section;
 
 /// The place of a page in the website.
 pub(super) struct Header<'a> {

@@ -12,7 +12,7 @@ use crate::{Outcome, files, render};
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use std::path::Path;
-use view::internal::Section;
+use view::Section;
 
 /// The way from a page to the playground.
 const HOME: &str = "../";

@@ -10,7 +10,7 @@ use crate::render::{Context, document};
 use crate::{Outcome, render};
 use maud::{Markup, html};
 use scenario::{Language, lessons};
-use view::internal::Section;
+use view::Section;
 
 /// The writer of one edition's pages.
 pub(super) struct Pages<'a> {

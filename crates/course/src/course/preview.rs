@@ -2,12 +2,11 @@
 
 use crate::Outcome;
 use crate::lesson::Lesson;
-use picture::Palette;
-use picture::internal::{BareStage, Fonts, png_with_fonts};
+use picture::{BareStage, Fonts, Palette, png_with_fonts};
 use scenario::Language;
 use view::choice::Theme;
-use view::internal::measures::figure::WIDE;
 use view::stage::Scene;
+use view::stage::measures::figure::WIDE;
 
 pub(crate) const WIDTH: u32 = 1_200;
 pub(crate) const HEIGHT: u32 = 630;

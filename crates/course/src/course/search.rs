@@ -6,7 +6,7 @@ use super::site::page_path;
 use crate::article::{Article, Kind, Text};
 use pulldown_cmark::{Event, TagEnd};
 use serde_json::{Value, json};
-use view::internal::Section;
+use view::Section;
 
 /// The sections of an edition, and those of the manual, which is English in all.
 pub(super) fn index(edition: &Edition, manual: &Manual) -> String {

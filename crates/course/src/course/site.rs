@@ -3,7 +3,7 @@
 use crate::Outcome;
 use maud::html;
 use scenario::Language;
-use static_host::internal::folder_url;
+use static_host::folder_url;
 use std::env;
 use std::path::{Path, PathBuf};
 

@@ -1,6 +1,6 @@
 //! Code blocks: the name of a file, and the pseudocode of a handler.
 
-use listing::internal::{Handler, Row};
+use listing::{Handler, Row};
 use maud::{Markup, html};
 use sim::Settings;
 

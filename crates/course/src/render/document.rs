@@ -6,7 +6,7 @@ use super::figure;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
-use picture::internal::adaptive_colours;
+use picture::adaptive_colours;
 use scenario::Language;
 use sha2::{Digest, Sha256};
 

@@ -7,7 +7,7 @@ use super::context::Context;
 use super::highlight::highlight;
 use super::{code, plot, runs};
 use crate::Outcome;
-use figure::internal::percent_encode;
+use figure::percent_encode;
 use maud::{Markup, html};
 
 const HEADER: &str = "raft-scenario 1";
@@ -72,7 +72,7 @@ fn scenario_in(text: &str) -> Option<String> {
     let own: Vec<&str> = lines.take_while(|line| !line.trim().starts_with("```")).collect();
 
     let scenario = own.join("\n");
-    scenario::internal::parse_built_in(&scenario).ok()?;
+    scenario::parse_built_in(&scenario).ok()?;
     Some(scenario)
 }
 

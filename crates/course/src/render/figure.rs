@@ -8,14 +8,14 @@ use crate::Outcome;
 use crate::article::Span;
 use crate::lesson::{Lesson, Step};
 use maud::{Markup, PreEscaped, html};
-use picture::internal::{BareStage, FIGURE_CLASS};
-use scenario::internal::typography::colon;
+use picture::{BareStage, FIGURE_CLASS};
 use scenario::say;
+use scenario::typography::colon;
 use sim::Time;
 use std::ops::Range;
-use view::internal::measures::figure::{NARROW, WIDE};
-use view::internal::{Pinned, RunTab};
-use view::stage::Scene;
+use view::panel::Pinned;
+use view::stage::measures::figure::{NARROW, WIDE};
+use view::stage::{RunTab, Scene};
 
 /// The class of the element around the pictures.
 pub(super) const CLASS: &str = "stage";

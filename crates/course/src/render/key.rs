@@ -2,7 +2,7 @@
 
 use crate::texts::Texts;
 use maud::{Markup, PreEscaped, html};
-use picture::internal::message_symbol;
+use picture::message_symbol;
 use scenario::say;
 use view::stage::Scene;
 

@@ -10,7 +10,7 @@ use base64::prelude::BASE64_STANDARD;
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use scenario::Language;
-use view::internal::Chrome;
+use view::panel::Chrome;
 
 /// The start of a link to an address in the playground.
 const PLAYGROUND: &str = "playground:";

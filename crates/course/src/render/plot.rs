@@ -5,12 +5,11 @@ use super::figure::CLASS;
 use crate::Outcome;
 use crate::files::{checked_scenario, read_text};
 use maud::{Markup, PreEscaped, html};
-use picture::internal::{bare_plot, plot_description};
-use scenario::internal::UnrealProfile;
-use scenario::{Language, Scenario};
+use picture::{bare_plot, plot_description};
+use scenario::{Language, Scenario, UnrealProfile};
 use std::sync::{Arc, Mutex, PoisonError};
-use view::internal::failover::{Options, Report, Study, obstacle_reason};
-use view::internal::measures::figure::{NARROW, WIDE};
+use view::stage::measures::figure::{NARROW, WIDE};
+use view::tools::failover::{Options, Report, Study, obstacle_reason};
 
 /// The studies so far. All languages of an article have the same, and each takes seconds in a development build.
 static STUDIES: Mutex<Vec<(Scenario, u32, Arc<Study>)>> = Mutex::new(Vec::new());

@@ -1,10 +1,9 @@
 //! The sentences of a note.
 
 use maud::{Markup, html};
-use scenario::internal::typography::{reading_length, sentence_end};
-use view::internal::server_names;
+use scenario::typography::{reading_length, sentence_end};
 use view::shapes::TERM_COLOURS;
-use view::stage::{Lane, Scene, unbroken};
+use view::stage::{Lane, Scene, server_names, unbroken};
 
 /// The first sentence, and the rest with the space before it.
 pub(super) fn first_sentence(note: &str) -> (&str, &str) {

@@ -5,7 +5,7 @@ use super::context::Context;
 use crate::files::{checked_scenario, read_text};
 use crate::lesson::Lesson;
 use crate::{Outcome, lesson};
-use figure::internal::{Figure, Source};
+use figure::{Figure, Source};
 use maud::{Markup, PreEscaped};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use scenario::Language;
@@ -26,7 +26,7 @@ pub(super) fn embed(
         checked_scenario(&text, &file, 0)?;
         Ok(Some((src.to_owned(), text.into_bytes())))
     };
-    let page = figure::internal::Context {
+    let page = figure::Context {
         playground: Some(context.home),
         language: context.texts.language.code(),
         read: &read,

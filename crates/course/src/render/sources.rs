@@ -2,7 +2,7 @@
 
 use crate::texts::Texts;
 use maud::{Markup, html};
-use view::internal::sources;
+use view::sources;
 
 /// The address of each source, by the start of its name in a `see` line.
 const SOURCES: [(&str, &str); 10] = [

@@ -7,10 +7,9 @@ use crate::exhaustive::start::Start;
 use crate::table::witness::{Driver, Witness, is_disk_blocked};
 use alloc::vec::Vec;
 use raft::{Entry, Index, LogPosition, Message, NodeId, NodeSet, Term};
-use sim::internal::Monitor;
 use sim::{
-    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, RoleKind, Run, Script,
-    ServerAct, Target, Time, Violation, World,
+    Act, ClientAct, DiskAct, DiskState, InFlight, MessageAct, MessageId, Monitor, RoleKind, Run,
+    Script, ServerAct, Target, Time, Violation, World,
 };
 
 /// A run that reaches a goal.

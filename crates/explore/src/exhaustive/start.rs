@@ -7,10 +7,8 @@ use crate::table::answers::{Question, Unsupported};
 use crate::table::witness::Origin;
 use alloc::vec::Vec;
 use raft::{LocalTime, Message, NodeSet, Rule, Term};
-use sim::internal::ServerFault;
-use sim::internal::table::{impossible_start, needs_unknown_logs};
-use sim::internal::{Monitor, monitor, stay_down};
-use sim::{Act, DiskState, Property, Settings, Timeline};
+use sim::table::{impossible_start, needs_unknown_logs};
+use sim::{Act, DiskState, Monitor, Property, ServerFault, Settings, Timeline};
 
 /// The maximum cluster size.
 pub(super) const MAX_SERVERS: usize = 9;
@@ -94,7 +92,7 @@ impl Start {
         let world = &driver.world;
         let recovery = &driver.witness.script.acts[known_acts..];
         let servers = world.servers();
-        let down = stay_down(world);
+        let down = world.stay_down();
 
         // A restart is missing only if the script had no room for it.
         let mut stopped = servers.iter().filter(|server| server.running().is_none());
@@ -114,7 +112,7 @@ impl Start {
             replicas: servers.iter().map(|server| Replica::of(world, server)).collect(),
             down,
             clocks: servers.iter().map(|server| server.clock().shows(world.now())).collect(),
-            monitor: monitor(world),
+            monitor: world.monitor(),
             term,
             messages,
             origin,
@@ -142,7 +140,7 @@ fn busy_disks(origin: &Origin) -> Option<NodeSet> {
         origin.world.servers().iter().filter(|server| server.disk().state() != DiskState::Fine);
     let writing = driver.world.servers().iter().filter(|server| server.disk().waiting() > 0);
     let busy: NodeSet = faulty.chain(writing).map(|server| server.node().id()).collect();
-    Some(busy.without(stay_down(&origin.world)))
+    Some(busy.without(origin.world.stay_down()))
 }
 
 /// The reason why the exhaustive search for this goal cannot start at the current moment.

@@ -5,7 +5,6 @@ use crate::random::rng::Rng;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet, RequestId};
-use sim::internal::stay_down;
 use sim::{
     Act, Amount, CallerAct, ClientAct, ClientId, ClockAct, DiskAct, DiskState, LinkAct,
     LinkSelector, MemberAct, MessageAct, MessageKind, ReadBy, RoleKind, ServerAct, Setting,
@@ -118,7 +117,7 @@ impl ActionKind {
 /// The servers that are down, and do not stay down.
 pub(crate) fn restartable(world: &World) -> Vec<NodeId> {
     let down = world.servers().iter().filter(|server| server.standing() == RoleKind::Down);
-    down.map(|server| server.node().id()).filter(|id| !stay_down(world).contains(*id)).collect()
+    down.map(|server| server.node().id()).filter(|id| !world.stay_down().contains(*id)).collect()
 }
 
 /// Each server with a probability of one half.

@@ -100,7 +100,7 @@ impl Attempt {
     /// Plays up to a moment, and leaves manual mode: the search needs messages and timers that happen by themselves.
     fn begin_at(&mut self, at: Time) {
         self.play(at);
-        if let Some(act) = sim::internal::set_manual(false)
+        if let Some(act) = Act::set_manual(false)
             && self.run.world().settings().manual
         {
             self.perform(act);

@@ -7,7 +7,6 @@ use crate::random::theme::Theme;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::internal::stay_down;
 use sim::{
     ClientAct, ClockAct, LinkAct, LinkSelector, MessageAct, MessageKind, ReadBy, RoleKind,
     ServerAct, Several, Span, Target, Time, World,
@@ -176,7 +175,7 @@ impl Recipe<'_> {
         self.wait(600);
         let (leader, others) = self.leader_and_others()?;
         let fast = self.rng.choose(&others)?;
-        if stay_down(self.attempt.run.world()).contains(fast) {
+        if self.attempt.run.world().stay_down().contains(fast) {
             return None;
         }
 

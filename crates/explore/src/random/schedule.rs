@@ -9,7 +9,6 @@ use crate::random::rng::Rng;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::{Index, NodeId, Term};
-use sim::internal::broadcast_time;
 use sim::{
     ClientAct, LinkAct, LinkSelector, MessageAct, MessageId, MessageKind, RoleKind, Server,
     ServerAct, Settings, Several, Span, SpanRange, Target, Time, World,
@@ -200,7 +199,7 @@ impl<'a> Schedule<'a> {
         let count = if self.rng.once_in(2) { 1 } else { world.all().len() };
         let chosen: Vec<MessageId> = arriving(world, kind, since).take(count).collect();
 
-        let delay = Span(HOLD_ROUND_TRIPS * broadcast_time(world).0);
+        let delay = Span(HOLD_ROUND_TRIPS * world.broadcast_time().0);
         let is_duplicated = self.rng.once_in(if kind == MessageKind::Vote { 2 } else { 4 });
         for id in chosen {
             let messages = Several::Way(id.from, id.to, kind);
@@ -261,7 +260,7 @@ impl<'a> Schedule<'a> {
     /// Plays until `is_done`, but at most for a round trip and a half. True if it is done.
     fn wait_until(&mut self, is_done: impl Fn(&World) -> bool) -> bool {
         let world = self.attempt.run.world();
-        let until = world.now() + Span(broadcast_time(world).0 * 3 / 2);
+        let until = world.now() + Span(world.broadcast_time().0 * 3 / 2);
         while !is_done(self.attempt.run.world()) {
             if self.attempt.step(until).is_none() {
                 return false;

@@ -6,9 +6,8 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
 use raft::{Index, LogPosition, NodeId, NodeSet};
-use sim::internal::table::{Flaw, History, Leadership, Logs, Table, common, row};
-use sim::internal::{PastDeparture, committed_term, is_committed, past_departures, stay_down};
-use sim::{MessageAct, RoleKind, Server, Settings, Several, Timeline, World};
+use sim::table::{Flaw, History, Leadership, Logs, Table, common, row};
+use sim::{MessageAct, PastDeparture, RoleKind, Server, Settings, Several, Timeline, World};
 
 /// The longest log of a standard run for which a shorter history is searched. Its replay takes quadratic time.
 const MAX_REPLAYED_ENTRIES: usize = 200;
@@ -89,7 +88,7 @@ fn unsupported_feature(world: &World) -> Option<Unsupported> {
     let servers = world.servers();
 
     let has_added_servers = servers.len() != usize::from(settings.servers);
-    let has_recovered = !sim::internal::recoveries(world).is_empty();
+    let has_recovered = !world.recoveries().is_empty();
     let has_configuration_entry = servers.iter().any(|server| {
         let (_, index) = server.node().configuration();
         index > Index::ZERO
@@ -99,7 +98,7 @@ fn unsupported_feature(world: &World) -> Option<Unsupported> {
         Some(Unsupported::Program)
     } else if settings.raft.paxos {
         Some(Unsupported::Paxos)
-    } else if !sim::internal::edits(world).is_empty() {
+    } else if !world.edits().is_empty() {
         Some(Unsupported::Edited)
     } else if has_added_servers || has_recovered || has_configuration_entry {
         Some(Unsupported::Membership)
@@ -124,7 +123,7 @@ impl<'a> Question<'a> {
         Ok(Self {
             timeline,
             logs: logs_of(world),
-            up: world.all().without(stay_down(world)),
+            up: world.all().without(world.stay_down()),
             doubt: OnceCell::new(),
         })
     }
@@ -425,7 +424,7 @@ impl<'a> Question<'a> {
 /// A reason why Raft's guarantees do not hold at the current moment of a run.
 fn doubt(timeline: &Timeline) -> Option<Unsupported> {
     // The last one is that of the start, if there is one, and that explains the most.
-    Some(match past_departures(timeline.world()).against_log_safety().last()? {
+    Some(match timeline.world().past_departures().against_log_safety().last()? {
         PastDeparture::Recovery(_) => Unsupported::Membership,
         PastDeparture::Edit(_) => Unsupported::Edited,
         PastDeparture::DamagedDisk(_) => Unsupported::DamagedDisk,
@@ -438,9 +437,9 @@ fn doubt(timeline: &Timeline) -> Option<Unsupported> {
 /// True if an entry is committed, and Raft's guarantees hold. Unlike a [`Question`], this applies to any cluster.
 #[must_use]
 pub fn is_safely_committed(timeline: &Timeline, entry: LogPosition) -> bool {
-    is_committed(timeline.world(), entry)
+    timeline.world().is_committed(entry)
         && timeline.world().broken().is_empty()
-        && past_departures(timeline.world()).guarantees_hold()
+        && timeline.world().past_departures().guarantees_hold()
 }
 
 /// Answers whether a table can occur, with a run on the core if it can.
@@ -489,7 +488,7 @@ fn replay(table: &Table, History { leaderships, logs }: History) -> Option<Witne
 /// The number of committed entries in a log.
 fn committed(world: &World, log: &[u64]) -> usize {
     let is_committed = |(index, term): &(u64, &u64)| {
-        committed_term(world, Index(*index)).is_some_and(|known| known.0 == **term)
+        world.committed_term(Index(*index)).is_some_and(|known| known.0 == **term)
     };
     (1..).zip(log).take_while(is_committed).count()
 }

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
-use sim::internal::table::{Leadership, Logs, key, row};
+use sim::table::{Leadership, Logs, key, row};
 
 /// The leaders that remove the last entry of `prefix` from the logs of `up`; none if none were found.
 pub(super) fn plan_loss(logs: &Logs, prefix: &[u64], up: NodeSet) -> Option<Vec<Leadership>> {

@@ -3,12 +3,11 @@
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use raft::{Index, Log, NodeId, NodeSet};
-use sim::internal::ServerFault;
-use sim::internal::table::Leadership;
-use sim::internal::{STEP, script_so_far, set, stay_down, wait_until};
+use sim::table::Leadership;
 use sim::{
-    Act, Amount, ClientAct, DiskAct, DiskState, LinkAct, MessageAct, MessageId, RoleKind, Script,
-    Server, ServerAct, Settings, Several, Target, Time, TimedAction, Timeline, World,
+    Act, Amount, ClientAct, DiskAct, DiskState, LinkAct, MessageAct, MessageId, RoleKind, STEP,
+    Script, Server, ServerAct, ServerFault, Settings, Several, Target, Time, TimedAction, Timeline,
+    World, set,
 };
 
 /// A run on the real core that shows a claim.
@@ -29,7 +28,7 @@ pub struct Witness {
 impl Witness {
     /// A run up to its current moment, without further steps.
     pub(super) fn of(timeline: &Timeline) -> Self {
-        Self::new(script_so_far(timeline), timeline.world().now())
+        Self::new(timeline.script_so_far(), timeline.world().now())
     }
 
     const fn new(script: Script, begins: Time) -> Self {
@@ -81,7 +80,7 @@ impl Origin {
     pub fn of(timeline: &Timeline) -> Self {
         let world = timeline.world().clone();
         let after = timeline.moment().1;
-        Self { world, script: script_so_far(timeline), after }
+        Self { world, script: timeline.script_so_far(), after }
     }
 
     /// The start of a run with these settings.
@@ -136,7 +135,7 @@ impl Driver {
             return None;
         }
 
-        wait_until(&mut self.world, timed.at);
+        self.world.wait_until(timed.at);
         let record = self.world.step(timed.act.clone());
         debug_assert_eq!(record.refused, None, "{:?} was allowed", timed.act);
         self.witness.script.acts.push(timed);
@@ -176,7 +175,7 @@ impl Driver {
             self.step(act);
         }
 
-        for id in self.world.all().without(stay_down(&self.world)).iter() {
+        for id in self.world.all().without(self.world.stay_down()).iter() {
             self.step(ServerAct::Restart(id));
             self.step(ServerAct::Resume(id));
             if !stalled.contains(id) && self.world.server(id).is_some_and(is_disk_blocked) {

@@ -2,14 +2,14 @@
 
 use crate::Result;
 use crate::exhaustive::{DEFAULT_MB, Summary, advance_until_stopped};
-use explore::internal::{Combined, Goal};
+use explore::{Combined, Goal};
 use playback::{Opening, Playback};
 use raft::NodeId;
 use scenario::Language;
 use serde::Serialize;
 use sim::Timeline;
-use sim::internal::table::row;
-use view::internal::{Answers, SearchView};
+use sim::table::row;
+use view::tools::{Answers, SearchView};
 
 /// The answers about one entry and its server.
 #[derive(Debug, Serialize)]
@@ -118,7 +118,7 @@ impl Search {
     ) -> Result<Self> {
         let max_bytes = usize::from(DEFAULT_MB) * 1024 * 1024;
         let mut search = Combined::new(timeline, goal, max_bytes).map_err(|obstacle| {
-            let (reason, _) = playback::internal::search::obstacle(obstacle, language);
+            let (reason, _) = playback::messages::search::obstacle(obstacle, language);
             reason
         })?;
         let took = advance_until_stopped(

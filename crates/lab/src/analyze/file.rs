@@ -2,9 +2,8 @@
 
 use crate::Result;
 use crate::input::Source;
-use playback::internal::paste;
-use scenario::Language;
-use scenario::internal::{NoTable, Pasted, TableReading, read_table};
+use playback::messages::paste;
+use scenario::{Language, NoTable, Pasted, TableReading, read_table};
 use sim::{InitialLogs, Script, Settings, Time};
 use trace::Trace;
 

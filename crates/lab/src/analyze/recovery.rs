@@ -1,11 +1,9 @@
 //! `analyze --recovery`: the cost of a forced recovery, for each survivor and style.
 
-use scenario::internal::explain_cost;
-use scenario::internal::typography::{colon, join, period};
-use scenario::{Language, say};
+use scenario::typography::{colon, join, period};
+use scenario::{Language, explain_cost, say};
 use serde::Serialize;
-use sim::internal::{AffectedWrite, CostError, Recovery, RecoveryStyle, recoveries};
-use sim::{Refusal, World};
+use sim::{AffectedWrite, CostError, Recovery, RecoveryStyle, Refusal, World};
 
 /// The maximum number of writes in a sentence. The JSON lists have all of them.
 const MAX_WRITES: usize = 20;
@@ -105,7 +103,7 @@ pub(super) fn text(world: &World, costs: &[RecoveryRow], language: Language) -> 
     if !world.settings().start.is_empty() {
         lines.push(say!(language, "recovery-initial-logs").to_owned());
     }
-    for earlier in recoveries(world) {
+    for earlier in world.recoveries() {
         let server = earlier.recovery.server;
         lines.push(say!(language, "recovery-earlier", server = server, time = earlier.time));
     }

@@ -1,6 +1,6 @@
 //! A study as JSON, which `docs/json.md` specifies. The runs are written one by one, because there can be millions.
 
-use playback::internal::failover::{Distribution, Measure, Outage, Outcome, Series, Study};
+use playback::failover::{Distribution, Measure, Outage, Outcome, Series, Study};
 use scenario::described::ms;
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};

@@ -1,10 +1,8 @@
 //! `compare --max-outage`: the check of a procedure in CI.
 
 use crate::parallel::Workers;
-use playback::internal::failover::{
-    Bracket, BracketKind, Check, Failure, Outcome, Series, Study, Trial, exact_time, grouped,
-    skip_reason, step_phrase,
-};
+use playback::failover::{Bracket, BracketKind, Check, Failure, Outcome, Series, Study, Trial};
+use playback::messages::failover::{exact_time, grouped, skip_reason, step_phrase};
 use scenario::Language;
 use sim::{Property, Span};
 use std::process::ExitCode;

@@ -5,7 +5,7 @@ use crate::Result;
 use crate::parallel::Workers;
 use crate::records::seek_within_limit;
 use crate::table::aligned;
-use playback::internal::failover::{Options, percentile_rank};
+use playback::failover::{Options, percentile_rank};
 use scenario::{Comparison, Scenario};
 use sim::{Act, Baseline, Figures, LEADER, Mark, Refusal, Script, Span, Time, Timeline};
 use std::sync::OnceLock;

@@ -9,9 +9,8 @@ mod seeds;
 use crate::arguments::Compare;
 use crate::input::Source;
 use crate::{Result, own, print};
-use playback::internal::failover::Options;
-use scenario::internal::UnrealProfile;
-use scenario::{Change, Comparison, Language, OpenedRun, Profile, Run, Scenario};
+use playback::failover::Options;
+use scenario::{Change, Comparison, Language, OpenedRun, Profile, Run, Scenario, UnrealProfile};
 use sim::Settings;
 use std::process::ExitCode;
 

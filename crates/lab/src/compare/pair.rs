@@ -4,15 +4,14 @@ use crate::arguments::Compare;
 use crate::records::seek_within_limit;
 use crate::table::aligned;
 use crate::{Result, print};
-use scenario::internal::edit_label;
 use scenario::{
-    Change, Comparison, Language, Scenario, described, explain_difference, why_not, written,
+    Change, Comparison, Language, Scenario, described, edit_label, explain_difference, why_not,
+    written,
 };
 use serde_json::{Value, json};
-use sim::internal::{Disruptions, edits};
 use sim::{
-    Baseline, BranchId, Difference, DivergenceSearch, Figures, LeftOut, Script, Time, TimedAction,
-    Timeline,
+    Baseline, BranchId, Difference, Disruptions, DivergenceSearch, Figures, LeftOut, Script, Time,
+    TimedAction, Timeline,
 };
 
 /// Two runs at their end.
@@ -52,7 +51,7 @@ impl RunResult {
             disruptions: Disruptions::of(branch, world, baseline),
             violated: world.broken().first().map(|(_, violation)| violation.property.id()),
             left_out: branch.history().left_out().to_vec(),
-            edits: edits(world).iter().map(edit_label).collect(),
+            edits: world.edits().iter().map(edit_label).collect(),
         }
     }
 
@@ -137,7 +136,7 @@ impl Pair {
 
         let runs = [original, changed];
         let scripts = branches.map(|id| timeline.branches()[id.0].script());
-        let renumbered = sim::internal::renumbered(timeline).cloned().collect();
+        let renumbered = timeline.renumbered().cloned().collect();
         Some(Self {
             change: comparison.change,
             names: comparison.names(scripts),

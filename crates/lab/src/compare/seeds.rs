@@ -6,11 +6,11 @@ use crate::arguments::Compare;
 use crate::parallel::Workers;
 use crate::table::aligned;
 use crate::{Result, print, processors, stream};
-use playback::internal::failover::{
-    Check, Measure, Obstacle, Options, Report, Row, Study, csv_header, csv_row, failure_headline,
-    measure_name, obstacle_reason, step_columns,
+use playback::failover::{Check, Measure, Obstacle, Options, Study};
+use playback::messages::failover::{
+    Report, Row, csv_header, csv_row, failure_headline, measure_name, obstacle_reason, step_columns,
 };
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, Scenario};
 use sim::Span;
 use std::io::{self, Write};
@@ -54,7 +54,7 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
         }
         print(&text(&study, &report, replays, home, language))?;
     } else if args.svg {
-        print(&picture::internal::plot_file(&report, Theme::Light, language))?;
+        print(&picture::plot_file(&report, Theme::Light, language))?;
     } else {
         for limit in &report.limits {
             note!("note: {limit}");

@@ -1,8 +1,7 @@
 //! A search on several processors.
 
 use crate::{Result, interrupt};
-use explore::internal::{half_shortened, is_at_limit};
-use explore::{Found, Reached, Search, Wanted};
+use explore::{Found, Reached, Search, Wanted, half_shortened, is_at_limit};
 use sim::{Script, Time};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError, mpsc};
@@ -55,7 +54,7 @@ struct Shared {
 
 /// The length of a run. The seed decides a tie, so that the order in which threads report does not.
 fn shortness_key(found: &Found) -> (usize, u8, (u64, u64)) {
-    explore::internal::run_length(&found.script, (found.at.0, found.script.seed))
+    explore::run_length(&found.script, (found.at.0, found.script.seed))
 }
 
 impl Campaign {

@@ -5,14 +5,13 @@ use super::report;
 use crate::arguments::Find;
 use crate::exhaustive::{Summary, advance_until_stopped};
 use crate::{FAILED, NO_VERDICT, Result, print};
-use explore::internal::{
-    Answer, Bound, Bounds, Exhaustive, Goal, Halt, Obstacle, Plan, Report, small_cluster,
+use explore::{
+    Answer, Bound, Bounds, Exhaustive, Failure, Found, Goal, Halt, Obstacle, Plan, Report, Wanted,
+    small_cluster,
 };
-use explore::{Failure, Found, Wanted};
-use playback::internal::search as sentences;
+use playback::messages::search as sentences;
 use scenario::Language;
-use sim::internal::set;
-use sim::{Act, Amount, Script, Settings, Timeline, World};
+use sim::{Act, Amount, Script, Settings, Timeline, World, set};
 use std::process::ExitCode;
 
 /// The number of states between two checks of the time limit.
@@ -134,7 +133,7 @@ fn answer_text(result: &Report, world: &World) -> String {
             ));
             lines.push(scope);
             lines.extend(sentences::also_finished(result, ENGLISH));
-            lines.extend(playback::internal::table::server_assumptions(world, ENGLISH));
+            lines.extend(playback::messages::table::server_assumptions(world, ENGLISH));
             lines.push(format!("Assumptions: {}", scenario::say!(ENGLISH, "search-assumes")));
             lines.extend(sentences::hints(world, ENGLISH));
         }

@@ -2,9 +2,8 @@
 
 use crate::own::Server;
 use crate::{Result, blame};
-use ::own::internal::{Blame, FailedRun, Judgement, Outcome, first_failure};
-use explore::internal::is_limit;
-use explore::{Failure, Found, MAX_RECORDS};
+use ::own::{Blame, FailedRun, Judgement, Outcome, first_failure};
+use explore::{Failure, Found, MAX_RECORDS, is_limit};
 use scenario::Language;
 use sim::Property;
 
@@ -52,7 +51,7 @@ impl Finding {
                 // A search that continues a run inherits its forced recoveries and variants.
                 let mut run = sim::Run::new(&found.script);
                 while run.step(&found.script, found.at).is_some() {}
-                let circumstances = scenario::internal::Circumstances::of(run.world(), u64::MAX);
+                let circumstances = scenario::Circumstances::of(run.world(), u64::MAX);
                 (violation.property.id(), circumstances.explain(violation, Language::ENGLISH))
             }
             Failure::Stuck => (

@@ -3,7 +3,7 @@
 use super::campaign::SearchResult;
 use super::finding::Finding;
 use explore::{Failure, Found};
-use own::internal::Session;
+use own::Session;
 use raft::Rule;
 use scenario::{Claim, Expect, Language, SourceLine};
 use serde::Serialize;

@@ -3,8 +3,7 @@
 use super::requests::value;
 use super::text::NAME_WIDTH;
 use explore::history::{self, Verdict};
-use scenario::internal::Circumstances;
-use scenario::{Language, described};
+use scenario::{Circumstances, Language, described};
 use sim::{
     ClientOperation, Command, Outcome, Property, ReadBy, RequestLife, RequestStatus, Response,
     World,

@@ -5,9 +5,8 @@ use super::text::{row, scenario_lines};
 use core::cmp::Reverse;
 use playback::clock;
 use raft::NodeId;
-use sim::internal::LeaderlessPeriod;
-use sim::internal::story::Step;
-use sim::{Act, Mark, Timeline, World};
+use sim::story::Step;
+use sim::{Act, LeaderlessPeriod, Mark, Timeline, World};
 
 const LABEL: &str = "no leader";
 const MAX_PERIODS: usize = 3;
@@ -52,7 +51,7 @@ pub(super) fn rows(timeline: &Timeline, world: &World) -> String {
 /// The server that a sync blocked in the record that began a period.
 fn blocked_server(period: LeaderlessPeriod, timeline: &Timeline) -> Option<NodeId> {
     let record = period.record?;
-    let story = sim::internal::story(timeline.branch().history(), record);
+    let story = timeline.branch().history().story(record);
     let mut events = (0..).map_while(|position| story.event(position));
     events.find(|event| event.record == record && event.step() == Some(&Step::Blocked))?.server()
 }

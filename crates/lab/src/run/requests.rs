@@ -2,11 +2,10 @@
 
 use super::text::row;
 use playback::clock;
-use playback::internal::{Narrator, with_and};
+use playback::messages::{Narrator, with_and};
 use raft::Configuration;
 use scenario::{Language, say};
-use sim::internal::committed_configurations;
-use sim::internal::story::WriteState;
+use sim::story::WriteState;
 use sim::{
     ClientOperation, Command, Outcome, Property, RequestLife, RequestStatus, Response, World,
 };
@@ -108,7 +107,7 @@ fn open_joint(request: &RequestLife, world: &World) -> Option<Configuration> {
     else {
         return None;
     };
-    let &(latest, configuration) = committed_configurations(world).last()?;
+    let &(latest, configuration) = world.committed_configurations().last()?;
     let is_own = latest == index && Kind::of(&request.wish) == Some(Kind::Change);
     if is_own && configuration.is_joint() { Some(configuration) } else { None }
 }
@@ -260,5 +259,5 @@ pub(super) fn value(response: &Response) -> String {
     if *response == Response::Compared(false) {
         return "the key did not have the expected value".to_owned();
     }
-    scenario::internal::response_text(response)
+    scenario::response_text(response)
 }

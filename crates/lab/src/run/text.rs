@@ -1,7 +1,6 @@
 //! The form of the summary's rows.
 
-use sim::internal::SiteAct;
-use sim::{Act, World};
+use sim::{Act, SiteAct, World};
 use std::fmt::Display;
 
 /// The width of the summary's first column.

@@ -2,10 +2,9 @@
 //! told once.
 
 use super::text::row;
-use playback::internal::Narrator;
-use scenario::internal::typography::join;
-use scenario::internal::{Circumstances, explain_violation_in};
-use scenario::{Language, explain_violation};
+use playback::messages::Narrator;
+use scenario::typography::join;
+use scenario::{Circumstances, Language, explain_violation, explain_violation_in};
 use sim::World;
 
 /// The first violation of one property at one index.

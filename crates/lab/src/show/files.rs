@@ -2,13 +2,14 @@
 
 use crate::{Context, Result};
 use flate2::read::MultiGzDecoder;
-use playback::internal::{Chunk, is_tar, refusal};
+use playback::messages::log_refusal;
+use playback::{Chunk, is_tar};
 use scenario::Language;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{ErrorKind, Read, stdin};
 use std::path::{Path, PathBuf};
-use trace::internal::{Limit, Note, Skipped, is_log};
+use trace::{Limit, Note, Skipped, is_log};
 
 /// The files that were read, and those that were not.
 pub(super) struct LogFiles {
@@ -155,7 +156,7 @@ impl LogFiles {
                 return Ok((bytes, error));
             }
         }
-        Err(format!("{path}: {}", refusal(Limit::Bytes, self.language)))
+        Err(format!("{path}: {}", log_refusal(Limit::Bytes, self.language)))
     }
 
     /// Adds a file, or the files in it if it is an archive.

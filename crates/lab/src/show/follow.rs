@@ -5,16 +5,15 @@ use super::tail::Tail;
 use super::text;
 use crate::arguments::Show;
 use crate::{Result, interrupt, print};
-use playback::OpenLog;
-use playback::internal::{Diagnosis, Reading, guesses, is_tar, place, sentence, skipped_files};
+use playback::messages::{Diagnosis, guesses, place, sentence, skipped_files};
+use playback::{OpenLog, Reading, is_tar};
 use scenario::{Language, say};
 use std::collections::HashSet;
 use std::io::Read;
 use std::process::ExitCode;
 use std::thread;
 use std::time::Duration;
-use trace::Trace;
-use trace::internal::{Details, Skipped, Status};
+use trace::{Skipped, Status, Trace};
 
 /// The time between two reads of the files.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -166,7 +165,7 @@ impl Reported {
             };
             let is_new = self.keys.insert(format!("{name:?} {first_of_run:?} {key}"));
             if is_new && position >= omitted {
-                lines.push(playback::internal::LeaderRow::of(trace, leader, language).text());
+                lines.push(playback::messages::LeaderRow::of(trace, leader, language).text());
             }
         }
         lines
@@ -196,7 +195,7 @@ impl Reported {
         if self.keys.insert(format!("outage {}", outage.start.line)) {
             lines.push(Diagnosis::of(trace, language).status);
         }
-        for finding in trace::internal::diagnosis::findings(outage) {
+        for finding in trace::diagnosis::findings(outage) {
             let key = (finding.symptom, &finding.reporter, &finding.peer);
             if self.keys.insert(format!("{} {key:?}", outage.start.line)) {
                 let location = place(trace, finding.quote.line, language);

@@ -2,7 +2,7 @@
 
 use crate::Result;
 use playback::OpenLog;
-use playback::internal::{
+use playback::messages::{
     Diagnosis, PROPERTIES, file_notes, guesses, lesson, named, sentence, skipped_id, violation,
     warnings,
 };
@@ -10,9 +10,8 @@ use scenario::Language;
 use serde::Serialize;
 use sim::Time;
 use std::collections::BTreeSet;
-use trace::Trace;
-use trace::internal::diagnosis::{CauseKind, OutageCause, ServerRow, findings, symptoms};
-use trace::internal::{Details, Opening, Quote, Status, diagnosis};
+use trace::diagnosis::{CauseKind, OutageCause, ServerRow, findings, symptoms};
+use trace::{Opening, Quote, Status, Trace, diagnosis};
 
 #[derive(Debug, Serialize)]
 struct Report<'a> {
@@ -236,7 +235,7 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
 fn broken<'a>(
     trace: &'a Trace,
     found: &trace::Broken,
-    assumptions: &[trace::internal::Assumption],
+    assumptions: &[trace::Assumption],
     language: Language,
 ) -> Broken<'a> {
     Broken {
@@ -315,7 +314,7 @@ fn cause<'a>(trace: &'a Trace, cause: OutageCause<'a>, language: Language) -> Ca
         event,
         server: cause.finding.reporter.as_deref(),
         voters,
-        sentence: playback::internal::cause(&cause, language),
+        sentence: playback::messages::cause(&cause, language),
         line: line(trace, cause.finding.quote),
         peers: cause.peers,
     }
@@ -333,15 +332,11 @@ fn server<'a>(trace: &'a Trace, row: ServerRow<'a>) -> Server<'a> {
     }
 }
 
-fn finding<'a>(
-    trace: &'a Trace,
-    finding: &'a trace::internal::Finding,
-    language: Language,
-) -> Finding<'a> {
+fn finding<'a>(trace: &'a Trace, finding: &'a trace::Finding, language: Language) -> Finding<'a> {
     Finding {
         event: finding.symptom.id(),
-        error: finding.error.map(trace::internal::ConnectionError::id),
-        exit: finding.exit.map(trace::internal::Exit::id),
+        error: finding.error.map(trace::ConnectionError::id),
+        exit: finding.exit.map(trace::Exit::id),
         server: finding.reporter.as_deref(),
         peer: finding.peer.as_deref(),
         leader: finding.leader.as_deref(),

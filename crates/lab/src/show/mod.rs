@@ -11,14 +11,12 @@ pub(crate) use follow::follow;
 use crate::arguments::Show;
 use crate::{Context, FAILED, Result, browser, page, print};
 use output::{File, Replaces};
-use playback::OpenLog;
-use playback::internal::{Reading, refusal};
-use playback::messages::broken_pattern;
+use playback::messages::{broken_pattern, log_refusal};
+use playback::{OpenLog, Reading};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use trace::internal::{Assumption, Options, file_pattern};
-use trace::{DateOrder, Pattern, Unit};
+use trace::{Assumption, DateOrder, Options, Pattern, Unit};
 
 pub(crate) fn show(args: &Show) -> Result<ExitCode> {
     let options = options(args)?;
@@ -39,7 +37,10 @@ pub(crate) fn show(args: &Show) -> Result<ExitCode> {
 }
 
 fn open(reading: &mut Reading, args: &Show) -> Result<OpenLog> {
-    reading.open().map_err(|limit| refusal(limit, args.language.value)).context(args.log.join(" "))
+    reading
+        .open()
+        .map_err(|limit| log_refusal(limit, args.language.value))
+        .context(args.log.join(" "))
 }
 
 fn exit_code(log: &OpenLog) -> ExitCode {
@@ -85,7 +86,8 @@ fn options(args: &Show) -> Result<Options> {
         let text = scenario::decode(&bytes).context(&name)?;
         for (number, line) in (1..).zip(text.lines()) {
             for pattern in trace::pattern_lines(line) {
-                let pattern = file_pattern(pattern).map_err(|why| broken_pattern(&why, language));
+                let pattern = trace::Pattern::read_with_optional_captures(pattern)
+                    .map_err(|why| broken_pattern(&why, language));
                 patterns.push(pattern.context(format!("{name}:{number}"))?);
             }
         }

@@ -2,7 +2,7 @@
 
 use super::files::open;
 use crate::{Context, Result};
-use playback::internal::Chunk;
+use playback::Chunk;
 use std::fs::{File, Metadata};
 use std::io::{Read, Seek, SeekFrom, stdin};
 use std::sync::mpsc::{Receiver, TryRecvError, sync_channel};

@@ -3,14 +3,13 @@
 use crate::arguments::Show;
 use crate::table::aligned;
 use playback::OpenLog;
-use playback::internal::{
-    Claim, Diagnosis, LeaderRow, Period, Quoted, checked, file_notes, guesses, place, warnings,
+use playback::messages::{
+    Claim, Diagnosis, LeaderRow, LogFile, Period, Quoted, checked, file_notes, guesses, place,
+    warnings,
 };
-use playback::messages::LogFile;
-use scenario::internal::typography::{comma, join};
+use scenario::typography::{comma, join};
 use scenario::{Language, say};
-use trace::Trace;
-use trace::internal::{Details, Status, Suspect};
+use trace::{Status, Suspect, Trace};
 
 /// The most clusters, and the most skipped files that are listed without `--verbose`.
 const MAX_CLUSTERS: usize = 12;

@@ -2,8 +2,7 @@
 
 use crate::command::{folder, lab};
 use crate::verdicts::on;
-use scenario::Language;
-use scenario::internal::all_warnings;
+use scenario::{Language, all_warnings};
 
 const FOLLOWERS: &str = "servers 3\nat 500ms crash follower follower\nat 600ms put x 1\n\
     expect finally request 1 acknowledged";

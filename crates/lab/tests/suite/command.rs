@@ -557,7 +557,7 @@ fn run_has_the_sentence_and_the_remedies_of_the_page() {
             scenario::Language::ENGLISH,
             view::choice::Theme::Light,
         );
-        let page = view::internal::Page::of(&mut store, false).headline.expect("a sentence");
+        let page = view::Page::of(&mut store, false).headline.expect("a sentence");
 
         let summary = lab(&["run", "-"], &text).1;
         assert!(

@@ -2,11 +2,11 @@
 
 use crate::verdicts::on;
 use raft::NodeId;
+use view::Page;
 use view::choice::{Theme, Tool};
-use view::internal::{Headline, Page, captioned};
 use view::msg::Msg;
-use view::panel::Content;
-use view::stage::Plan;
+use view::panel::{Content, Headline};
+use view::stage::{Plan, captioned};
 use view::store::Store;
 use view::words::Language;
 

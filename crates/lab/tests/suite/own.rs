@@ -117,7 +117,7 @@ fn an_absent_or_stopped_server_never_passes_in_the_terminal_or_in_junit() {
 
 #[test]
 fn a_pass_names_the_handlers_and_a_required_server_must_be_given() {
-    let folder = prepared("tested", own::internal::COURSE[1].code, "require server");
+    let folder = prepared("tested", own::COURSE[1].code, "require server");
     let (code, told, _) = lab(&folder, &["check", "a.raft", "--server", "s.js"]);
     assert!(
         code == 0

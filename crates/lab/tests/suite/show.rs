@@ -8,11 +8,12 @@ use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use view::Page;
 use view::choice::Theme;
-use view::internal::{ImportMsg, Page};
 use view::msg::Msg;
 use view::panel::Motion;
 use view::store::Store;
+use view::tools::ImportMsg;
 use view::words::Language;
 
 fn runs_in(folder: &Path, found: &mut Vec<PathBuf>) {

@@ -2,7 +2,7 @@
 
 use crate::faults::{at_end, rows};
 use crate::verdicts::on;
-use view::internal::Page;
+use view::Page;
 
 /// A run in which only S1 and S2 get x = 1, which is acknowledged.
 const START: &str = "servers 3; at 0ms timeout S1; at 200ms cut S1<->S3; at 210ms put x 1";

@@ -1,7 +1,7 @@
 //! The handlers of commands, reads and membership changes.
 
 use super::state::{Flow, Sent, Walk};
-use raft::internal::lease_left;
+use raft::simulation::lease_left;
 use raft::{Change, ReadMode, Role, Rule};
 use sim::RoleKind;
 

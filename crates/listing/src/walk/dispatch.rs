@@ -2,10 +2,10 @@
 
 use super::state::{Flow, Sent, Walk};
 use crate::value::Value;
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{Body, Index, Input, Message, Timer};
 use sim::RoleKind;
-use sim::internal::replay::{ServerStep, StepResult};
+use sim::replay::{ServerStep, StepResult};
 
 impl<'a> Walk<'a> {
     /// Evaluates the handler of a step.

@@ -2,7 +2,7 @@
 
 use super::state::{Flow, Sent, Walk};
 use crate::value::{Value, joined};
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{Index, LogPosition, Message, NodeId, NodeSet, Role, Rule, RuleSet, Term};
 use sim::RoleKind;
 

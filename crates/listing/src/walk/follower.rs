@@ -1,7 +1,7 @@
 //! The handlers of a leader's requests.
 
 use super::state::{Flow, Sent, Walk};
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{Entries, Index, LogPosition, Message, NodeId, Role, Rule};
 use sim::RoleKind;
 

@@ -2,7 +2,7 @@
 
 use super::state::{Flow, Walk};
 use crate::value::joined;
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{
     Body, Conflict, Effect, Index, Message, NodeId, NodeSet, Progress, Role, Rule, Verdict,
 };

@@ -1,7 +1,7 @@
 //! The lines that several handlers share.
 
 use super::state::{Flow, Sent, Walk};
-use raft::internal::persistent;
+use raft::simulation::persistent;
 use raft::{Configuration, Entry, Index, NodeId, Payload, Rule, Term};
 use sim::RoleKind;
 

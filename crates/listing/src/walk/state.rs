@@ -5,10 +5,10 @@
 use super::variables::Variables;
 use crate::row::{State, Visit};
 use crate::value::Value;
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{Index, LocalTime, Node, NodeId, NodeSet, Rule};
 use sim::RoleKind;
-use sim::internal::replay::{ServerStep, StepResult};
+use sim::replay::{ServerStep, StepResult};
 use std::cmp::Ordering;
 use std::fmt::Display;
 use std::ops::ControlFlow;

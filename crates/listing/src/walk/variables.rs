@@ -1,7 +1,7 @@
 //! The variables that the lines read and assign.
 
 use crate::value::Value;
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{Index, Log, Node, NodeId, NodeSet, Role, Term};
 use sim::RoleKind;
 

@@ -1,6 +1,6 @@
 //! The votes and acknowledgements that a user server has really received.
 
-use raft::internal::quorum_index;
+use raft::simulation::quorum_index;
 use raft::{Body, Index, Input, Message, Node, NodeId, NodeSet, Term, Verdict};
 use sim::Sorted;
 

@@ -7,7 +7,7 @@ use super::mistake::{Mistake, USER_FILE};
 #[cfg(not(target_arch = "wasm32"))]
 use super::native::QuickJs;
 use super::source::script;
-use scenario::internal::HANDLERS;
+use scenario::HANDLERS;
 
 /// The correct reference server.
 pub const SERVER: &str = include_str!("../server.js");

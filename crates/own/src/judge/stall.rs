@@ -2,7 +2,7 @@
 
 use super::evidence::{Evidence, Suspect};
 use crate::host::difference::{Difference, Part};
-use explore::internal::Stall;
+use explore::Stall;
 use raft::{NodeSet, Rule, Timer};
 
 /// The frequency that makes a difference the cause of a stall. A mere delay is harmless.

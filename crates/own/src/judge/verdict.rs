@@ -7,7 +7,7 @@ use crate::host::program::{Mode, OwnServer};
 use crate::host::session::Session;
 use crate::js::mistake::Mistake;
 use crate::js::source::normalized;
-use explore::internal::{Liveness, LivenessWatch, Stall, is_limit};
+use explore::{Liveness, LivenessWatch, Stall, is_limit};
 use raft::NodeId;
 use sim::{Act, Fault, Property, Run, Script, ServerAct, Span, Time, Violation};
 

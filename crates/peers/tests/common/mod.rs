@@ -1,6 +1,6 @@
 //! The model of our exhaustive search, for the model checker `stateright`.
 
-use explore::internal::{Bounds, Goal, Model, Reductions, Start, State, Step, small_cluster};
+use explore::{Bounds, Goal, Model, Reductions, Start, State, Step, small_cluster};
 use ours::RuleSet;
 use sim::{Script, Settings, Timeline};
 use stateright::{Checker, Property};

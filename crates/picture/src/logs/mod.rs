@@ -5,11 +5,11 @@ mod cell;
 use crate::Picture;
 use crate::pen::{Pen, lines, shortened};
 use sim::RoleKind;
-use view::geometry::{Anchor, Point, Rect, Size};
-use view::internal::drawing::{
+use view::drawing::{
     COMMAND_PADDING, CellMark, Colour, Font, GAP, LANE_HEIGHT, LaneDrawing, LogsDrawing, Mark,
     RowDrawing, Shape, SideColumn, SideValue,
 };
+use view::geometry::{Anchor, Point, Rect, Size};
 
 const CELL_HEIGHT: f64 = 26.0;
 const HEAD: f64 = 24.0;

@@ -4,8 +4,7 @@
 //! was running. So the run is replayed.
 
 use raft::{Message, NodeId};
-use sim::internal::{EditTarget, edits_of};
-use sim::{Flight, MessageId, MessageKind, Run, Script, Time, World};
+use sim::{EditTarget, Flight, MessageId, MessageKind, Run, Script, Time, World};
 use std::collections::BTreeMap;
 
 /// The number of requests on a link among which a delayed response looks for its own.
@@ -79,7 +78,7 @@ pub(super) fn replay(script: &Script, until: Time) -> (Vec<Sent>, World) {
 }
 
 fn is_edited(world: &World, id: MessageId) -> bool {
-    edits_of(world, EditTarget::Message(id)).next().is_some()
+    world.edits_of(EditTarget::Message(id)).next().is_some()
 }
 
 /// The messages so far. The other fields hold positions in `messages`.

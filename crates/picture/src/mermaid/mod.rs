@@ -6,14 +6,12 @@
 mod messages;
 
 use messages::{Ending, Sent};
-use playback::internal::Narrator;
+use playback::messages::Narrator;
 use raft::NodeSet;
-use scenario::internal::modifications;
-use scenario::internal::typography::colon;
-use scenario::{Language, say};
-use sim::internal::story::{EventKind, Step};
-use sim::internal::{PastEdit, branch_edits, story};
-use sim::{ClientOperation, Command, Mark, Marker, MessageKind, Time};
+use scenario::typography::colon;
+use scenario::{Language, modifications, say};
+use sim::story::{EventKind, Step};
+use sim::{ClientOperation, Command, Mark, Marker, MessageKind, PastEdit, Time};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::fmt::Write as _;
@@ -91,7 +89,7 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
     let mut lines: Vec<Line> = shown.into_iter().map(|it| arrow(&messages[it], language)).collect();
     let history = branch.history();
     for marker in history.notable(history.notable_before(from)..history.notable_before(until)) {
-        lines.extend(note(marker, branch_edits(history), servers, language));
+        lines.extend(note(marker, history.edits(), servers, language));
     }
     lines.extend(replies(store, from, until));
     if lines.len() > MAX_LINES {
@@ -163,7 +161,7 @@ fn arrow(message: &Sent, language: Language) -> Line {
 /// The answers to reads, each as a note at its server.
 fn replies(store: &Store, from: Time, until: Time) -> Vec<Line> {
     let mut narrator = Narrator::of_run(store.timeline(), store.language());
-    narrator.story = story(store.timeline().branch().history(), u64::MAX);
+    narrator.story = store.timeline().branch().history().story(u64::MAX);
 
     let mut lines = Vec::new();
     let events = (0..).map_while(|position| Some((position, narrator.story.event(position)?)));
@@ -193,7 +191,7 @@ fn note(marker: &Marker, edits: &[PastEdit], servers: NodeSet, language: Languag
     let (phase, over, sentence) = match &marker.mark {
         Mark::Act(act) | Mark::Trouble(act) => {
             let sentence = match edits.iter().find(|past| past.record == marker.record) {
-                Some(past) => scenario::internal::explain_edit(past, language),
+                Some(past) => scenario::explain_edit(past, language),
                 None => scenario::mark(act, language),
             };
             (Phase::Action, all, sentence)

@@ -5,10 +5,10 @@ use super::room::{MARGIN, Room, em};
 use crate::palette::Palette;
 use crate::pen::Pen;
 use view::geometry::{Point, Round, translate};
-use view::internal::measures::figure::CLIENTS_HEIGHT;
-use view::internal::{ClientCard, Clients};
 use view::panel::RequestState;
 use view::shapes::CLIENT;
+use view::stage::measures::figure::CLIENTS_HEIGHT;
+use view::stage::{ClientCard, Clients};
 
 const CARD_HEIGHT: f64 = 36.0;
 /// The space between a card's border and its text, and between two cards.

@@ -2,8 +2,8 @@
 
 use crate::pen::Pen;
 use crate::shape::CODE_FONTS;
+use view::drawing::Font;
 use view::geometry::{Anchor, Point, Round, text_width};
-use view::internal::drawing::Font;
 
 /// The smallest font size.
 pub(super) const SMALLEST: f64 = 10.0;

@@ -4,9 +4,8 @@ use super::label::Label;
 use super::room::{MARGIN, Room, em};
 use crate::pen::Pen;
 use view::geometry::{Point, Round, translate};
-use view::internal::measures;
 use view::shapes::CROWN;
-use view::stage::{Actor, Lane, Members, Stage};
+use view::stage::{Actor, Lane, Members, Stage, measures};
 
 /// The rectangle of a lane, with its left edge at `x`.
 fn band(lane: Lane, x: f64, fill: &str, room: Room) -> String {

@@ -5,9 +5,8 @@ use super::room::{MARGIN, Room, em};
 use crate::pen::{Pen, lines};
 use raft::{Index, Term};
 use view::geometry::{Anchor, Point, Round, translate};
-use view::internal::measures::LEGEND_HEIGHT;
-use view::internal::{Cluster, EntryMark};
-use view::stage::{Actor, EntryView, Lane, Scene};
+use view::stage::measures::LEGEND_HEIGHT;
+use view::stage::{Actor, Cluster, EntryMark, EntryView, Lane, Scene};
 
 /// The log of one server, which is drawn row by row.
 pub(super) struct Log {

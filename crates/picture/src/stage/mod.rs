@@ -18,8 +18,7 @@ use crate::pen::{Pen, lines};
 use label::{Label, SMALLEST};
 use room::{MARGIN, em};
 use view::geometry::Point;
-use view::internal::{StageMark, captioned, marks, measures};
-use view::stage::{Plan, Scene};
+use view::stage::{Plan, Scene, StageMark, captioned, marks, measures};
 use view::store::Store;
 
 /// The stage at one moment, with its sentence.

@@ -5,8 +5,7 @@ use super::room::{Room, em};
 use crate::cluster::message_icon;
 use crate::pen::{Pen, lines};
 use view::geometry::{Point, Round, path, translate};
-use view::internal::{FlightMark, LinkLine};
-use view::stage::{Flight, Lane};
+use view::stage::{Flight, FlightMark, Lane, LinkLine};
 
 /// Draws a partition right of so many columns.
 pub(super) fn border(pen: &mut Pen, columns: usize, room: Room, opacity: &str) {

@@ -2,9 +2,8 @@
 
 use raft::NodeId;
 use view::geometry::Point;
-use view::internal::measures;
-use view::internal::measures::{Layout, figure};
-use view::stage::{Actor, Lane, Plan, Scene, Stage};
+use view::stage::measures::{Layout, figure};
+use view::stage::{Actor, Lane, Plan, Scene, Stage, measures};
 
 /// The font size.
 pub(super) const EM: f64 = figure::EM as f64;

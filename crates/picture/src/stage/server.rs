@@ -6,12 +6,11 @@ use super::room::{Room, em};
 use crate::pen::{Pen, lines};
 use sim::RoleKind;
 use view::geometry::{Point, Round, path, translate};
-use view::internal::measures::{
+use view::shapes::CROWN;
+use view::stage::measures::{
     CROWN_TRANSFORM, SMALL_STAGE_TERM_SIZE, TERM_BASELINE, name_baseline, vote_box_left,
 };
-use view::internal::{ServerMark, measures};
-use view::shapes::CROWN;
-use view::stage::{Actor, Lane, Ring, Scene};
+use view::stage::{Actor, Lane, Ring, Scene, ServerMark, measures};
 
 /// The radius of a server's timer, in the square of 100 in which the server is drawn.
 pub(crate) const TIMER_RADIUS: f64 = 47.0;

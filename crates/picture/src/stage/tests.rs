@@ -4,9 +4,10 @@ use raft::{Index, NodeId, Term};
 use scenario::Language;
 use sim::{MessageId, MessageKind, RoleKind};
 use view::choice::Theme;
-use view::internal::{ClientCard, Clients, Cluster, LinkLine};
 use view::panel::{Moving, RequestState};
-use view::stage::{Button, EntryView, Kind, Lane, Members, Place, Ring};
+use view::stage::{
+    Button, ClientCard, Clients, Cluster, EntryView, Kind, Lane, LinkLine, Members, Place, Ring,
+};
 
 /// A leader, a candidate and a follower with one entry each, and one message.
 fn scene() -> Scene {

@@ -2,8 +2,8 @@
 
 use picture::{NoPicture, Picture, open};
 use sim::Time;
+use view::Page;
 use view::choice::{Panel, Tab, Theme, Tool};
-use view::internal::Page;
 use view::words::Language;
 
 const ALL: [Panel; 5] = [
@@ -231,10 +231,10 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
     let run =
         "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 300ms crash S2\nat 300ms crash S3\n";
     let store = open(run, Some(Time::ms(400)), Language::ENGLISH).unwrap();
-    let state = view::internal::Headline::of(&store).sentence;
+    let state = view::panel::Headline::of(&store).sentence;
     let passage = picture::Passage { from: Time::ms(400), until: Time::ms(450), slower: 10.0 };
     let picture = Picture { panels: vec![Panel::Cluster], ..Picture::default() };
-    let options = picture::internal::Responsive {
+    let options = picture::Responsive {
         stage: None,
         theme: Theme::Light,
         href: None,
@@ -245,7 +245,7 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
     for svg in [
         picture.draw(&store).unwrap(),
         picture.play(&store, passage).unwrap(),
-        picture::internal::responsive(&store, options).unwrap(),
+        picture::responsive(&store, options).unwrap(),
     ] {
         let document = roxmltree::Document::parse(&svg).unwrap();
         let description = document.descendants().find(|node| node.tag_name().name() == "desc");

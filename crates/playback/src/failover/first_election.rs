@@ -1,8 +1,7 @@
 //! The time that a healthy first election may take. It is no outage.
 
 use super::outages::CLIENT_TIMEOUT;
-use sim::internal::broadcast_time;
-use sim::internal::quorum::{passes, servers_where};
+use sim::quorum::{passes, servers_where};
 use sim::{Settings, Span, World};
 
 /// The number of rounds of messages that an undisturbed election takes at most: the pre-vote and the vote.
@@ -21,7 +20,7 @@ pub(super) fn longest_election(world: &World, initial: &Settings) -> Span {
 
 /// The longest time from a request to its reply, for each link between running servers.
 fn rounds(world: &World) -> Vec<Span> {
-    let usual = broadcast_time(world);
+    let usual = world.broadcast_time();
     let usual_latency = world.settings().link.latency.most;
     let running = servers_where(world, |server| server.running().is_some());
 

@@ -5,10 +5,9 @@
 use super::plan::Plan;
 use super::trial::{Outcome, Trial};
 use raft::NodeId;
-use scenario::internal::default_end;
 use scenario::limits::MAX_RECORDS;
-use scenario::link::{self, ShareLink};
-use scenario::{Claim, Fact, Profile, Scenario};
+use scenario::link::ShareLink;
+use scenario::{Claim, Fact, Profile, Scenario, default_end, link};
 use sim::{Run, Span, Time};
 
 /// A way in which a trial fails the check, the mildest first.
@@ -166,7 +165,7 @@ fn expected_requests(scenario: &Scenario) -> Vec<(Time, String)> {
         let is_named = record.followed.request.is_some_and(|id| numbers.contains(&id.0));
         if is_named && record.act().is_some() {
             let timed = &script.acts[run.acts_done() - 1];
-            let line = scenario::internal::written_among(&timed.act, &script.settings.sites);
+            let line = scenario::written_among(&timed.act, &script.settings.sites);
             lines.push((timed.at, line));
         }
     }

@@ -1,9 +1,8 @@
 //! Changes of leadership at the wrong time: needless elections, which depose a working leader, and late step-downs.
 
 use raft::{NodeId, Role, Rule, Term};
-use sim::internal::WorkingLeader;
-use sim::internal::quorum::{Count, passes, reached_by, runs, servers_where};
-use sim::{DiskState, RoleKind, Server, Time, World};
+use sim::quorum::{Count, passes, reached_by, runs, servers_where};
+use sim::{DiskState, RoleKind, Server, Time, WorkingLeader, World};
 
 pub(super) struct NeedlessElections {
     working: WorkingLeader,

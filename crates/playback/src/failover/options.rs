@@ -216,7 +216,7 @@ mod tests {
                 seeds: 3,
             };
             let words = options.words();
-            assert!(words.iter().all(|word| scenario::internal::ViewOption::Study.matches(word)));
+            assert!(words.iter().all(|word| scenario::ViewOption::Study.matches(word)));
             assert_eq!(Options::from_words(&words), (options, Vec::new()));
         }
     }

@@ -1,15 +1,13 @@
 //! The part of a trial that does not depend on its seed.
 
 use super::outages::CLIENT_TIMEOUT;
-use raft::internal::MAX_BACK_OFF;
+use raft::simulation::MAX_BACK_OFF;
 use raft::{Configuration, NodeId};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Change, Comparison};
-use sim::internal::ALL_LOST_PPM;
-use sim::internal::switches_manual;
 use sim::{
-    Act, Amount, LEADER, LinkAct, Run, Script, ServerAct, Setting, SettingAct, Settings, Site,
-    Span, Time, TimedAction, Value, World,
+    ALL_LOST_PPM, Act, Amount, LEADER, LinkAct, Run, Script, ServerAct, Setting, SettingAct,
+    Settings, Site, Span, Time, TimedAction, Value, World,
 };
 
 /// The number of the longest election timeouts for which a trial waits for its last outage to end.
@@ -67,7 +65,7 @@ impl Obstacle {
         let acts = || script.acts.iter().map(|timed| &timed.act);
         if script.settings.own.is_some() {
             Some(Self::UserServer)
-        } else if script.settings.manual || acts().any(|act| switches_manual(act) == Some(true)) {
+        } else if script.settings.manual || acts().any(|act| act.switches_manual() == Some(true)) {
             Some(Self::Manual)
         } else if acts().any(|act| matches!(act, Act::Edit(_))) {
             Some(Self::Edit)

@@ -73,7 +73,7 @@ fn postpone_leases(script: &mut Script) -> Option<Act> {
         return None;
     }
     script.settings.raft.lease_reads = false;
-    sim::internal::set("raft lease-reads", Amount::Switch(true))
+    sim::set("raft lease-reads", Amount::Switch(true))
 }
 
 /// The delay of a trial's actions. A fault just after a heartbeat is noticed later than one just before it, so

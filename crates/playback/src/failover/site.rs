@@ -2,10 +2,9 @@
 
 use super::plan::{Plan, SiteCrash, timed};
 use raft::{Configuration, NodeSet, Term};
-use sim::internal::ServerVerb;
 use sim::{
-    Act, InitialLogs, LinkAct, LinkSelector, MemberAct, Run, Script, Settings, Site, Sites, Span,
-    Time, TimedAction,
+    Act, InitialLogs, LinkAct, LinkSelector, MemberAct, Run, Script, ServerVerb, Settings, Site,
+    Sites, Span, Time, TimedAction,
 };
 
 impl Plan {

@@ -4,9 +4,8 @@ use super::plan::Plan;
 use super::trial::Trial;
 use core::ops::Range;
 use raft::NodeSet;
-use scenario::internal::written_among;
-use sim::internal::site_folds;
-use sim::{Time, Value};
+use scenario::written_among;
+use sim::{Time, Value, site_folds};
 
 impl Plan {
     /// The lines at this time, each with the positions of its actions in the script.

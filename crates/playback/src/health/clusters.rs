@@ -1,7 +1,6 @@
 //! The separate clusters that forced recoveries leave.
 
 use raft::{NodeId, NodeSet};
-use sim::internal::recoveries;
 use sim::{Server, World};
 
 /// The servers of each cluster, in the order of their first servers. Without a recovery there is one.
@@ -26,7 +25,7 @@ pub fn clusters(world: &World) -> Vec<NodeSet> {
 pub fn founder(world: &World, server: &Server) -> Option<NodeId> {
     let members = |server: &Server| server.node().configuration().0.members();
     let id = server.node().id();
-    let mut survivors = recoveries(world).iter().rev().map(|past| past.recovery.server);
+    let mut survivors = world.recoveries().iter().rev().map(|past| past.recovery.server);
     if survivors.clone().any(|survivor| survivor == id) {
         return Some(id);
     }

@@ -1,7 +1,7 @@
 //! The facts that can describe a cluster.
 
 use raft::{NodeId, NodeSet, Term};
-use sim::internal::quorum::Count;
+use sim::quorum::Count;
 use sim::{Property, Site, Span};
 
 /// One fact about a cluster. A frozen server counts as down.

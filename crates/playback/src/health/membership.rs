@@ -1,7 +1,6 @@
 //! The servers that have left the cluster or are joining it, and the one name for each server's state.
 
 use raft::{Change, MemberChange, NodeId, NodeSet};
-use sim::internal::{committed_configurations, past_departures, recoveries};
 use sim::{ClientOperation, RequestStatus, RoleKind, Server, World};
 
 /// The state of a server, as every panel and `raft-lab run` name it.
@@ -35,7 +34,7 @@ impl ServerState {
 
         // After a forced recovery, a server that knows a configuration belongs to that cluster.
         let (own, index) = server.node().configuration();
-        let is_apart = !recoveries(world).is_empty() && !own.voters.is_empty();
+        let is_apart = !world.recoveries().is_empty() && !own.voters.is_empty();
         let configuration = if is_apart { *own } else { world.configuration().0 };
         let previous = server.node().configuration_before(index);
         let has_lost_removal = index > server.node().commit_index()
@@ -77,9 +76,9 @@ fn is_catching_up(world: &World, id: NodeId) -> bool {
 /// The former members whose removal is committed. After a forced recovery or an edit, nothing tells that.
 #[must_use]
 pub fn removed_servers(world: &World) -> NodeSet {
-    let committed = committed_configurations(world);
+    let committed = world.committed_configurations();
     let Some((_, latest)) = committed.last() else { return NodeSet::EMPTY };
-    if past_departures(world).may_be_split() {
+    if world.past_departures().may_be_split() {
         return NodeSet::EMPTY;
     }
 

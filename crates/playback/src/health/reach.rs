@@ -1,6 +1,6 @@
 //! The leaders that are cut off.
 
-use sim::internal::quorum::{Count, reached_by, runs, servers_where};
+use sim::quorum::{Count, reached_by, runs, servers_where};
 use sim::{RoleKind, Server, World};
 
 /// True if this server leads, and the network keeps it from a majority.

@@ -3,9 +3,10 @@
 use super::condition::Condition;
 use super::survey::Survey;
 use raft::NodeId;
-use sim::internal::quorum::servers_where;
-use sim::internal::{ServerVerb, recoveries};
-use sim::{Act, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Server, ServerAct, Site};
+use sim::quorum::servers_where;
+use sim::{
+    Act, DiskAct, DiskState, LinkAct, MessageAct, MessageId, Server, ServerAct, ServerVerb, Site,
+};
 
 /// An action that could help.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +56,7 @@ impl Repair {
         let repairs = match condition {
             Condition::Violated { record, .. } => [Some(Self::Show(*record)), None],
             Condition::Separate { .. } => {
-                let before = recoveries(world).last().map(|it| it.record.saturating_sub(1));
+                let before = world.recoveries().last().map(|it| it.record.saturating_sub(1));
                 [before.map(Self::Rewind), None]
             }
             Condition::NoQuorum(_) | Condition::Wiped(_) => [revive(), recover()],

@@ -1,9 +1,8 @@
 //! The reason why a request is still pending.
 
 use raft::{LogPosition, Node, NodeId, NodeSet, Role, Rule};
-use sim::internal::quorum::{Count, servers_where};
-use sim::internal::{ServerFault, committed_term, past_departures};
-use sim::{ClientOperation, RequestLife, Server, World};
+use sim::quorum::{Count, servers_where};
+use sim::{ClientOperation, RequestLife, Server, ServerFault, World};
 
 /// The position of a pending request, and what it waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,7 +94,7 @@ impl Wait {
                 }
             }
             ClientOperation::Change(_) => {
-                raft::internal::catching_up(node).map_or(Self::Reply(id), Self::CatchUp)
+                raft::simulation::catching_up(node).map_or(Self::Reply(id), Self::CatchUp)
             }
             ClientOperation::Watch(_) | ClientOperation::Session => Self::Reply(id),
         }
@@ -106,10 +105,10 @@ impl Wait {
 /// leader then lacks it (§5.4.3). Paxos may still adopt it, and a run outside Raft promises nothing.
 pub(super) fn is_doomed(world: &World, request: &RequestLife) -> bool {
     let Some(entry) = request.entry else { return false };
-    let newest = committed_term(world, world.committed_through());
+    let newest = world.committed_term(world.committed_through());
     let is_left_behind =
         world.committed(request).is_none() && newest.is_some_and(|term| term > entry.term);
-    is_left_behind && !world.settings().raft.paxos && past_departures(world).guarantees_hold()
+    is_left_behind && !world.settings().raft.paxos && world.past_departures().guarantees_hold()
 }
 
 /// The servers whose logs hold this entry, without those whose disks cannot store it.

@@ -1,9 +1,8 @@
 //! The sites that have failed as a whole, and the one for which writes wait.
 
 use raft::{Configuration, NodeId, NodeSet};
-use sim::internal::quorum::Count;
-use sim::internal::{NetworkFault, ServerFault};
-use sim::{Site, Span, World};
+use sim::quorum::Count;
+use sim::{NetworkFault, ServerFault, Site, Span, World};
 
 /// The sites whose servers are all down, or all frozen.
 #[must_use]

@@ -4,12 +4,10 @@ use super::clusters::clusters;
 use super::condition::Condition;
 use super::request::{copies, is_stalled};
 use super::sites::awaited_sites;
-use raft::Index;
-use raft::{Configuration, NodeId, NodeSet, Role, Rule};
+use raft::{Configuration, Index, NodeId, NodeSet, Role, Rule};
 use scenario::described;
-use sim::internal::quorum::{Count, passes, reached_by, runs, servers_where};
-use sim::internal::{Field, back_offs, edits};
-use sim::{ClientOperation, RoleKind, Server, World};
+use sim::quorum::{Count, passes, reached_by, runs, servers_where};
+use sim::{ClientOperation, Field, RoleKind, Server, World};
 
 /// The servers of a world, sorted by what they can do.
 pub(super) struct Survey<'a> {
@@ -85,7 +83,7 @@ impl<'a> Survey<'a> {
 
     /// Two running servers that are at the same configuration entry, and to which an edit gave different voters.
     fn disagreement(&self) -> Option<Condition> {
-        if edits(self.world).iter().all(|past| past.edit.field != Field::Members) {
+        if self.world.edits().iter().all(|past| past.edit.field != Field::Members) {
             return None;
         }
 
@@ -182,7 +180,7 @@ impl<'a> Survey<'a> {
             return conditions;
         }
 
-        let backed_off: NodeSet = back_offs(self.world, server).map(|(id, _)| id).collect();
+        let backed_off: NodeSet = self.world.back_offs(server).map(|(id, _)| id).collect();
         let backed_off = backed_off.and(reached);
         let served = self.able(reached).without(emptied).without(backed_off);
         let is_needed = !self.count(served).is_majority();

@@ -4,7 +4,7 @@ use super::health::{absent, list};
 use crate::health::removed_servers;
 use raft::{Log, NodeSet};
 use scenario::{Language, say};
-use sim::internal::quorum::{passes, runs, servers_where};
+use sim::quorum::{passes, runs, servers_where};
 use sim::{RoleKind, Server, World};
 
 /// The logs that the leader is repairing, or else the servers that are down; may be empty. Only our own Raft is known to repair a

@@ -6,11 +6,9 @@ use super::{entry, lines, record, table};
 use crate::clock;
 use crate::playback::Playback;
 use raft::{Fired, Index, NodeId, Term};
-use scenario::internal::did_in;
-use scenario::{Language, did, explain_difference, say};
-use sim::internal::table::{impossible_start, needs_unknown_logs};
-use sim::internal::{PastDeparture, past_departures};
-use sim::{Act, CausalChain, Difference, Flight, Mistake, Step};
+use scenario::{Language, did, did_in, explain_difference, say};
+use sim::table::{impossible_start, needs_unknown_logs};
+use sim::{Act, CausalChain, Difference, Flight, Mistake, PastDeparture, Step};
 
 impl BrokenView {
     /// The explanation of the property that broke here, if it is open.
@@ -51,7 +49,7 @@ impl BrokenView {
             told: say!(language, "broke-steps", steps = steps.len(), records = account.broke),
             steps,
             can_play_again: playback.edit_count() > 0
-                || past_departures(world).since_start().any(is_undone_by_replay),
+                || world.past_departures().since_start().any(is_undone_by_replay),
             cause: None,
             next: None,
         })

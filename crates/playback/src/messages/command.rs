@@ -24,11 +24,10 @@ fn written(command: &str) -> Option<(&str, &str)> {
 
 /// A text as its program had it: JSON writes `\"` for a quote, and some programs `\uac00` for 가.
 fn unescaped(text: &str) -> String {
-    trace::internal::unescaped(text).replace(['\n', '\t'], " ")
+    trace::unescaped(text).replace(['\n', '\t'], " ")
 }
 
 /// A command as [`short`] writes it, however long it is.
-#[doc(hidden)]
 #[must_use]
 pub fn whole(command: &str) -> String {
     let text = unescaped(command);

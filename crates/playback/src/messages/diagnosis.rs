@@ -4,13 +4,11 @@ use super::findings::{opening, quoted, select};
 use super::quote::{Quoted, named, range, when, with_member_names};
 use super::status::{missing, status};
 use crate::clock::span;
-use scenario::internal::typography::{comma, parenthesized};
+use scenario::typography::{comma, parenthesized};
 use scenario::{Language, lessons, say};
 use sim::Span;
-use trace::Trace;
-use trace::internal::Exit;
-use trace::internal::diagnosis::{findings, lost_contact, symptoms};
-use trace::internal::{Details, Finding, Opening, Outage, Status, Symptom};
+use trace::diagnosis::{findings, lost_contact, symptoms};
+use trace::{Exit, Finding, Opening, Outage, Status, Symptom, Trace};
 
 /// The diagnosis of one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

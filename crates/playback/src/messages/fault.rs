@@ -4,10 +4,12 @@ use super::health::{list, with_and};
 use crate::health::Repair;
 use crate::health::forecast::{Fault, Remedy};
 use raft::{NodeId, NodeSet};
-use scenario::internal::typography::comma;
+use scenario::typography::comma;
 use scenario::{Language, say, say_amount};
-use sim::internal::{LinkFault, NetworkFault, ServerFault};
-use sim::{Amount, DiskState, LinkAct, LinkSelector, Setting, Site, Sites, Span, World};
+use sim::{
+    Amount, DiskState, LinkAct, LinkFault, LinkSelector, NetworkFault, ServerFault, Setting, Site,
+    Sites, Span, World,
+};
 
 /// The maximum number of faults that a sentence names.
 const MAX_FAULTS: usize = 3;

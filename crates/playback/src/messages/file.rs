@@ -3,10 +3,9 @@
 use super::verdict::{file_notes, guesses, warnings};
 use crate::state::log::OpenLog;
 use raft::NodeId;
-use scenario::internal::typography::{comma, period};
+use scenario::typography::{comma, period};
 use scenario::{Language, say};
-use trace::internal::{Details, Symptom};
-use trace::{DateDoubt, DateOrder, LeftOut, NoPattern, Trace, Unit, Unread};
+use trace::{DateDoubt, DateOrder, LeftOut, NoPattern, Symptom, Trace, Unit, Unread};
 
 /// A file that was read.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,11 +1,9 @@
 //! The symptoms in an imported log, in sentences.
 
 use super::quote::{Quoted, named, noun, range};
-use scenario::internal::typography::{comma, join};
+use scenario::typography::{comma, join};
 use scenario::{Language, key, say};
-use trace::Trace;
-use trace::internal::Exit;
-use trace::internal::{Finding, Opening, Outage, Symptom};
+use trace::{Exit, Finding, Opening, Outage, Symptom, Trace};
 
 /// The server that reports a finding, as the subject of a sentence.
 pub(super) fn reporter(finding: &Finding, language: Language) -> String {

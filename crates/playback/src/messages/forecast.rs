@@ -6,12 +6,10 @@ use super::report::{FACTS, MAX_BUTTONS, StateReport};
 use crate::health::forecast::{Fate, Fault, Forecast, Outcome, PROBES, Premises};
 use crate::health::{Condition, Health, removed_servers};
 use raft::{NodeSet, RequestId};
-use scenario::internal::Circumstances;
-use scenario::internal::typography::join;
-use scenario::{Language, say};
-use sim::internal::quorum::servers_where;
-use sim::internal::{NetworkFault, ServerFault};
-use sim::{Span, World};
+use scenario::typography::join;
+use scenario::{Circumstances, Language, say};
+use sim::quorum::servers_where;
+use sim::{NetworkFault, ServerFault, Span, World};
 
 /// The number of the oldest, and of the newest, pending requests that get a fate.
 const MAX_FATES: usize = 24;

@@ -2,11 +2,11 @@
 
 use crate::health::{Condition, Repair, ServerState, Wait};
 use raft::{NodeId, NodeSet, Term};
-use scenario::internal::counts::{group, share};
-use scenario::internal::typography::{comma, join};
+use scenario::counts::{group, share};
+use scenario::typography::{comma, join};
 use scenario::{Language, key, say};
 use sim::Site;
-use sim::internal::quorum::{Count, Group};
+use sim::quorum::{Count, Group};
 
 impl Condition {
     /// The condition in one sentence.

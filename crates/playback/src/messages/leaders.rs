@@ -1,7 +1,7 @@
 //! The leaders of an imported log, in the log's own names and times.
 
 use super::quote::{noun, when, with_member_names};
-use scenario::internal::typography::comma;
+use scenario::typography::comma;
 use scenario::{Language, say};
 use sim::Sorted;
 use trace::{Leadership, Trace};

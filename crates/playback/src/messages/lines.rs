@@ -9,7 +9,6 @@ use crate::state::log::OpenLog;
 use raft::NodeId;
 use scenario::{Language, say};
 use sim::RoleKind;
-use trace::internal::Details;
 use trace::{Evidence, Fact, Field, Moment, Trace};
 
 /// The explanation of the violation at the log's current position.

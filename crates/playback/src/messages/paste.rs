@@ -1,9 +1,7 @@
 //! The readings and the errors of a pasted table, in words.
 
-use scenario::internal::{Doubt, NoTable, TableReading};
-use scenario::{Language, say};
-use sim::InitialLogs;
-use sim::internal::InitialRow;
+use scenario::{Doubt, Language, NoTable, TableReading, say};
+use sim::{InitialLogs, InitialRow};
 
 /// A table with one line for each server.
 #[must_use]

@@ -3,8 +3,7 @@
 use raft::NodeId;
 use scenario::{Language, say};
 use sim::Time;
-use trace::internal::{Details, Quote};
-use trace::{Fact, Moment, Trace};
+use trace::{Fact, Moment, Quote, Trace};
 
 /// A sentence with the line that it rests on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,7 +55,7 @@ pub fn named(trace: &Trace, server: NodeId, language: Language) -> String {
 #[must_use]
 pub fn with_member_names(trace: &Trace, sentence: &str) -> String {
     let mut sentence = sentence.to_owned();
-    for (id, name) in trace::internal::diagnosis::member_names(trace) {
+    for (id, name) in trace::diagnosis::member_names(trace) {
         sentence = sentence.replace(id, name);
     }
     sentence

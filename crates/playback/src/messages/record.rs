@@ -1,14 +1,12 @@
 //! The sentence for one record of a run.
 
-use scenario::Language;
-use scenario::internal::explain_edit;
-use sim::internal::branch_edits;
+use scenario::{Language, explain_edit};
 use sim::{Record, Timeline};
 
 /// The headline of a record on the current branch. That of an edit has the old value, which the record lacks.
 #[must_use]
 pub fn headline(timeline: &Timeline, record: &Record, language: Language) -> String {
-    let edits = branch_edits(timeline.branch().history());
+    let edits = timeline.branch().history().edits();
     if let Some(edit) = edits.iter().find(|edit| edit.record == record.number) {
         return explain_edit(edit, language);
     }

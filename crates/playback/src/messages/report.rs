@@ -3,7 +3,7 @@
 use crate::health::forecast::Outcome;
 use crate::health::{Health, Repair, Wait};
 use raft::RequestId;
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, say};
 use sim::{Act, RequestLife, World};
 

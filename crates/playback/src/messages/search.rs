@@ -1,7 +1,7 @@
 //! The answers of the searches from a moment, in words.
 
-use explore::internal::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
-use scenario::internal::typography::comma;
+use explore::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
+use scenario::typography::comma;
 use scenario::{Language, key, say};
 use sim::World;
 

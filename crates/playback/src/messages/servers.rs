@@ -2,10 +2,10 @@
 
 use super::findings::list;
 use super::quote::{noun, when, with_member_names};
-use scenario::internal::typography::{comma, parenthesized};
+use scenario::typography::{comma, parenthesized};
 use scenario::{Language, say};
 use trace::Trace;
-use trace::internal::diagnosis::{ServerRow, servers};
+use trace::diagnosis::{ServerRow, servers};
 
 /// The text in the place of a value that no line states.
 const NONE: &str = "–";

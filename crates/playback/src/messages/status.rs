@@ -2,11 +2,10 @@
 
 use super::findings::{list, opening, reporter, sentence, sentence_for, with_errors};
 use super::quote::{named, noun, when};
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, say};
-use trace::Trace;
-use trace::internal::diagnosis::{self, CauseKind, Missing, OutageCause, Rank, open, refusals};
-use trace::internal::{Details, Finding, Outage, Status, Symptom};
+use trace::diagnosis::{CauseKind, Missing, OutageCause, Rank, open, refusals};
+use trace::{Finding, Outage, Status, Symptom, Trace, diagnosis};
 
 /// The state at the end of the log, and its causes.
 pub(super) fn status(trace: &Trace, language: Language) -> String {

@@ -1,13 +1,12 @@
 //! The answers about a table of logs, in sentences and as runs with notes.
 
 use super::voters;
-use explore::internal::{Fate, Occurrence, Question, Unsupported, Witness};
+use explore::{Fate, Occurrence, Question, Unsupported, Witness};
 use raft::{LogPosition, NodeId, NodeSet};
-use scenario::internal::typography::{comma, join};
+use scenario::typography::{comma, join};
 use scenario::{Language, Moment, Scenario, Text, key, say};
-use sim::internal::table::{Flaw, Leadership, Logs, Vote, row};
-use sim::{RoleKind, Run};
-use sim::{Script, Settings, Time, World};
+use sim::table::{Flaw, Leadership, Logs, Vote, row};
+use sim::{RoleKind, Run, Script, Settings, Time, World};
 
 /// The reason why a table cannot occur.
 #[must_use]
@@ -416,7 +415,7 @@ pub fn narrated(
 /// The assumptions about servers that stay down, and about unknown logs.
 #[must_use]
 pub fn server_assumptions(world: &World, language: Language) -> Vec<String> {
-    let down = sim::internal::stay_down(world);
+    let down = world.stay_down();
     let unknown = world.settings().start.unknown().and(world.all());
     let line = |(line, servers): (_, NodeSet)| {
         (!servers.is_empty()).then(|| language.say_of(line, &[("servers", &names(servers))]))

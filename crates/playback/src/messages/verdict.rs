@@ -4,11 +4,10 @@ use super::health::with_or;
 use super::quote::{Quoted, named, sentence, when};
 use crate::clock::span;
 use raft::NodeId;
-use scenario::internal::typography::comma;
+use scenario::typography::comma;
 use scenario::{Language, say};
 use sim::{Property, Span};
-use trace::internal::{Details, Limit, Note, Quote, Skipped, Suspect};
-use trace::{Broken, DateDoubt, DateOrder, Fact, Trace};
+use trace::{Broken, DateDoubt, DateOrder, Fact, Limit, Note, Quote, Skipped, Suspect, Trace};
 
 /// The properties that a log can show.
 pub const PROPERTIES: [Property; 8] = [
@@ -125,9 +124,9 @@ pub fn violation(
         }
         // The earlier leader is named first, as in the evidence.
         (Property::ElectionSafety, _, Some(other)) => {
-            scenario::internal::explain_named(&broken.violation, other, Some(&this), language)
+            scenario::explain_named(&broken.violation, other, Some(&this), language)
         }
-        _ => scenario::internal::explain_named(&broken.violation, &this, that.as_deref(), language),
+        _ => scenario::explain_named(&broken.violation, &this, that.as_deref(), language),
     }
 }
 
@@ -244,7 +243,7 @@ fn date_doubt(doubt: &DateDoubt, language: Language) -> String {
 
 /// The refusal of a log that exceeds a limit.
 #[must_use]
-pub fn refusal(limit: Limit, language: Language) -> String {
+pub fn log_refusal(limit: Limit, language: Language) -> String {
     let max = limit.most();
     match limit {
         Limit::Bytes => say!(language, "log-limit-bytes", most = max >> 20),

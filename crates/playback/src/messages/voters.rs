@@ -1,7 +1,7 @@
 //! The votes that won an election, in words.
 
 use raft::{Index, Node, NodeId, Term};
-use scenario::internal::typography::{comma, join};
+use scenario::typography::{comma, join};
 use scenario::{Language, say};
 use sim::{Server, World};
 

@@ -3,7 +3,6 @@
 use scenario::link::{Reached, Reading};
 use scenario::{Answer, Choice, Goal, Moment, Question, Scenario};
 use serde::{Deserialize, Serialize};
-use sim::internal::switches_manual;
 use sim::{BranchId, Kept, Script, Settings, Sorted, Span, Time, Timeline};
 
 /// An open lesson.
@@ -97,14 +96,12 @@ impl Lesson {
     }
 
     /// True if this note is about the second run. None if the lesson leaves the choice to its reader.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_second_run_at(&self, place: usize) -> Option<bool> {
         self.scenario.teaching.is_second_run_at(self.scenario.notes.get(place)?.moment)
     }
 
     /// The number of the first note that is about the second run.
-    #[doc(hidden)]
     #[must_use]
     pub fn first_note_of_second_run(&self) -> Option<usize> {
         (0..self.scenario.notes.len()).find(|place| self.is_second_run_at(*place) == Some(true))
@@ -235,7 +232,7 @@ impl Lesson {
 /// True if a script is in manual mode after its actions up to this time.
 pub(crate) fn is_manual_at(script: &Script, time: Time) -> bool {
     let acts = &script.acts[..script.acts.partition_point(|it| it.at <= time)];
-    acts.iter().rev().find_map(|it| switches_manual(&it.act)).unwrap_or(script.settings.manual)
+    acts.iter().rev().find_map(|it| it.act.switches_manual()).unwrap_or(script.settings.manual)
 }
 
 /// A part of the run that is played from a note of a lesson to the next.

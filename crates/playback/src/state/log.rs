@@ -2,8 +2,9 @@
 
 use sim::Time;
 use std::rc::Rc;
-use trace::internal::{Assumption, Details, Export, Log, Options, most};
-use trace::{Broken, DateOrder, NoPattern, Pattern, Trace, Unit};
+use trace::{
+    Assumption, Broken, DateOrder, Export, Log, NoPattern, Options, Pattern, Trace, Unit, most,
+};
 
 /// A log, and the moment of it that is shown.
 #[derive(Clone, Debug)]

@@ -2,8 +2,7 @@
 
 use crate::state::log::{OpenLog, title};
 use std::borrow::Cow;
-use trace::Trace;
-use trace::internal::{Export, Limit, Log, Note, Options, Skipped, oldest_first};
+use trace::{Export, Limit, Log, Note, Options, Skipped, Trace, oldest_first};
 
 /// New bytes of a log file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

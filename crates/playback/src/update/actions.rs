@@ -1,7 +1,6 @@
 //! Actions on the cluster, and undoing them.
 
 use crate::playback::Playback;
-use sim::internal::switches_manual;
 use sim::{Act, NotActed};
 
 /// The result of the actions that the user chose.
@@ -23,7 +22,7 @@ impl Playback {
         for act in acts {
             // A changed setting keeps the script's later actions, unless it is a manual step or switches
             // that mode. Any other action replaces them.
-            let is_step = self.is_manual() || switches_manual(&act).is_some();
+            let is_step = self.is_manual() || act.switches_manual().is_some();
             let result = if matches!(&act, Act::Setting(_)) && !is_step {
                 self.timeline.change(act.clone())
             } else {

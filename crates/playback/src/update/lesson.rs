@@ -37,7 +37,6 @@ impl Playback {
     }
 
     /// Shows the run that this note is about, at the same time.
-    #[doc(hidden)]
     pub fn show_run_of(&mut self, place: usize) -> Option<Remark> {
         let lesson = self.lesson.as_ref()?;
         let is_second = lesson.is_second_run_at(place)?;
@@ -59,7 +58,6 @@ impl Playback {
     }
 
     /// Shows the last note about this run at or before this time, without moving the run.
-    #[doc(hidden)]
     pub fn show_note_at(&mut self, time: sim::Time) {
         if let Some(place) = self.other_note_at(time)
             && let Some(lesson) = &mut self.lesson

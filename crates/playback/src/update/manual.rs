@@ -6,32 +6,28 @@
 use crate::playback::Playback;
 use crate::state::lesson::is_manual_at;
 use sim::Time;
-use sim::internal::{manual_since, steps};
 
 impl Playback {
     /// True if the run is in manual mode at this moment.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_manual(&self) -> bool {
         self.log.is_none() && self.timeline.world().settings().manual
     }
 
     /// True if the run is in manual mode at this time.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_manual_at(&self, time: Time) -> bool {
         self.log.is_none() && is_manual_at(self.timeline.branch().script(), time)
     }
 
     /// The number of steps since manual mode was switched on; none in automatic mode.
-    #[doc(hidden)]
     #[must_use]
     pub fn step_number(&self) -> Option<usize> {
         if self.log.is_some() {
             return None;
         }
-        let since = manual_since(self.timeline.world())?;
-        let steps = steps(self.history());
+        let since = self.timeline.world().manual_since()?;
+        let steps = self.history().manual_steps();
         let done = steps.partition_point(|(_, record)| *record <= self.record());
         Some(done.saturating_sub(
             steps.partition_point(|(at, _)| *at < since || *at == since && Time::ZERO < since),

@@ -4,7 +4,6 @@ use crate::playback::Playback;
 use crate::state::lesson::Lesson;
 use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
 use scenario::{Language, Marked, Moment, Note, Pin, Scenario};
-use sim::internal::branch_to;
 use sim::{BranchId, Time};
 
 impl Playback {
@@ -15,7 +14,6 @@ impl Playback {
     }
 
     /// The pins that the user chose, if they still hold: they do until another `pin` line applies.
-    #[doc(hidden)]
     #[must_use]
     pub fn chosen_pins(&self) -> Option<&[Pin]> {
         if self.log.is_some() {
@@ -26,7 +24,6 @@ impl Playback {
     }
 
     /// The values that are pinned at this moment.
-    #[doc(hidden)]
     #[must_use]
     pub fn pins(&self) -> Vec<Pin> {
         let written = || self.written_pins().map(|(_, pins)| pins).unwrap_or_default();
@@ -34,14 +31,12 @@ impl Playback {
     }
 
     /// Replaces the pins.
-    #[doc(hidden)]
     pub fn set_pins(&mut self, pins: Vec<Pin>) {
         let (moment, written) = self.written_pins().unzip();
         self.pins = (written.unwrap_or_default() != pins).then_some((moment, pins));
     }
 
     /// The note about this branch at exactly this time.
-    #[doc(hidden)]
     #[must_use]
     pub fn note_here(&self) -> Option<Note> {
         self.scenario().notes.into_iter().rfind(|it| it.moment.at == self.timeline.now())
@@ -58,7 +53,6 @@ impl Playback {
 
     /// Shows the notes about the current branch, or else those of the nearest branch that it has left. True if the
     /// notes have changed.
-    #[doc(hidden)]
     pub fn unshelve_notes(&mut self) -> bool {
         let mut branch = self.own_branch();
         while branch != self.home {
@@ -79,10 +73,9 @@ impl Playback {
 
     /// Continues this moment with a scenario, on a new branch with its notes and its title. The other branches
     /// keep their own notes, or none. True if that is possible: not during a comparison, or with too many branches.
-    #[doc(hidden)]
     pub fn branch_to(&mut self, scenario: &Scenario) -> bool {
         let question = (self.timeline.current(), self.timeline.now(), self.timeline.record());
-        if self.pair.is_some() || branch_to(&mut self.timeline, scenario.script.clone()).is_err() {
+        if self.pair.is_some() || self.timeline.branch_to(scenario.script.clone()).is_err() {
             return false;
         }
         self.leave_passage();
@@ -98,7 +91,6 @@ impl Playback {
     }
 
     /// Adds these notes to the current branch, each at its time and with its marks.
-    #[doc(hidden)]
     pub fn write_notes(&mut self, language: Language, notes: Vec<(Time, &str, Vec<Marked>)>) {
         let mut scenario = self.scenario();
         for (time, text, marks) in notes {
@@ -114,7 +106,6 @@ impl Playback {
 
     /// Sets the note at this moment, with the current pins; an empty text removes it. Other branches keep
     /// their notes. True if that is within the limits of scenarios; otherwise nothing changes.
-    #[doc(hidden)]
     pub fn write_note(&mut self, language: Language, text: &str) -> bool {
         let moment = self.note_here().map_or(Moment::new(self.timeline.now()), |it| it.moment);
         let mut scenario = self.scenario();

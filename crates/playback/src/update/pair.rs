@@ -118,7 +118,6 @@ impl Playback {
     }
 
     /// The time of the first difference between the compared runs, which may lie up to ten seconds ahead.
-    #[doc(hidden)]
     pub fn find_difference(&mut self) -> Option<Time> {
         const MAX_RECORDS: usize = 200_000;
         self.keep_pair();

@@ -41,7 +41,6 @@ impl Playback {
     ///
     /// # Errors
     /// There are too many branches; then nothing changed.
-    #[doc(hidden)]
     pub fn replay_with(
         &mut self,
         correction: Correction,
@@ -49,7 +48,7 @@ impl Playback {
     ) -> Result<Option<Difference>, NotActed> {
         let original = self.timeline.current();
         let script = correction.applied_to(self.timeline.branch().script());
-        let branch = sim::internal::replay::add_branch(&mut self.timeline, script)?;
+        let branch = sim::replay::add_branch(&mut self.timeline, script)?;
 
         let mut difference = None;
         if let Some(mut search) = DivergenceSearch::new(&self.timeline, [original, branch]) {

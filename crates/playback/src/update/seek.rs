@@ -66,14 +66,12 @@ impl Playback {
     }
 
     /// Goes to a time at once, but not beyond this record or the limit of a run.
-    #[doc(hidden)]
     pub fn arrive_at(&mut self, time: Time, record: u64) {
         self.heading = Some(SeekTarget { time, record, link: None });
         self.arrive();
     }
 
     /// Starts a seek to a time, but not beyond this record, and continues it for one frame.
-    #[doc(hidden)]
     pub fn head_for(&mut self, time: Time, record: u64) -> Option<Remark> {
         self.leave_passage();
         self.heading = Some(SeekTarget { time, record, link: None });
@@ -81,7 +79,6 @@ impl Playback {
     }
 
     /// The time and the last record of the moment that is shown, or that a long seek goes to.
-    #[doc(hidden)]
     #[must_use]
     pub fn destination(&self) -> (Time, u64) {
         self.heading.as_ref().map_or((self.now(), self.record()), |it| (it.time, it.record))

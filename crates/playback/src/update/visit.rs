@@ -48,42 +48,33 @@ pub struct Visit {
     #[serde(default)]
     pub text: Option<String>,
     /// The text in the scenario editor, if it has not been run.
-    #[doc(hidden)]
     #[serde(default)]
     pub draft: Option<String>,
     /// The earlier texts that can be restored in that editor.
-    #[doc(hidden)]
     #[serde(default)]
     pub old_drafts: Vec<String>,
     /// The text of a note that has not been saved.
-    #[doc(hidden)]
     #[serde(default)]
     pub note: Option<String>,
     /// The table in the log editor as a link, and on further lines a pasted text that has not been read.
-    #[doc(hidden)]
     #[serde(default)]
     pub table: Option<String>,
     /// The entry that was asked about, by the number of its server and its index.
-    #[doc(hidden)]
     #[serde(default)]
     pub entry: Option<(u8, usize)>,
     /// The latest exhaustive search, by its word in an address.
-    #[doc(hidden)]
     #[serde(default)]
     pub search: Option<String>,
     /// The reader's progress in the lesson.
     #[serde(default)]
     pub(crate) progress: SavedProgress,
     /// True if the run continues at once, because the first screen was playing it.
-    #[doc(hidden)]
     #[serde(default)]
     pub is_playing: bool,
     /// The open panels and their state. Older visits have none.
-    #[doc(hidden)]
     #[serde(default)]
     pub view: Option<SavedView>,
     /// The changes that can be undone, oldest first: the actions of each as text, and the state before it.
-    #[doc(hidden)]
     #[serde(default)]
     pub undo: Vec<(Vec<String>, Visit)>,
 }
@@ -136,7 +127,6 @@ impl SavedView {
 
 impl Visit {
     /// True if both have the same branches, notes and comparison, whatever moment and panels they show.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_same_run(&self, other: &Self) -> bool {
         let has_same_texts = |(one, other): (&SavedBranch, &SavedBranch)| {
@@ -148,7 +138,6 @@ impl Visit {
     }
 
     /// True if the branches of both have the same scripts.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_same_actions(&self, other: &Self) -> bool {
         let script = |it: &SavedBranch| it.kept().map(|it| it.script);
@@ -174,7 +163,6 @@ impl Visit {
     }
 
     /// The script of the shown branch, with the title and the notes. The run is not played for it.
-    #[doc(hidden)]
     #[must_use]
     pub fn scenario(&self) -> Option<Scenario> {
         let script = self.branches.get(self.current)?.kept()?.script;
@@ -196,7 +184,6 @@ impl Visit {
     }
 
     /// True if it has more than one branch.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_branches(&self) -> bool {
         self.branches.len() > 1
@@ -218,7 +205,6 @@ impl Visit {
     }
 
     /// True if it, or a state that Undo returns to, is in a lesson of the course.
-    #[doc(hidden)]
     #[must_use]
     pub fn names_lesson(&self) -> bool {
         self.lesson.is_some()
@@ -231,21 +217,18 @@ impl Visit {
     }
 
     /// True if both show the same moment with other pins.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_other_pins(&self, other: &Self) -> bool {
         (self.time, self.record) == (other.time, other.record) && self.pins != other.pins
     }
 
     /// True if [`Playback::reloaded`] gives its run back, up to its moment.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_complete(&self) -> bool {
         self.has_run() && !self.is_foreign && self.record < Timeline::MAX_RESTORED
     }
 
     /// The approximate number of bytes in the browser's history.
-    #[doc(hidden)]
     #[must_use]
     pub fn bytes(&self) -> usize {
         let branches =

@@ -12,8 +12,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use raft::{NodeSet, Rule};
-use sim::internal::{PastDeparture, PastEdit, PastRecovery, past_departures};
-use sim::{Property, Setting, Violation, World};
+use sim::{PastDeparture, PastEdit, PastRecovery, Property, Setting, Violation, World};
 
 /// The maximum number of forced recoveries, and of edits, that a sentence names.
 const MAX_NAMED: usize = 5;
@@ -46,7 +45,7 @@ impl Circumstances {
     #[must_use]
     pub fn of(world: &World, record: u64) -> Self {
         let settings = world.settings();
-        let departures = past_departures(world);
+        let departures = world.past_departures();
         let mut circumstances = Self { has_leases: settings.raft.lease_reads, ..Self::default() };
 
         for departure in departures.since_start() {
@@ -178,7 +177,7 @@ pub fn modifications(world: &World, language: Language) -> Option<String> {
     let mut ended = Vec::new();
     let mut recovered = NodeSet::EMPTY;
     let mut edit_count = 0;
-    for departure in past_departures(world).since_start() {
+    for departure in world.past_departures().since_start() {
         match departure {
             PastDeparture::DisabledRule(rule) if settings.raft.off.contains(rule) => {
                 all.push(rule_off(rule));

@@ -4,7 +4,7 @@ use crate::language::Language;
 use crate::say;
 use alloc::string::String;
 use raft::{Configuration, NodeSet};
-use sim::internal::quorum::{Count, Group};
+use sim::quorum::{Count, Group};
 
 /// `2 of 5 servers`.
 #[must_use]

@@ -5,8 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 use raft::Rule;
-use sim::internal::HARMFUL_VARIANTS;
-use sim::{Amount, Section, Setting, Settings};
+use sim::{Amount, HARMFUL_VARIANTS, Section, Setting, Settings};
 
 /// Something about a run that is not as usual, in the words of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]

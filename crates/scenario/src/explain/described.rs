@@ -13,7 +13,6 @@ use report::{
     Broken, ClusterState, Conclusion, EntryState, LogChange, LogState, MessageState, Passed,
     RequestState, RunRecord, ServerState, ServerSummary, Told,
 };
-use sim::internal::edits;
 use sim::{
     Action, Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome,
     Record, RequestLife, RequestStatus, Response, Running, Server, Time, Violation, World,
@@ -38,7 +37,7 @@ pub fn state(world: &World, language: Language) -> ClusterState {
         requests: ended.chain(world.pending()).map(request).collect(),
         broken: world.broken().iter().map(|(at, it)| broken_in(world, *at, it, language)).collect(),
         modified: modifications(world, language),
-        edits: edits(world).iter().map(edit_label).collect(),
+        edits: world.edits().iter().map(edit_label).collect(),
     }
 }
 

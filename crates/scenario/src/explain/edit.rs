@@ -5,7 +5,7 @@ use crate::syntax::value::with_roles;
 use crate::{key, say};
 use alloc::format;
 use alloc::string::{String, ToString};
-use sim::internal::{Edit, EditRefusal, EditTarget, Field, PastEdit};
+use sim::{Edit, EditRefusal, EditTarget, Field, PastEdit};
 
 /// `S1`, or `S1 → S2` for a message.
 fn target(edit: Edit) -> String {

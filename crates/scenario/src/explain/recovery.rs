@@ -7,7 +7,7 @@ use crate::say;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::internal::{AffectedWrite, CostError, RecoveryCost};
+use sim::{AffectedWrite, CostError, RecoveryCost};
 
 /// The cost of a recovery in one or two sentences, each of which lists at most `max_writes` writes.
 #[must_use]

@@ -4,8 +4,7 @@ use crate::language::{Language, fill};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::Site;
-use sim::internal::{SiteAct, SiteLinks};
+use sim::{Site, SiteAct, SiteLinks};
 
 /// An action on a site in a word or two, for a mark on the timeline.
 #[must_use]

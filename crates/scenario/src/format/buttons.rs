@@ -13,7 +13,6 @@ use crate::syntax::words::Words;
 use alloc::format;
 use alloc::vec::Vec;
 use sim::Act;
-use sim::internal::switches_manual;
 
 /// The buttons that were read so far.
 #[derive(Default)]
@@ -81,7 +80,7 @@ impl ButtonReader {
         draft.has_action = true;
 
         let acts = acts?;
-        if acts.iter().any(|act| switches_manual(act).is_some()) {
+        if acts.iter().any(|act| act.switches_manual().is_some()) {
             return Err(words.error(words.peek(), phrase!("wants-running-clock")));
         }
         if draft.button.acts.len() + acts.len() > MAX_BUTTON_ACTS {

@@ -3,8 +3,7 @@
 use crate::model::scenario::Scenario;
 use crate::play::Play;
 use crate::syntax::limits::LATEST;
-use sim::internal::WorkingLeader;
-use sim::{Act, LinkAct, Script, SettingAct, Settings, Span, Time};
+use sim::{Act, LinkAct, Script, SettingAct, Settings, Span, Time, WorkingLeader};
 
 /// The number of election timeouts for which a leader is awaited.
 const AWAITED_TIMEOUTS: u64 = 10;

@@ -10,8 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{NodeId, NodeSet};
-use sim::internal::InitialRow;
-use sim::{InitialLogs, Settings};
+use sim::{InitialLogs, InitialRow, Settings};
 
 /// A kind of line.
 #[derive(Clone, Copy, PartialEq, Eq)]

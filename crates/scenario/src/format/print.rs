@@ -17,8 +17,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
-use sim::internal::{STEP, site_folds, switches_manual};
-use sim::{Act, Setting, Sites};
+use sim::{Act, STEP, Setting, Sites, site_folds};
 
 /// The canonical text of a scenario: [`crate::parse`] undoes it.
 #[must_use]
@@ -123,7 +122,7 @@ fn write_actions_and_notes(scenario: &Scenario, f: &mut fmt::Formatter<'_>) -> f
         if let Some((position, timed)) = next_act {
             let is_step = is_manual && Moment::from(timed) == Moment::new(last_moment.at + STEP);
             last_moment = Moment::from(timed);
-            is_manual = switches_manual(&timed.act).unwrap_or(is_manual);
+            is_manual = timed.act.switches_manual().unwrap_or(is_manual);
 
             let gap = if after_note { "\n" } else { "" };
             let head = if is_step { "step".into() } else { format!("at {last_moment}") };

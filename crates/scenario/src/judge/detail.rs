@@ -80,11 +80,11 @@ pub(super) fn reply(number: u64, world: &World) -> Result<Option<String>, String
 
 /// True if a committed `put` or a successful `cas` has written this, or a running server has this value.
 pub(super) fn is_committed(key: &str, value: &str, world: &World) -> bool {
-    let mut entries = (1..).map_while(|index| sim::internal::committed_entry(world, Index(index)));
+    let mut entries = (1..).map_while(|index| world.committed_entry(Index(index)));
     let mut running = world.servers().iter().filter_map(Server::running);
 
     entries.any(|entry| is_put(&entry.payload, key, value))
-        || sim::internal::conflicting_commits(world).any(|entry| is_put(&entry.payload, key, value))
+        || world.conflicting_commits().any(|entry| is_put(&entry.payload, key, value))
         || world.ended_from(0).any(|request| has_swapped(request, key, value))
         || running.any(|server| server.store().get(key).as_deref() == Some(value))
 }

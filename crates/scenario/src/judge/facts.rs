@@ -5,7 +5,6 @@ use crate::model::expect::{Fact, RequestFate, standing};
 use alloc::format;
 use alloc::string::{String, ToString};
 use raft::{Entry, Index, Payload};
-use sim::internal::entry_at;
 use sim::{Outcome, RequestLife, RequestStatus, Response, Server, World};
 
 /// True if the fact of a goal holds now.
@@ -122,8 +121,8 @@ fn logs_equal(world: &World) -> Result<(), String> {
     for other in members {
         let last = first.log().last_index().max(other.log().last_index());
         for index in (1..=last.0).map(Index) {
-            let ours = entry_at(world, first.id(), index);
-            let theirs = entry_at(world, other.id(), index);
+            let ours = world.entry_at(first.id(), index);
+            let theirs = world.entry_at(other.id(), index);
             let is_in_both = index <= first.log().last_index().min(other.log().last_index());
             if ours != theirs || !is_in_both {
                 let ours = format!("{} {}", first.id(), describe(ours));
@@ -138,7 +137,7 @@ fn logs_equal(world: &World) -> Result<(), String> {
 /// The members, with those of any other cluster that a forced recovery or an edit has left with a leader.
 fn members_of_all_clusters(world: &World) -> raft::NodeSet {
     let mut members = world.members();
-    if !sim::internal::past_departures(world).may_be_split() {
+    if !world.past_departures().may_be_split() {
         return members;
     }
 

@@ -8,7 +8,7 @@ use crate::model::aim::Aim;
 use crate::say;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::internal::quorum::{Count, Group, servers_where};
+use sim::quorum::{Count, Group, servers_where};
 use sim::{RoleKind, Server, World};
 
 /// The state of one aim.

@@ -13,8 +13,7 @@ use crate::{Marked, say};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use sim::internal::{InitialRow, initial_commands};
-use sim::{ClientOperation, Command, Span, SpanRange};
+use sim::{ClientOperation, Command, InitialRow, Span, SpanRange};
 
 /// A line of a text, from 1, and the doubt about it without a full stop.
 pub type LineWarning = (u32, String);
@@ -193,7 +192,7 @@ fn about_expectations(scenario: &Scenario, language: Language) -> Vec<LineWarnin
 /// The keys that a request or an initial entry may give a value.
 fn written_keys(scenario: &Scenario) -> BTreeSet<String> {
     let mut commands: Vec<Command> =
-        initial_commands(&scenario.script.settings).into_iter().map(|it| it.1).collect();
+        scenario.script.settings.initial_commands().into_iter().map(|it| it.1).collect();
     let scripted = scenario.script.acts.iter().map(|timed| &timed.act);
     for act in scripted.chain(scenario.teaching.buttons().flat_map(|button| &button.acts)) {
         if let Some(ClientOperation::Command(command)) = act.asks().map(|it| it.1.wish()) {

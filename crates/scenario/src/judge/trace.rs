@@ -49,7 +49,7 @@ pub fn trace(scenario: &Scenario) -> String {
     while play.step(scenario.end).is_some() {
         let record = play.world().record();
         let time = record.time;
-        let printed = sim::internal::printed_in(play.world(), record.number);
+        let printed = play.world().printed_in(record.number);
         // A reader who goes to a note sees all that happens at its time done, so that comes first.
         while let Some(note) = notes.next_if(|note| note.moment.at < time) {
             write_skipped(&mut text, &mut quiet);

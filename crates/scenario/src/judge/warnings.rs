@@ -13,9 +13,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 use raft::Rule;
-use sim::internal::{ServerVerb, site_folds};
 use sim::{
-    Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, Record, ServerAct, Value, World,
+    Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, Record, ServerAct, ServerVerb,
+    Value, World, site_folds,
 };
 
 /// A doubt about an action.

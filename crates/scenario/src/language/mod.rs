@@ -249,7 +249,6 @@ impl PartialEq for Language {
 impl Eq for Language {}
 
 /// The [`Line`] of a key, for tables and choices. The compiler looks up the key.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! key {
     ($key:literal) => {{

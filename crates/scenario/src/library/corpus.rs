@@ -97,7 +97,6 @@ pub const FLOW: &[(&str, &str)] = runs![
 ];
 
 /// Runs that show the harm of a variant of Raft, by the name of its setting.
-#[doc(hidden)]
 pub const VARIANTS: &[(&str, &str)] =
     runs!["variants": "early-step-down", "ignore-stale", "early-vote"];
 
@@ -128,7 +127,6 @@ pub fn title(text: &'static str, language: Language) -> &'static str {
 }
 
 /// Parses one of these runs, with its translations.
-#[doc(hidden)]
 #[must_use]
 pub fn parse(text: &str) -> Option<crate::model::scenario::Scenario> {
     #[cfg(feature = "fetched-texts")]

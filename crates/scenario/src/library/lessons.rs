@@ -74,7 +74,8 @@ pub const ALL: &[Lesson] = course! {
 const HEADINGS: [(&str, crate::Line); 1] = [("two-data-centres", crate::key!("course-incidents"))];
 
 /// The heading under which the course lists a lesson.
-pub(crate) fn heading_of(lesson: &Lesson, language: Language) -> &'static str {
+#[must_use]
+pub fn heading_of(lesson: &Lesson, language: Language) -> &'static str {
     let so_far = ALL.iter().rev().skip_while(|it| it.name != lesson.name);
     let mut of_chapter = so_far.take_while(|it| it.chapter == lesson.chapter);
     let start = of_chapter.find_map(|it| HEADINGS.iter().find(|(name, _)| *name == it.name));

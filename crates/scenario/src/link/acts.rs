@@ -155,7 +155,7 @@ impl<'a> Acts<'a> {
         let act = match Act::of(verb, &values) {
             Some(act) => act,
             // A later release can have more fields and values.
-            None if verb.name == sim::internal::Edit::VERB_NAME => {
+            None if verb.name == sim::Edit::VERB_NAME => {
                 return Err(LinkError::Newer { what: "a field of verb", number });
             }
             None => return Err(bad("an action that does not match its verb")),

@@ -8,8 +8,7 @@ use crate::link::error::LinkError;
 use crate::link::strings::{Letters, Strings};
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::InitialLogs;
-use sim::internal::InitialRow;
+use sim::{InitialLogs, InitialRow};
 
 /// The field of a table that has only terms, and that of any other. They follow all settings, so the number of
 /// servers is known before them.

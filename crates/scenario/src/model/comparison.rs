@@ -81,14 +81,12 @@ impl Change {
     }
 
     /// False for another number of servers in a cluster whose sites decide that.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_possible(&self, settings: &Settings) -> bool {
         settings.sites.is_empty() || self.setting().is_none_or(|setting| setting.name != "servers")
     }
 
     /// A warning for each scaled profile whose timers one of the two runs has.
-    #[doc(hidden)]
     #[must_use]
     pub fn scale_warnings(&self, settings: &Settings, language: Language) -> Vec<String> {
         let mut changed = *settings;

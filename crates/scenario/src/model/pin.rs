@@ -111,14 +111,12 @@ impl Pin {
     }
 
     /// The pin as a view option of an address: `votedFor`, `S2-S1.3`, `S2-S1.copy1`, `reply.2`.
-    #[doc(hidden)]
     #[must_use]
     pub fn option(self) -> String {
         format!("{self}").replace("->", "-").replace('#', "").replace(' ', ".")
     }
 
     /// Reads what [`Pin::option`] writes.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_option(option: &str, servers: NodeSet) -> Option<Self> {
         let text = match option.split_once('.') {

@@ -7,7 +7,6 @@ use crate::model::moment::Moment;
 use crate::model::teaching::Teaching;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::internal::switches_manual;
 use sim::{Script, Span, Time};
 
 /// A script with a title, notes and expectations.
@@ -58,7 +57,6 @@ impl Scenario {
     }
 
     /// True if it has buttons, and leaves everything after its goal to them. A run that was continued in the lab does not.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_operated(&self) -> bool {
         self.teaching.buttons().next().is_some()
@@ -67,7 +65,6 @@ impl Scenario {
     }
 
     /// True if it has moves, and leaves everything after its goal to them.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_puzzle(&self) -> bool {
         self.teaching.puzzle().is_some() && self.waits_at_goal()
@@ -77,7 +74,7 @@ impl Scenario {
     pub(crate) fn waits_at_goal(&self) -> bool {
         let [goal] = &self.teaching.goals[..] else { return false };
         let acts = &self.script.acts;
-        let last_switch = acts.iter().rev().find_map(|timed| switches_manual(&timed.act));
+        let last_switch = acts.iter().rev().find_map(|timed| timed.act.switches_manual());
 
         acts.iter().all(|timed| Moment::from(timed) <= goal.moment)
             && !last_switch.unwrap_or(self.script.settings.manual)

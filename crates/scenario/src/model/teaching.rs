@@ -145,14 +145,12 @@ impl Teaching {
     }
 
     /// True if any note has this mark.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_mark(&self, mark: &Marked) -> bool {
         self.marks.iter().any(|(_, it)| it == mark)
     }
 
     /// True if the note at this moment is about the second run. None if the lesson leaves the choice to its reader.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_second_run_at(&self, moment: Moment) -> Option<bool> {
         if self.comparison.is_none() || !self.has_mark(&Marked::SecondRun) {

@@ -21,14 +21,13 @@ pub use outcome::{Doubt, NoTable, Pasted, TableReading};
 
 use crate::format::initial::HEADS;
 use crate::syntax::words::{Words, half_width};
-use alloc::format;
 use alloc::string::{String, ToString};
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 use line::{Reading, has_contents};
 use readings::unnamed;
 use rows::fitting;
-use sim::internal::InitialRow;
+use sim::InitialRow;
 
 /// The maximum size of a text. Nine rows of the longest entries, with a header, need less than half of it.
 const MAX_BYTES: usize = 20_000;

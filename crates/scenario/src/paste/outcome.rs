@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::internal::InitialRow;
+use sim::InitialRow;
 
 /// The meaning of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]

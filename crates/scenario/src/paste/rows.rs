@@ -6,8 +6,7 @@ use super::readings::label;
 use super::token::is_among;
 use alloc::string::String;
 use alloc::vec::Vec;
-use sim::InitialLogs;
-use sim::internal::InitialRow;
+use sim::{InitialLogs, InitialRow};
 
 fn term(line: &Line<'_>, word: &str, least: u8) -> Result<u8, NoTable> {
     let term = word.trim_start_matches(['T', 't']).parse().ok().filter(|it| least <= *it);

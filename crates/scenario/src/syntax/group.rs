@@ -10,8 +10,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{NodeId, NodeSet};
-use sim::internal::{ServerVerb, crossing_links};
-use sim::{Act, FOLLOWER, LinkAct, Section, World, roles};
+use sim::{Act, FOLLOWER, LinkAct, Section, ServerVerb, World, crossing_links, roles};
 
 /// The names that a line can use for servers.
 #[derive(Clone, Copy)]

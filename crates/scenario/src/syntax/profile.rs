@@ -164,7 +164,6 @@ impl Profile {
 
     /// The settings that turn a cluster into one of this profile. If it has hashicorp/raft's back-off, it loses
     /// that library's `raft parallel-disk` too.
-    #[doc(hidden)]
     pub fn replacing(
         &self,
         settings: &Settings,

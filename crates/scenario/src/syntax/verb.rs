@@ -4,19 +4,17 @@
 use super::words::one_of;
 use crate::language::phrase::{Phrase, phrase};
 use crate::syntax::error::ParseError;
-use crate::syntax::setting::{self, AmountText};
-use crate::syntax::value;
+use crate::syntax::setting::AmountText;
 use crate::syntax::words::Words;
+use crate::syntax::{setting, value};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use raft::{Index, NodeId, NodeSet, RequestId};
-use sim::internal::{Edit, EditTarget, Field};
 use sim::{
-    Act, Amount, ClientId, Command, Kind, MessageId, MessageKind, Mutability, Section, Setting,
-    Several, Span,
+    Act, Amount, ClientId, Command, Edit, EditTarget, Field, Kind, LEADER, LinkSelector, MessageId,
+    MessageKind, Mutability, Section, Setting, Several, Span, Target, Value, Verb, Which, roles,
 };
-use sim::{LEADER, LinkSelector, Target, Value, Verb, Which, roles};
 
 /// Reads an action as in a scenario after the time: `crash S1`.
 ///

@@ -79,7 +79,7 @@ fn profiles() -> String {
 }
 
 fn etcd_differences() -> String {
-    let rows = scenario::internal::etcd_differences(Language::ENGLISH).into_iter();
+    let rows = scenario::etcd_differences(Language::ENGLISH).into_iter();
     table(
         &["Subject", "Here", "In etcd"],
         rows.map(|row| row.split(" | ").map(String::from).collect()),

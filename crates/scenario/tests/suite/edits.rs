@@ -1,9 +1,10 @@
 //! Edits in scenarios: their syntax, their guards and their verdicts.
 
-use scenario::internal::{explain_violation_in, modifications};
-use scenario::{Language, Scenario, check, link, parse, play, print, why_not};
+use scenario::{
+    Language, Scenario, check, explain_violation_in, link, modifications, parse, play, print,
+    why_not,
+};
 use sim::Act;
-use sim::internal::edits;
 
 fn scenario(lines: &str) -> Scenario {
     parse(&format!("raft-scenario 1\nservers 3\n{}", lines.replace("; ", "\n"))).expect(lines)
@@ -47,7 +48,7 @@ fn a_refused_edit_names_its_remedy_and_changes_nothing() {
     ] {
         let lines = format!("at 0us timeout S1; at 100ms put x 1; {before}; end 500ms");
         let mut world = play(&scenario(&lines)).world;
-        let state = |world: &sim::World| format!("{:?} {:?}", world.servers(), edits(world));
+        let state = |world: &sim::World| format!("{:?} {:?}", world.servers(), world.edits());
         let unedited = state(&world);
 
         let act = scenario::act(&format!("edit {edit}"), world.all()).unwrap();
@@ -87,7 +88,7 @@ fn a_follower_with_a_lowered_term_acknowledges_again_and_violates_nothing() {
          at 120ms edit S2 currentTerm 1; at 120ms edit S2 votedFor none; at 130ms heal; at 200ms timeout S2; \
          at 600ms put x 1; expect finally request 1 acknowledged; expect always all",
     );
-    assert_eq!((check(&run), edits(&play(&run).world).len()), (vec![], 3));
+    assert_eq!((check(&run), play(&run).world.edits().len()), (vec![], 3));
 }
 
 #[test]

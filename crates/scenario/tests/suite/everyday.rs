@@ -1,7 +1,6 @@
 //! Lines as a newcomer writes them: accepted, corrected, or refused with the form that works.
 
-use scenario::internal::{outline, warnings};
-use scenario::{Language, OpenError, ParseError, open, parse, tidy};
+use scenario::{Language, OpenError, ParseError, open, outline, parse, tidy, warnings};
 use sim::Time;
 
 fn text(lines: &str) -> String {

@@ -1,7 +1,7 @@
 //! Texts get the corrected simulator, and stored runs keep their revision.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use scenario::internal::{Game, Level};
+use scenario::{Game, Level};
 use sim::{Property, Settings, World};
 use std::rc::Rc;
 
@@ -80,7 +80,7 @@ fn a_text_without_a_revision_has_the_fixes() {
 /// The link to a built-in puzzle holds only its moves, and the first ones were played in revision 0.
 #[test]
 fn every_game_of_a_built_in_puzzle_has_its_digest_of_revision_zero() {
-    for puzzle in &scenario::internal::LEVELS {
+    for puzzle in &scenario::LEVELS {
         let games = [0, Settings::REVISION].map(|revision| {
             let mut scenario = scenario::parse(puzzle.text).unwrap();
             scenario.script.settings.revision = revision;

@@ -6,7 +6,7 @@ use crate::cluster::refusal::Refusal;
 use crate::cluster::state::Cluster;
 use crate::settings::setting::{Amount, Mutability, Setting};
 use alloc::vec::Vec;
-use raft::internal::use_variants;
+use raft::simulation::use_variants;
 use raft::{Config, Input, StableHash, Variants};
 
 verbs! {

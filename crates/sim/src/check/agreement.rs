@@ -2,11 +2,11 @@
 //! eventually store all log entries" (§5.3). A member that its leader reaches never stalls while it
 //! lacks a committed entry.
 
-use crate::check::liveness::{ClusterView, is_healthy};
+use crate::check::liveness::ClusterView;
 use crate::server::state::Server;
 use crate::time::{Span, Time};
 use alloc::vec::Vec;
-use raft::internal::back_off;
+use raft::simulation::back_off;
 use raft::{Index, NodeId, Role};
 
 /// The number of election timeouts without an action before the watch begins, and for which a member may
@@ -64,7 +64,7 @@ impl AgreementWatch {
         let limit = Span(longest_timeout.saturating_mul(timeouts));
         if cluster.now.since(quiet_since) <= limit
             || !cluster.settings.is_timely()
-            || !is_healthy(leader)
+            || !leader.is_healthy()
         {
             return None;
         }
@@ -128,7 +128,7 @@ fn lagging_follower<'a>(
 ) -> Option<&'a Server> {
     let follower = cluster.servers.iter().find(|server| server.node.id() == id)?;
     let is_lagging = follower.node.commit_index() < leader.node.commit_index()
-        && is_healthy(follower)
+        && follower.is_healthy()
         && cluster.is_timely_link(leader.node.id(), id)
         && cluster.is_timely_link(id, leader.node.id());
     if is_lagging { Some(follower) } else { None }

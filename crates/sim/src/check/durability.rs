@@ -7,7 +7,7 @@ use crate::check::violation::{Property, Violation};
 use crate::machine::state::Asked;
 use crate::server::state::Server;
 use alloc::vec::Vec;
-use raft::internal::persistent;
+use raft::simulation::persistent;
 use raft::{Chunked, Configuration, Entry, Index, NodeSet, Payload, Persistent, Term, VoteResult};
 
 /// The state of the durability checks.

@@ -73,7 +73,7 @@ impl LeaderWatch {
         }
 
         let healthy: Vec<&Server> =
-            cluster.servers.iter().filter(|server| is_healthy(server)).collect();
+            cluster.servers.iter().filter(|server| server.is_healthy()).collect();
         let has_leader = healthy.iter().any(|server| server.standing() == RoleKind::Leader);
         if has_leader || !is_quorum(&healthy) || may_split_by_chance(cluster, &healthy) {
             return None;
@@ -83,7 +83,7 @@ impl LeaderWatch {
         for server in cluster.servers {
             let from = server.node.id();
             let mut others = healthy.iter().map(|other| other.node.id()).filter(|to| *to != from);
-            let can_prevent_election = if is_healthy(server) {
+            let can_prevent_election = if server.is_healthy() {
                 others.any(|to| !cluster.is_timely_link(from, to))
             } else {
                 let can_send = !ServerFault::of(server).into_iter().any(ServerFault::stops_server);
@@ -132,11 +132,6 @@ fn is_quorum(healthy: &[&Server]) -> bool {
         let are_all_members = ids.without(configuration.members()).is_empty();
         is_majority && are_all_members
     })
-}
-
-/// True if the server is up and not frozen, and its disk and clock are normal.
-pub(crate) fn is_healthy(server: &Server) -> bool {
-    !ServerFault::of(server).into_iter().any(ServerFault::breaks_timing)
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 use crate::cluster::state::Cluster;
 use crate::server::state::{Server, peers};
 use crate::time::Span;
-use raft::internal::{back_off, report_refusals};
+use raft::simulation::{back_off, report_refusals};
 use raft::{NodeId, NodeSet};
 
 impl Cluster {

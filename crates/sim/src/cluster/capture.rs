@@ -3,7 +3,7 @@
 use crate::cluster::consequences::Consequences;
 use crate::cluster::output::{StepOutput, skipped_among};
 use alloc::vec::Vec;
-use raft::internal::set_disabled_rules;
+use raft::simulation::set_disabled_rules;
 use raft::{Effect, Fired, Input, LocalTime, Node, Rule, RuleSet};
 
 /// Everything that one step of a server depends on.

@@ -2,7 +2,7 @@
 //!
 //! The cluster then has no fault, but does not meet the timing requirement of §5.6 yet.
 
-use crate::check::liveness::{ClusterView, is_healthy};
+use crate::check::liveness::ClusterView;
 use crate::cluster::queue::Alarm;
 use crate::cluster::state::Cluster;
 use crate::server::state::Server;
@@ -19,7 +19,7 @@ impl Cluster {
 
         let has_late_server = self.servers.iter().any(|server| {
             let is_late = self.has_late_timer(server) || self.has_late_sync(server);
-            is_late && is_healthy(server)
+            is_late && server.is_healthy()
         });
         if has_late_server || self.has_late_link() {
             self.leader_watch.restart(self.now);

@@ -10,7 +10,7 @@ use super::state::Cluster;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use alloc::vec::Vec;
-use raft::internal::{force_members, force_vote, force_win};
+use raft::simulation::{force_members, force_vote, force_win};
 use raft::{Configuration, Index, Input, NodeId, Role, Term};
 
 impl Cluster {

@@ -4,7 +4,7 @@ use crate::cluster::consequences::Consequences;
 use crate::cluster::state::Cluster;
 use crate::server::disk::Disk;
 use crate::settings::initial::InitialRow;
-use raft::internal::{probe_from_start, start_as_leader, start_committed};
+use raft::simulation::{probe_from_start, start_as_leader, start_committed};
 use raft::{Index, NodeId};
 
 /// The revision from which an initial leader sends entries to a follower whose `nextIndex` is 1.

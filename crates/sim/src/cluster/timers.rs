@@ -9,7 +9,7 @@ use crate::draw::{Draws, Purpose};
 use crate::server::state::{Countdown, Status};
 use crate::settings::values::Settings;
 use crate::time::{Span, SpanRange, Time};
-use raft::internal::Inspect;
+use raft::simulation::Inspect;
 use raft::{Input, Node, NodeId, Role, Timer};
 
 /// The factor for the election timeouts of a slow start: Vault's `initialTimeoutMultiplier`.

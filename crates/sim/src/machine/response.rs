@@ -62,7 +62,6 @@ impl StableHash for Response {
 
 impl Response {
     /// True if the command was applied without an effect, against its client's intent.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_failure(&self) -> bool {
         matches!(self, Self::Compared(false) | Self::NoSession | Self::TooLong)

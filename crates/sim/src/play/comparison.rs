@@ -142,7 +142,7 @@ impl Timeline {
 
     /// The actions so far that name a request by a number which stands for another request in the run beside this one.
     /// A session's registration, for example, takes a number in only one of the runs.
-    pub(crate) fn renumbered(&self) -> impl Iterator<Item = &TimedAction> {
+    pub fn renumbered(&self) -> impl Iterator<Item = &TimedAction> {
         let request = |world: &World, id| {
             let found = world.ended_from(0).chain(world.pending()).find(|it| it.id == id)?;
             Some(found.wish.clone())

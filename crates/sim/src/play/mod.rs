@@ -13,6 +13,7 @@ pub(crate) mod faults;
 pub(crate) mod figures;
 pub(crate) mod lanes;
 pub(crate) mod observer;
+mod queries;
 pub(crate) mod quorum;
 pub(crate) mod recovery_cost;
 pub(crate) mod replay;

@@ -2,6 +2,7 @@
 
 use crate::act::action::Action;
 use crate::cluster::capture::ServerStep;
+use crate::network::message::MessageId;
 use crate::play::branch::{Branch, BranchId};
 use crate::play::run::{Run, Script};
 use crate::play::timeline::{NotActed, Timeline};
@@ -46,4 +47,29 @@ fn take_steps(world: &mut World) -> Vec<ServerStep> {
 /// There are too many branches.
 pub fn add_branch(timeline: &mut Timeline, script: Script) -> Result<BranchId, NotActed> {
     timeline.add(Branch::new(script))
+}
+
+impl Timeline {
+    /// The contents of a message that was sent in this record, which is replayed for that.
+    #[must_use]
+    pub fn sent_message(&self, record: u64, id: MessageId) -> Option<raft::Message> {
+        self.world_after(record).cluster.queue.find(id).map(|it| it.message.clone())
+    }
+
+    /// The world right after this record of the current branch, which is replayed for that.
+    #[must_use]
+    pub fn world_after(&self, record: u64) -> World {
+        let script = self.branch().script();
+        let mut run = self.run_before(record);
+        while run.world().record().number < record && run.step(script, Time::NEVER).is_some() {}
+        run.into_world()
+    }
+
+    /// The world after all records of the current branch up to this time.
+    #[must_use]
+    pub fn world_at(&self, time: Time) -> World {
+        let mut run = self.run_at_keyframe_before(time);
+        while run.step(self.branch().script(), time).is_some() {}
+        run.into_world()
+    }
 }

@@ -322,7 +322,7 @@ impl Timeline {
     }
 
     /// The number of the script's actions that are done.
-    pub(crate) const fn acts_done(&self) -> usize {
+    pub const fn acts_done(&self) -> usize {
         self.run.acts_done()
     }
 

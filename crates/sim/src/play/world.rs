@@ -177,7 +177,7 @@ impl World {
     pub(super) fn set_disabled_rules(&mut self, off: RuleSet) {
         self.cluster.settings.raft.off = off;
         for server in &mut self.cluster.servers {
-            raft::internal::set_disabled_rules(&mut server.node, off);
+            raft::simulation::set_disabled_rules(&mut server.node, off);
         }
     }
 
@@ -238,7 +238,7 @@ impl World {
     }
 
     /// Moves the clock to `time`, without events until then.
-    pub(crate) fn wait_until(&mut self, time: Time) {
+    pub fn wait_until(&mut self, time: Time) {
         self.cluster.now = self.cluster.now.max(time);
     }
 

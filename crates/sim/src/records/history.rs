@@ -14,7 +14,7 @@ use crate::records::record::Record;
 use crate::records::story;
 use crate::records::story::index::Events;
 use crate::records::story::rows::Story;
-use crate::records::transition::Transitions;
+use crate::records::transition::{Transition, Transitions};
 use crate::server::role_kind::{Edge, RoleChange, RoleKind};
 use crate::server::state::Server;
 use crate::time::{Span, Time};
@@ -208,7 +208,8 @@ impl History {
         }
     }
 
-    pub(crate) fn add(&mut self, change: RoleChange) {
+    /// Appends a change of role.
+    pub fn add(&mut self, change: RoleChange) {
         let position = self.changes.len() as u32;
         let server = usize::from(change.server.number());
         if self.of_server.len() <= server {
@@ -285,7 +286,7 @@ impl History {
     }
 
     /// The story up to this record.
-    pub(crate) fn story(&self, record: u64) -> Story<'_> {
+    pub fn story(&self, record: u64) -> Story<'_> {
         Story::new(&self.events, record)
     }
 
@@ -438,5 +439,41 @@ impl History {
     pub fn sent(&self, numbers: core::ops::Range<usize>) -> impl Iterator<Item = &Flight> {
         let end = numbers.end.min(self.flights.len());
         self.flights.range(numbers.start.min(end)..end)
+    }
+}
+
+impl History {
+    /// The edits of a branch, as far as it was played.
+    #[must_use]
+    pub fn edits(&self) -> &[PastEdit] {
+        &self.edits
+    }
+
+    /// Appends a transition to the history of an imported log.
+    pub fn add_transition(&mut self, transition: Transition) {
+        self.transitions.push(transition);
+    }
+
+    /// The transitions between roles.
+    #[must_use]
+    pub const fn transitions(&self) -> &Transitions {
+        &self.transitions
+    }
+
+    /// Appends an event to the history of an imported log. The size of its file limits its markers.
+    pub fn add_logged_event(&mut self, event: super::story::event::Event) {
+        self.add_event(event, usize::MAX);
+    }
+
+    /// The actions in manual mode, each with its time and its record.
+    #[must_use]
+    pub fn manual_steps(&self) -> &[(Time, u64)] {
+        &self.steps
+    }
+
+    /// The changes of the working leader, each with its record.
+    #[must_use]
+    pub fn working_leads(&self) -> &[(u64, Lead)] {
+        &self.working_leads
     }
 }

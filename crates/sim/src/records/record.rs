@@ -121,7 +121,6 @@ impl Record {
 
     /// True if a leader fired this rule because a follower rejected an index that it had acknowledged,
     /// and has lost since.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_about_lost_entries(&self, fired: &Fired) -> bool {
         let is_reaction = matches!(fired.rule(), Rule::StaleResponse | Rule::StepsBack);
@@ -129,7 +128,6 @@ impl Record {
     }
 
     /// True if a message reached no server, and nothing followed.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_loss(&self) -> bool {
         let is_message = matches!(self.action, Action::Event(Event::Deliver(_) | Event::Lose(_)));

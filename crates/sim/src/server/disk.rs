@@ -48,7 +48,6 @@ impl DiskState {
     /// The names, in the same order.
     pub const IDS: &'static [&'static str] = &["fine", "slow", "stalled", "full"];
     /// The factor by which a slow disk takes longer.
-    #[doc(hidden)]
     pub const SLOWER: u64 = 20;
 
     /// The name in scenarios.

@@ -138,3 +138,11 @@ impl ServerFault {
         }
     }
 }
+
+impl Server {
+    /// True if the server is up and not frozen, and its disk and clock are normal.
+    #[must_use]
+    pub fn is_healthy(&self) -> bool {
+        !ServerFault::of(self).into_iter().any(ServerFault::breaks_timing)
+    }
+}

@@ -205,14 +205,12 @@ impl Server {
     }
 
     /// True if it is frozen until an action resumes it.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_paused(&self) -> bool {
         self.running().and_then(Running::frozen).is_some_and(|frozen| frozen.is_paused)
     }
 
     /// True if it is frozen until its sync ends.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_blocked(&self) -> bool {
         self.blocked_in().is_some()
@@ -238,6 +236,27 @@ impl Server {
 
     pub(crate) fn summary(&self) -> Summary {
         Summary { standing: self.standing(), ..Summary::of(&self.node) }
+    }
+
+    /// True if an exception stopped this server, and it has not been restarted.
+    #[must_use]
+    pub fn is_stopped(&self) -> bool {
+        self.running().is_some_and(|it| it.is_stopped)
+    }
+
+    /// The commit index that a server knows; for a crashed one, the last that it knew.
+    #[must_use]
+    pub fn last_commit_index(&self) -> raft::Index {
+        if self.running().is_some() {
+            self.node().commit_index()
+        } else {
+            self.saved_commit_index()
+        }
+    }
+
+    /// The writes that a server's disk has not completed, oldest first.
+    pub fn pending_writes(&self) -> impl Iterator<Item = &(raft::WriteId, raft::Write)> {
+        self.disk.pending()
     }
 }
 

@@ -169,7 +169,6 @@ impl InitialLogs {
     }
 
     /// The table with these rows from S1 on; none if they exceed a limit, or have two leaders.
-    #[doc(hidden)]
     #[must_use]
     pub fn from_rows(rows: &[InitialRow]) -> Option<Self> {
         let mut table = Self::default();
@@ -201,7 +200,6 @@ impl InitialLogs {
     }
 
     /// The rows of the first servers.
-    #[doc(hidden)]
     #[must_use]
     pub fn rows(&self, servers: u8) -> Vec<InitialRow> {
         let details = &self.details;
@@ -224,14 +222,12 @@ impl InitialLogs {
     }
 
     /// True if the table states more than terms.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_details(&self) -> bool {
         self.details != Details::default()
     }
 
     /// The servers whose logs are not known.
-    #[doc(hidden)]
     #[must_use]
     pub const fn unknown(&self) -> NodeSet {
         self.details.unknown

@@ -269,7 +269,6 @@ impl Setting {
     }
 
     /// That value. With sites, the latency is that within a site.
-    #[doc(hidden)]
     #[must_use]
     pub fn usual(&self, settings: &Settings) -> Amount {
         if !settings.sites.is_empty() && self.name == "network latency" {
@@ -279,7 +278,6 @@ impl Setting {
     }
 
     /// True if a value of a link or a disk differs from the default, other than by being faster.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_worse(&self, amount: Amount) -> bool {
         if let (Amount::Range(range), Amount::Range(usual)) = (amount, self.default) {

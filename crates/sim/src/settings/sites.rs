@@ -168,7 +168,6 @@ impl Sites {
     }
 
     /// Chooses the site that a server will join. None if there is no such site, or the server has one.
-    #[doc(hidden)]
     pub fn choose(&mut self, server: NodeId, position: usize) -> Option<()> {
         let has_site = self.servers().or(self.added()).contains(server);
         if has_site || position >= self.len() {
@@ -179,7 +178,6 @@ impl Sites {
     }
 
     /// The later servers for which a site was chosen.
-    #[doc(hidden)]
     #[must_use]
     pub fn added(&self) -> NodeSet {
         self.added.iter().fold(NodeSet::EMPTY, |all, added| all.or(*added))

@@ -1,10 +1,12 @@
 //! A cluster's settings.
 
+use crate::machine::command::Command;
 use crate::program::Own;
 use crate::settings::initial::InitialLogs;
 use crate::settings::link::Link;
 use crate::settings::sites::Sites;
 use crate::time::{Span, SpanRange};
+use alloc::vec::Vec;
 use raft::{Config, LocalSpan, Node, NodeId, NodeSet, Persistent, Variants};
 
 /// The settings of a world. Each field except `start`, `sites` and `own` has a row, a `Setting`.
@@ -114,7 +116,6 @@ impl Settings {
     }
 
     /// The longest time for which an election timer can run.
-    #[doc(hidden)]
     #[must_use]
     pub const fn longest_timeout(&self) -> Span {
         let SpanRange { least, most } = self.election_timeout;
@@ -131,7 +132,6 @@ impl Settings {
     }
 
     /// The longest time from a request to its reply, with a disk write on each side (§5.6).
-    #[doc(hidden)]
     #[must_use]
     pub fn broadcast_time(&self) -> Span {
         let write = self.group_wait.0 + self.disk_sync.most.0;
@@ -228,5 +228,25 @@ impl Settings {
         let mut node = Node::new(id, config, disk);
         node.repair_losses(self.repairs_losses);
         node
+    }
+}
+
+impl Settings {
+    /// The commands in the initial logs, each once, with its position.
+    #[must_use]
+    pub fn initial_commands(&self) -> Vec<(raft::LogPosition, Command)> {
+        let mut all = Vec::new();
+        for id in self.all().iter() {
+            for (index, term) in (1..).zip(self.start.log(id)) {
+                let Some(command) = self.start.command(id, index) else { continue };
+                let term = raft::Term((*term).into());
+                let index = raft::Index(index as u64);
+                let entry = (raft::LogPosition { term, index }, command);
+                if !all.contains(&entry) {
+                    all.push(entry);
+                }
+            }
+        }
+        all
     }
 }

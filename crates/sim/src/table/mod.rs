@@ -5,3 +5,7 @@
 pub(crate) mod logs;
 pub(crate) mod past;
 pub(crate) mod start;
+
+pub use logs::{Flaw, Key, Logs, Vote, common, key, row};
+pub use past::Leadership;
+pub use start::{History, Table, impossible_start, needs_unknown_logs};

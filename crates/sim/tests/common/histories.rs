@@ -111,12 +111,12 @@ pub(crate) fn request_in(entry: &Entry) -> Option<Asked> {
 
 /// The server that the last record has recovered by force.
 pub(crate) fn recovered(world: &World) -> Option<NodeId> {
-    let past = sim::internal::recoveries(world).last()?;
+    let past = world.recoveries().last()?;
     (past.record == world.record().number).then_some(past.recovery.server)
 }
 
 pub(crate) fn has_data_edit(world: &World) -> bool {
-    sim::internal::edits(world).iter().any(|it| it.edit.field.name() == "data")
+    world.edits().iter().any(|it| it.edit.field.name() == "data")
 }
 
 fn snapshot_sender(world: &World) -> Option<NodeId> {

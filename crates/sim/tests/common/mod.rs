@@ -5,12 +5,11 @@
 pub(crate) mod histories;
 
 use raft::{NodeId, NodeSet};
-use sim::internal::{Edit, EditTarget, Field};
 use sim::{
-    Act, Amount, ClientAct, Command, Kind, LinkAct, MessageAct, MessageId, Run, Script, TimedAction,
+    Act, Amount, ClientAct, Command, Edit, EditTarget, Field, Kind, LinkAct, LinkSelector,
+    MessageAct, MessageId, Run, Script, ServerAct, Setting, Settings, Several, Span, SpanRange,
+    Target, Time, TimedAction, Timeline, Value, Verb, Which, World,
 };
-use sim::{LinkSelector, Several, Timeline, Which, World};
-use sim::{ServerAct, Setting, Settings, Span, SpanRange, Target, Time, Value, Verb};
 use std::fmt::Write;
 
 /// Dice that fall the same way every time.

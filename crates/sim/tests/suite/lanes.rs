@@ -2,7 +2,7 @@
 
 use crate::story::random_run_with;
 use raft::{Body, Index, LogPosition, Message, Node, NodeId, NodeSet, Progress, Role, Verdict};
-use sim::internal::lanes::{Arriving, Ballot, Check, CheckResult, Copies, Denial, LaneMark, Lanes};
+use sim::lanes::{Arriving, Ballot, Check, CheckResult, Copies, Denial, LaneMark, Lanes};
 use sim::{Time, Timeline, World};
 use std::collections::BTreeMap;
 

@@ -4,10 +4,9 @@
 
 use crate::common::{Dice, any, ask, put, report, server};
 use raft::Rule;
-use sim::internal::set;
 use sim::{
     Act, Amount, DiskAct, DiskState, LinkAct, Property, RoleKind, Run, Script, ServerAct, Settings,
-    Span, SpanRange, Target, TimedAction, Violation, World,
+    Span, SpanRange, Target, TimedAction, Violation, World, set,
 };
 use std::collections::BTreeMap;
 

@@ -2,10 +2,10 @@
 
 use crate::common::{Dice, ask, does, on, put, server, set};
 use raft::{Index, NodeId};
-use sim::internal::{AffectedWrite, CostError, Recovery, RecoveryStyle};
 use sim::{
-    Act, ClientOperation, ClientSettings, Command, DiskAct, LinkAct, MemberAct, Outcome, Property,
-    Refusal, RequestStatus, Script, ServerAct, Settings, Span, Target, Timeline, World,
+    Act, AffectedWrite, ClientOperation, ClientSettings, Command, CostError, DiskAct, LinkAct,
+    MemberAct, Outcome, Property, Recovery, RecoveryStyle, Refusal, RequestStatus, Script,
+    ServerAct, Settings, Span, Target, Timeline, World,
 };
 use std::collections::BTreeSet;
 

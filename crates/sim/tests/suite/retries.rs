@@ -2,7 +2,7 @@
 
 use crate::common::Dice;
 use raft::NodeId;
-use sim::internal::story::{Step, WriteState};
+use sim::story::{Step, WriteState};
 use sim::{
     Act, ClientAct, ClientOperation, ClockAct, Command, DiskAct, DiskState, LinkAct, MemberAct,
     Outcome, RequestStatus, Script, ServerAct, Settings, Span, Target, Timeline,
@@ -71,7 +71,7 @@ fn a_write_has_as_many_effects_as_the_state_machine_shows() {
     for seed in 0..scale::count(600).max(150) {
         let timeline = random_run(seed);
         let world = timeline.world();
-        let story = sim::internal::story(timeline.branch().history(), timeline.record());
+        let story = timeline.branch().history().story(timeline.record());
         let furthest = world.servers().iter().max_by_key(|it| it.node().last_applied()).unwrap();
         let store = furthest.running().unwrap().store();
 

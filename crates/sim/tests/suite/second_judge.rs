@@ -3,10 +3,9 @@
 use crate::common::{Dice, any, any_edit, ask, put, report, server, try_something};
 use crate::oracle::Oracle;
 use raft::Rule;
-use sim::internal::{InitialRow, Recovery, RecoveryStyle};
 use sim::{
-    Act, InitialLogs, LinkAct, Property, Run, Script, ServerAct, Settings, Span, SpanRange, Target,
-    Time, TimedAction, World,
+    Act, InitialLogs, InitialRow, LinkAct, Property, Recovery, RecoveryStyle, Run, Script,
+    ServerAct, Settings, Span, SpanRange, Target, Time, TimedAction, World,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -172,7 +171,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
             // A snapshot is in flight too briefly for the other edits to meet it.
             let at = world.now() + Span(1);
             let is_snapshot =
-                |it: &sim::InFlight| sim::internal::Field::Data.of_message(&it.message).is_some();
+                |it: &sim::InFlight| sim::Field::Data.of_message(&it.message).is_some();
             let has_room = at < now && run.acts_done() + 1 == script.acts.len();
             if has_edits && has_room && world.messages().any(is_snapshot) && dice.below(4) == 0 {
                 let edit = TimedAction { at, after: 0, act: any_edit(world, dice) };
@@ -218,7 +217,7 @@ fn edits_among_all_other_faults_are_judged_alike() {
     for seed in 0..scale::count(500).max(400) {
         let (_, run) = judged_twice(seed, true);
         let world = run.world();
-        for past in sim::internal::edits(world) {
+        for past in world.edits() {
             *fields.entry(past.edit.field.name()).or_default() += 1;
         }
     }

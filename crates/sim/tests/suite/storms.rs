@@ -261,10 +261,10 @@ impl Storm {
         // leader.
         let clings = Setting::ALL.iter().find(|it| it.name == "raft stickiness");
         let clings = (clings.expect("stickiness"), Amount::Switch(true));
-        let usual_syncs = sim::internal::set("disk tail", Amount::Share(0)).expect("a setting");
+        let usual_syncs = sim::set("disk tail", Amount::Share(0)).expect("a setting");
         // Half a timeout is too short for the losses that remain.
         let usual_step_down =
-            sim::internal::set("raft fast-step-down", Amount::Switch(false)).expect("a setting");
+            sim::set("raft fast-step-down", Amount::Switch(false)).expect("a setting");
         for act in [
             TroubleAct::Calm().into(),
             LinkAct::Heal().into(),

@@ -2,11 +2,10 @@
 
 use crate::common::{Dice, act, any, ask, do_something, does, on, put, server, set};
 use raft::{Index, NodeId, Payload, Role, Rule, RuleSet, Term};
-use sim::internal::story::{Content, Entry, Event, Step, Story};
-use sim::internal::{Recovery, RecoveryStyle};
+use sim::story::{Content, Entry, Event, Step, Story};
 use sim::{
-    Act, ClientOperation, LinkAct, Run, Script, Server, ServerAct, Settings, Span, Target, Time,
-    Timeline,
+    Act, ClientOperation, LinkAct, Recovery, RecoveryStyle, Run, Script, Server, ServerAct,
+    Settings, Span, Target, Time, Timeline,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +20,7 @@ enum Fact {
 type Facts = BTreeSet<(u64, NodeId, Fact)>;
 
 fn story(timeline: &Timeline) -> Story<'_> {
-    sim::internal::story(timeline.branch().history(), timeline.record())
+    timeline.branch().history().story(timeline.record())
 }
 
 fn events(timeline: &Timeline) -> impl Iterator<Item = &Event> {
@@ -204,7 +203,7 @@ fn a_write_is_called_lost_exactly_if_no_server_has_it() {
         for record in (0..timeline.record()).step_by(61) {
             timeline.seek_record(record);
             let world = timeline.world();
-            let is_split = sim::internal::past_departures(world).may_be_split();
+            let is_split = world.past_departures().may_be_split();
             for request in world.ended_from(0).chain(world.pending()) {
                 let ClientOperation::Command(command) = &request.wish else { continue };
                 if matches!(command, sim::Command::Get { .. } | sim::Command::Query { .. }) {

@@ -2,9 +2,8 @@
 
 use crate::story::random_run_with;
 use raft::{Body, NodeId};
-use sim::RoleKind::{self, Candidate, Down, Follower, Leader, Learner, PreCandidate};
-use sim::internal::{Transition, Trigger, transitions};
-use sim::{Run, Server, World};
+use sim::RoleKind::{Candidate, Down, Follower, Leader, Learner, PreCandidate};
+use sim::{RoleKind, Run, Server, Transition, Trigger, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn role(server: &Server) -> RoleKind {
@@ -63,7 +62,7 @@ fn every_box_balances_after_every_record_and_every_trigger_fits_the_states() {
             }
         });
         let script = timeline.branch().script();
-        let all = transitions(timeline.branch().history());
+        let all = timeline.branch().history().transitions();
 
         let mut run = Run::new(script);
         let mut first_roles: BTreeMap<NodeId, RoleKind> = BTreeMap::new();

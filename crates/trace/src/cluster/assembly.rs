@@ -88,7 +88,7 @@ impl Assembly {
         }
 
         for trace in self.traces.iter_mut().map(Rc::make_mut) {
-            let status = trace.final_status();
+            let status = trace.status();
             trace.is_leaderless = status == Status::NoLeader;
             // A simulated run omits no change.
             trace.gone = if reader.is_simulated { Vec::new() } else { gone(trace, status) };

@@ -11,6 +11,7 @@ mod builder;
 pub(crate) mod check;
 mod clocks;
 mod date_order;
+mod details;
 pub(crate) mod doubt;
 pub(crate) mod elections;
 pub(crate) mod entries;

@@ -40,9 +40,10 @@ const SHORTEST_TIMEOUT: u64 = 500_000;
 
 impl Trace {
     /// The status at the end of the log. Refused votes may show a leader that the roles do not.
-    pub(crate) fn final_status(&self) -> Status {
+    #[must_use]
+    pub fn status(&self) -> Status {
         let by_roles = self.status_by_roles();
-        let Some(refusal) = self.lasting_refusal() else { return by_roles };
+        let Some(refusal) = self.cut_off() else { return by_roles };
         let Status::Leader(index) = by_roles else { return Status::Followed };
 
         // The log may have several names for a leader, so only one without lines of its own can be outdated.
@@ -55,7 +56,8 @@ impl Trace {
     /// The latest refusal which shows that the cluster has a leader, and that the candidate is cut off from it.
     ///
     /// Followers of a dead leader also refuse the first candidate, but time out themselves before its second round.
-    pub(crate) fn lasting_refusal(&self) -> Option<&Finding> {
+    #[must_use]
+    pub fn cut_off(&self) -> Option<&Finding> {
         let refusal = self
             .refusals()
             .filter(|refusal| spans_two_rounds(refusal) && !self.has_returned(refusal))

@@ -7,12 +7,8 @@ use crate::text::field::Field;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use raft::{Index, NodeSet, Term};
-use sim::internal::story::{
-    Content, Defeat, Entry, Event, EventKind, Overwrite, Performed, Step, Votes,
-};
-use sim::internal::{Transition, Trigger, add_transition, diagram_role};
-use sim::internal::{add_change, add_event, story};
-use sim::{Edge, RoleChange, RoleKind, ServerAct, Violation};
+use sim::story::{Content, Defeat, Entry, Event, EventKind, Overwrite, Performed, Step, Votes};
+use sim::{Edge, RoleChange, RoleKind, ServerAct, Transition, Trigger, Violation, diagram_role};
 
 /// The maximum number of entries in one line that get an event each.
 const MAX_ENTRIES: u64 = 1_000;
@@ -40,7 +36,7 @@ pub(super) fn add_line(trace: &mut Trace, text: &str, before: Option<&Moment>, n
         line.add_role_change(from, old.map_or(Term(0), |old| old.term));
         let edge = if old.is_some() || starts { Edge::between(from, to) } else { None };
         let change = RoleChange { record, time, server, from, to, term, edge };
-        add_change(&mut line.trace.history, change);
+        line.trace.history.add(change);
     }
 
     let Some(old) = old else { return };
@@ -74,7 +70,7 @@ struct Line<'a> {
 impl Line<'_> {
     fn add(&mut self, kind: EventKind) {
         let event = Event { record: self.now.record, time: self.now.time, kind };
-        add_event(&mut self.trace.history, event);
+        self.trace.history.add_logged_event(event);
     }
 
     /// Adds an event of the line's server.
@@ -143,7 +139,7 @@ impl Line<'_> {
 
         for index in (old.commit.next().0..=commit.0).map(Index) {
             if let Some(entry) = self.entry(log, index)
-                && !story(&self.trace.history, self.now.record).is_committed(&entry)
+                && !self.trace.history.story(self.now.record).is_committed(&entry)
             {
                 self.add_step(Step::Committed(entry, NodeSet::EMPTY));
             }
@@ -178,6 +174,6 @@ fn add_stated_transition(trace: &mut Trace, old: &State, now: &Moment) {
     if had_role && (from != to || campaigns_again) {
         let trigger = Trigger::Unknown;
         let transition = Transition { record, time, server, from, to, term, trigger, sender: None };
-        add_transition(&mut trace.history, transition);
+        trace.history.add_transition(transition);
     }
 }

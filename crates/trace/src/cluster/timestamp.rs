@@ -9,7 +9,8 @@ use crate::text::words::has_digit;
 
 impl Trace {
     /// The part of a line that is its timestamp.
-    pub(crate) fn written_time(&self, line: u32) -> Option<&str> {
+    #[must_use]
+    pub fn timestamp(&self, line: u32) -> Option<&str> {
         let text = self.line(line);
 
         // In JSON, the word that has the time may begin with the last word of a message.
@@ -22,8 +23,9 @@ impl Trace {
     }
 
     /// True if a line's time counts in seconds, and has no fraction.
-    pub(crate) fn is_in_whole_seconds(&self, line: u32) -> bool {
-        let Some(written) = self.written_time(line) else { return false };
+    #[must_use]
+    pub fn has_whole_seconds(&self, line: u32) -> bool {
+        let Some(written) = self.timestamp(line) else { return false };
         if !written.contains(':') {
             return self.unit() == Some(Unit::Seconds) && !written.contains('.');
         }

@@ -63,7 +63,7 @@ const MAX_FAULTS: usize = 4;
 /// The causes, by rank. A candidate that is only cut off from its leader has none.
 #[must_use]
 pub fn causes(trace: &Trace) -> Vec<OutageCause<'_>> {
-    if trace.lasting_refusal().is_some() {
+    if trace.cut_off().is_some() {
         return Vec::new();
     }
     let mut causes = match super::open(trace) {
@@ -282,8 +282,7 @@ fn of_symptoms(trace: &Trace) -> Vec<OutageCause<'_>> {
 fn of_last_change(trace: &Trace) -> Option<OutageCause<'_>> {
     let outage = trace.outages.last().filter(|outage| !outage.is_partial)?;
     let (end, successor) = outage.end?;
-    let is_recent =
-        trace.final_status() == Status::Leader(successor) && trace.end() <= end.time + RECENT;
+    let is_recent = trace.status() == Status::Leader(successor) && trace.end() <= end.time + RECENT;
     if !is_recent {
         return None;
     }

@@ -23,7 +23,7 @@ pub enum Missing<'a> {
 /// The logs that would say more, if any.
 #[must_use]
 pub fn missing(trace: &Trace) -> Option<Missing<'_>> {
-    let status = trace.final_status();
+    let status = trace.status();
     let open = super::open(trace);
     let all = current_findings(trace);
 

@@ -103,7 +103,7 @@ fn row<'a>(trace: &'a Trace, name: &'a str, failures: &[&'a Finding]) -> ServerR
 
     // The last lines of a crash often have no timestamp.
     let mut recent = life.iter().rev().take(MAX_UNDATED);
-    let quoted = recent.find(|moment| trace.written_time(moment.line).is_some()).unwrap_or(last);
+    let quoted = recent.find(|moment| trace.timestamp(moment.line).is_some()).unwrap_or(last);
     row.last = Some(Quote { line: quoted.line, time: quoted.time });
     row
 }

@@ -170,7 +170,7 @@ impl Pattern {
     }
 
     /// Parses a pattern that may capture nothing. Such a pattern keeps the general reader from misreading a line.
-    pub(crate) fn read_with_optional_captures(text: &str) -> Result<Self, NoPattern> {
+    pub fn read_with_optional_captures(text: &str) -> Result<Self, NoPattern> {
         let mut parts: Vec<Part> = Vec::new();
         let mut pending_text = String::new();
         let text = text.trim();

@@ -2,8 +2,7 @@
 
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
-use trace::internal::{Details, Log, Options};
-use trace::{Field, Format, Pattern, Trace};
+use trace::{Field, Format, Log, Options, Pattern, Trace};
 
 fn config(cases: u32) -> Config {
     Config { cases, rng_seed: RngSeed::Fixed(52), failure_persistence: None, ..Config::default() }

@@ -1,7 +1,6 @@
 //! A violation needs stated values, certain servers and a single run. Anything weaker is a warning.
 
-use trace::internal::{Assumption, Details, Log, Opening, Options, Status};
-use trace::{Pattern, Trace};
+use trace::{Assumption, Log, Opening, Options, Pattern, Status, Trace};
 
 /// Describes each cluster: its violations with their lines, and its warnings with their assumptions.
 fn verdicts(files: &[(&str, &str)], assumed: &[Assumption]) -> Vec<String> {

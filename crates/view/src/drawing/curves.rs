@@ -3,7 +3,8 @@
 use super::paint::{Colour, Font};
 use super::shape::Shape;
 use crate::geometry::{Anchor, Point, Scale, Size, path, ticks};
-use playback::internal::failover::{Distribution, Measure, Plot, percentile_rank, rounded_time};
+use playback::failover::{Distribution, Measure, percentile_rank};
+use playback::messages::failover::{Plot, rounded_time};
 use raft::Term;
 use sim::{Span, Time};
 

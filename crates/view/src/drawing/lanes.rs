@@ -20,7 +20,7 @@ use canvas::Canvas;
 pub use canvas::{LANE_HEIGHT, LaneDrawing};
 use raft::{Index, NodeId};
 use scenario::Language;
-use sim::internal::lanes::LaneMark;
+use sim::lanes::LaneMark;
 
 /// The lanes of a table. The default has none, as the page does until their code has arrived.
 #[derive(Clone, Debug, Default, PartialEq)]

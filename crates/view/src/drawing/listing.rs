@@ -3,9 +3,9 @@
 use super::paint::{Colour, Font};
 use super::shape::Shape;
 use crate::geometry::{Anchor, Point, Rect, path};
-use crate::panel::listing::{Fact, FactPart, LineView, ListingView};
-use listing::internal::State;
-use scenario::internal::typography::breakable;
+use crate::panel::listing::{Fact, FactPart, ListingLine, ListingView};
+use listing::State;
+use scenario::typography::breakable;
 
 const PADDING: f64 = 10.0;
 const LINE_HEIGHT: f64 = 18.0;
@@ -108,7 +108,7 @@ impl ListingDrawing {
         ends
     }
 
-    fn add_line(&mut self, line: &LineView, has_values: bool) {
+    fn add_line(&mut self, line: &ListingLine, has_values: bool) {
         let top = self.height;
         let first_shape = self.shapes.len();
         self.height += LINE_GAP;
@@ -144,7 +144,7 @@ impl ListingDrawing {
     }
 
     /// Writes a line's values at the right, and below its text if that ends too late.
-    fn add_values(&mut self, line: &LineView, text_end: f64) {
+    fn add_values(&mut self, line: &ListingLine, text_end: f64) {
         let values = format!("{}{}", line.verdict, line.says);
         let colour = state_colour(line.state);
         let right = self.width - PADDING;

@@ -14,10 +14,9 @@ use crate::panel::clock::clock;
 use crate::panel::roles::RolesPanel;
 use boxes::role_box;
 use labels::{Label, sentence};
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, say};
-use sim::RoleKind;
-use sim::internal::{Transition, TransitionCount};
+use sim::{RoleKind, Transition, TransitionCount};
 
 const ARROWHEAD: &str = "M3 0-5-3.8v7.6Z";
 

@@ -11,7 +11,7 @@ use crate::geometry::{Point, Rect, Ring};
 use crate::panel::cluster::ClusterPanel;
 use crate::panel::{Mark as Fault, ServerView};
 use crate::state::choice::Composed;
-use playback::internal::ServerState;
+use playback::ServerState;
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 use sim::RoleKind;

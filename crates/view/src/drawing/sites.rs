@@ -7,8 +7,7 @@ use crate::geometry::sites::{HEADING, MAX_LABELLED, PADDING, SiteBox};
 use crate::geometry::{Anchor, Point, Ring, path};
 use crate::panel::sites::SiteDetails;
 use scenario::{Language, say};
-use sim::Sites;
-use sim::internal::ServerFault;
+use sim::{ServerFault, Sites};
 
 /// The lines, the boxes over them, and the round trips over both.
 pub(super) fn sites(details: &SiteDetails, ring: &Ring, language: Language) -> Vec<Shape> {

@@ -13,11 +13,10 @@ use crate::geometry::{Anchor, Point, Rect, Round, Scale, Size, Tracks, path};
 use crate::panel::leadership::Leadership;
 use crate::panel::timeline::TimelinePanel;
 use crate::panel::{Band, FlightView};
-use playback::internal::failover::Period;
+use playback::failover::Period;
 use raft::{NodeId, Term};
 use scenario::Language;
-use sim::internal::Stamped;
-use sim::{Note, RoleKind, Sorted, Time};
+use sim::{Note, RoleKind, Sorted, Stamped, Time};
 use std::fmt::Write as _;
 
 const FONT: Font = Font::SMALL.anchored(Anchor::Start);

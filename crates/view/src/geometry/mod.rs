@@ -114,7 +114,7 @@ pub fn path(points: &[Point]) -> String {
 pub fn text_width(text: &str, size: f64) -> f64 {
     let ems = |character: char| match character {
         '\0'..='\x7f' => 0.56,
-        _ if scenario::internal::typography::is_unspaced(character) => 1.0,
+        _ if scenario::typography::is_unspaced(character) => 1.0,
         _ => 0.95,
     };
     text.chars().map(ems).sum::<f64>() * size
@@ -136,3 +136,6 @@ pub(crate) fn code_width(text: &str, size: f64) -> f64 {
 pub fn translate(point: Point) -> String {
     format!("translate({} {})", point.x.px(), point.y.px())
 }
+pub use diagram::RolePair;
+pub use folds::LogColumn;
+pub use sites::SiteBox;

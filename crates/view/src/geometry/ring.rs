@@ -74,7 +74,6 @@ impl Ring {
     }
 
     /// The servers in the boxes of their sites, as large as they fit. Without sites, it is [`Ring::of`].
-    #[doc(hidden)]
     #[must_use]
     pub fn with_sites(servers: NodeSet, sites: &Sites, size: Size) -> Self {
         const RADII: core::ops::RangeInclusive<u8> = 5..=36;
@@ -101,7 +100,6 @@ impl Ring {
     }
 
     /// The boxes of the sites, in their order.
-    #[doc(hidden)]
     #[must_use]
     pub fn boxes(&self) -> &[SiteBox] {
         &self.boxes

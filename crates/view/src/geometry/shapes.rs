@@ -27,5 +27,4 @@ pub const fn shape_id(kind: MessageKind) -> &'static str {
 pub const CROWN: &str = "M-8 5-9.5-5-4 0 0-6 4 0 9.5-5 8 5Z";
 
 /// A client, as the outline of a laptop in a box of 16 by 12.
-#[doc(hidden)]
 pub const CLIENT: &str = "M3 1h10v7H3zM.5 11h15";

@@ -3,7 +3,7 @@
 use crate::host::queries::ms;
 use crate::panel::NoticeView;
 use crate::state::store::Store;
-use playback::internal::headline;
+use playback::messages::headline;
 use serde::Serialize;
 use sim::{Record, Time};
 

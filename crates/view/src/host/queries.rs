@@ -110,8 +110,8 @@ impl Asked {
 
     fn act(&self, store: &Store) -> Result<Msg, String> {
         let world = store.timeline().world();
-        let acts = scenario::internal::acts(&self.with, world)
-            .map_err(|error| error.say_in_full(store.language))?;
+        let acts =
+            scenario::acts(&self.with, world).map_err(|error| error.say_in_full(store.language))?;
 
         // An action on a site succeeds if any of its parts does.
         let mut possible = Vec::new();
@@ -131,7 +131,7 @@ impl Asked {
 
     /// The message that opens a run. An invalid one changes nothing.
     fn open(&self, store: &Store) -> Result<Msg, String> {
-        match scenario::internal::open_built_in(self.with.as_bytes()) {
+        match scenario::open_built_in(self.with.as_bytes()) {
             Ok(_) => Ok(Msg::Fragment(self.with.clone())),
             Err(error) => Err(error.say(store.language)),
         }

@@ -2,9 +2,8 @@
 
 use crate::state::figure::FigureMsg;
 use crate::state::store::Store;
-use scenario::internal::typography::join;
-use scenario::internal::{Attempt, Obstacle};
-use scenario::{Language, say};
+use scenario::typography::join;
+use scenario::{Attempt, Language, Obstacle, say};
 use serde::Serialize;
 
 /// The message for a click on the button at this position, or the reason why there is none.

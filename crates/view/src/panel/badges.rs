@@ -1,7 +1,7 @@
 //! The checked properties.
 
 use playback::Observed;
-use playback::internal::{Narrator, warnings};
+use playback::messages::{Narrator, warnings};
 use sim::Property;
 use trace::Trace;
 

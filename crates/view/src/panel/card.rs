@@ -1,7 +1,8 @@
 //! The card and the menu of the selection.
 
-use crate::panel::{Inspector, MenuView};
+use crate::panel::MenuView;
 use crate::state::store::Store;
+use crate::tools::card::inspector::Inspector;
 use crate::tools::card::view::CardView;
 use crate::tools::views::Views;
 use std::rc::Rc;

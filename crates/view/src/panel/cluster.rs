@@ -12,11 +12,10 @@ use crate::panel::servers::Joint;
 use crate::panel::sites::SiteDetails;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
-use playback::Observed;
-use playback::internal::{Gaps, ServerState, clusters, deciding_configuration};
+use playback::{Gaps, Observed, ServerState, clusters, deciding_configuration};
 use raft::{NodeId, NodeSet};
 use scenario::Language;
-use sim::internal::quorum::Count;
+use sim::quorum::Count;
 use sim::{LinkAct, World};
 
 /// The ring of servers, with its network.

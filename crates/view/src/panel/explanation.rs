@@ -3,11 +3,10 @@
 use super::clock;
 use crate::state::store::Store;
 use crate::text::fields::message_fields;
-use playback::internal::headline;
+use playback::messages::headline;
 use playback::{OpenLog, messages};
 use raft::{Fired, Rule, Term};
 use scenario::Language;
-use sim::internal::is_loss;
 use sim::{Action, Event, Record, Time, Timeline};
 
 /// The explanation of one record.
@@ -95,7 +94,7 @@ pub(crate) fn is_idle_timer(record: &Record) -> bool {
 
 /// The notable records, the newest first. Lost messages are folded, unless the user has asked for them.
 fn listed(store: &Store) -> impl Iterator<Item = &Record> {
-    store.timeline().recent().rev().filter(|it| store.layout.shows_losses || !is_loss(it))
+    store.timeline().recent().rev().filter(|it| store.layout.shows_losses || !it.is_loss())
 }
 
 /// The current step of manual mode, and the notable records before it.
@@ -146,9 +145,9 @@ pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
 
 /// Adds the console output of user servers: to the explanation of its record, or as one of its own.
 fn add_console(all: &mut Vec<Why>, world: &sim::World) {
-    let by_record = sim::internal::console(world).chunk_by(|a, b| a.record == b.record);
+    let by_record = world.console().chunk_by(|a, b| a.record == b.record);
     for lines in by_record.rev().take(MAX) {
-        let sim::internal::Stamped { record, time, server, .. } = lines[0];
+        let sim::Stamped { record, time, server, .. } = lines[0];
         let printed = lines.iter().fold(server.to_string(), |text, it| text + " › " + &it.value);
         let place = all.partition_point(|it| record < it.record);
         if let Some(why) = all.get_mut(place).filter(|it| it.record == record) {

@@ -3,13 +3,10 @@
 use crate::state::past::Label;
 use crate::state::store::Store;
 use playback::OpenLog;
-use playback::internal::{profile_name, summary};
-use scenario::internal::typography::{colon, comma};
-use scenario::internal::{modifications, site_mark};
-use scenario::{Departure, Language, Profile, say};
-use sim::internal::SiteAct;
-use sim::{Act, ENGINE_VERSION, Settings};
-use trace::internal::Details;
+use playback::messages::{profile_name, summary};
+use scenario::typography::{colon, comma};
+use scenario::{Departure, Language, Profile, modifications, say, site_mark};
+use sim::{Act, ENGINE_VERSION, Settings, SiteAct};
 
 /// The bar on top.
 #[derive(Clone, Debug, PartialEq)]
@@ -63,7 +60,7 @@ impl Header {
 fn badge(store: &Store, modifications: Option<&str>) -> String {
     let language = store.language;
     let settings = store.timeline().world().settings();
-    let mut parts = Vec::from_iter(playback::internal::table::unknown_logs(settings, language));
+    let mut parts = Vec::from_iter(playback::messages::table::unknown_logs(settings, language));
     if store.is_start_impossible {
         parts.push(say!(language, "table-start-badge").to_owned());
     }

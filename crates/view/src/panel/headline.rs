@@ -4,12 +4,12 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::tools::violation::state::ViolationMsg;
 use core::mem::{Discriminant, discriminant};
-use playback::internal::{Condition, Health, Outcome, Repair, StateReport, activity};
-use playback::messages::BrokenView;
+use playback::messages::{BrokenView, StateReport, activity};
+use playback::{Condition, Health, Outcome, Repair};
 use raft::RequestId;
-use scenario::internal::typography::join;
 use scenario::say;
-use sim::internal::WorkingLeader;
+use scenario::typography::join;
+use sim::WorkingLeader;
 
 /// The state of the cluster in a sentence or two.
 #[derive(Clone, Debug, PartialEq)]

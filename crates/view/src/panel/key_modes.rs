@@ -12,7 +12,6 @@ use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::tools::find::question::state::SearchMsg;
 use crate::tools::table::state::{Edit, Editor};
-use sim::internal::set_manual;
 use sim::{Act, MessageAct};
 
 /// A key that was pressed on a page.
@@ -33,7 +32,7 @@ fn perform(act: impl Into<Act>) -> Msg {
 }
 
 pub(super) fn toggle_manual_mode(Keystroke { store, .. }: Keystroke<'_>) -> Option<Msg> {
-    set_manual(!store.play.is_manual()).map(perform)
+    Act::set_manual(!store.play.is_manual()).map(perform)
 }
 
 /// Selects the next message in flight, and after the last one the first.

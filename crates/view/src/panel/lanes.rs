@@ -4,11 +4,11 @@ use super::log_rows::{LogRow, is_initial, progress};
 use super::overwritten::DeletedEntry;
 use super::table::Table;
 use crate::state::store::Store;
-use playback::internal::Gaps;
+use playback::Gaps;
 use playback::messages::entry;
 use raft::{Index, NodeId, Progress};
 use scenario::{Pin, Variable};
-use sim::internal::lanes::{Arriving, LaneMark, Lanes};
+use sim::lanes::{Arriving, LaneMark, Lanes};
 
 /// The time on screen, in milliseconds, that a round trip needs for its marks to be read.
 const MIN_ROUND_TRIP_MS: f64 = 300.0;

@@ -2,7 +2,6 @@
 
 use crate::state::window::Window;
 use raft::{NodeId, Term};
-use sim::internal::working_leads;
 use sim::{History, Time};
 
 /// A period with one working leader, or with none.
@@ -19,7 +18,7 @@ pub struct Leadership {
 impl Leadership {
     /// The periods that touch the timeline's window, from the first election on.
     pub(crate) fn all(history: &History, window: Window, end: Time) -> Vec<Self> {
-        let changes = working_leads(history);
+        let changes = history.working_leads();
         let known = &changes[..changes.partition_point(|(_, it)| it.time <= end)];
         let first = known.partition_point(|(_, it)| it.time <= window.from).saturating_sub(1);
 

@@ -1,7 +1,7 @@
 //! A handler with its values, as the page and pictures show it.
 
 use super::explanation::Reason;
-use listing::internal::{Handler, Line, LineId, State};
+use listing::{Handler, Line, LineId, State};
 use raft::Term;
 
 /// A handler, with the values of one step or without any.
@@ -18,7 +18,7 @@ pub struct ListingView {
     /// The fields of the input.
     pub input: Vec<Fact>,
     /// The lines.
-    pub lines: Vec<LineView>,
+    pub lines: Vec<ListingLine>,
     /// The variables that changed.
     pub changes: Vec<Fact>,
 }
@@ -43,7 +43,7 @@ pub enum FactPart {
 
 /// A line of a handler.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LineView {
+pub struct ListingLine {
     /// The full name.
     pub id: LineId,
     /// The pseudocode.
@@ -62,7 +62,7 @@ pub struct LineView {
     pub reason: Option<Reason>,
 }
 
-impl LineView {
+impl ListingLine {
     /// The text in three parts: the keyword `if`, the part that was evaluated, and a statement that did not run.
     #[must_use]
     pub fn parts(&self) -> [&'static str; 3] {

@@ -8,7 +8,6 @@ use playback::messages::{Concern, command, entry};
 use playback::{Observed, OpenLog, Seen, messages};
 use raft::{Entry, Index, Log, LogPosition, Node, NodeId, Payload, Progress, Role, Term};
 use scenario::say;
-use sim::internal::is_committed;
 use sim::{RoleKind, Server, World};
 
 /// One server's log.
@@ -106,7 +105,7 @@ pub(super) fn in_columns(
         (None, None) => Vec::new(),
     };
     for row in &mut rows {
-        let selected = || playback::internal::selected_step(&store.play, row.id);
+        let selected = || playback::messages::selected_step(&store.play, row.id);
         row.concern = about.zip(messages::concern(&store.play, row.id).or_else(selected));
     }
     name_configurations(&mut rows);
@@ -158,7 +157,7 @@ fn row(
             (cell.label, cell.brief) = Default::default();
         }
         // A crash loses what a server knows of commits, and nothing that was saved.
-        let is_saved = || is_down && is_committed(world, LogPosition { term: entry.term, index });
+        let is_saved = || is_down && world.is_committed(LogPosition { term: entry.term, index });
         Some(Cell { is_corrupt, is_committed: cell.is_committed || is_saved(), ..cell })
     });
     LogRow {

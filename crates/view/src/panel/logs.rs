@@ -5,11 +5,10 @@ use crate::panel::PropertyBadges;
 use crate::panel::table::Table;
 use crate::state::store::Store;
 use crate::state::writes::NextWrite;
-use playback::Observed;
-use playback::internal::{Gaps, Narrator};
+use playback::messages::Narrator;
+use playback::{Gaps, Observed};
 use raft::{Index, NodeId};
 use scenario::say;
-use sim::internal;
 use std::ops::RangeInclusive;
 
 /// The log table, and the badges of the properties.
@@ -67,7 +66,7 @@ impl LogsPanel {
     ) -> Self {
         let language = store.language;
         let world = store.timeline().world();
-        let exception = internal::faults(world).first().map(|fault| {
+        let exception = world.program_faults().first().map(|fault| {
             say!(language, "own-stopped", server = fault.server, handler = fault.value.handler)
         });
 

@@ -2,11 +2,10 @@
 
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::internal::{fault_label, setting_label};
+use playback::messages::{fault_label, setting_label};
 use raft::{NodeId, NodeSet};
 use scenario::say;
-use sim::internal::{LinkFault, NetworkFault, ServerFault};
-use sim::{Clock, Link, Server, Settings, World};
+use sim::{Clock, Link, LinkFault, NetworkFault, Server, ServerFault, Settings, World};
 
 /// A mark on a server or a link. A healthy one has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,6 @@ use crate::state::store::Store;
 use playback::OpenLog;
 use raft::{NodeId, Term, Timer};
 use scenario::say;
-use sim::internal::manual_since;
 use sim::{Fate, InFlight, MessageId, MessageKind, Span, Time, World};
 
 /// The part that moves between two records: a component sets it by hand, without a redraw.
@@ -55,7 +54,7 @@ impl Motion {
     #[must_use]
     pub fn of_run(world: &World) -> Self {
         let now = world.now();
-        if let Some(since) = manual_since(world) {
+        if let Some(since) = world.manual_since() {
             return of_manual(world, since);
         }
         // Messages that wait for a frozen server move no more; the server says how many they are.

@@ -5,9 +5,9 @@ use crate::state::embed::OptionError;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use scenario::internal::typography::{colon, join};
 use scenario::limits::{LONGEST_TEXT, MAX_NOTES};
 use scenario::say;
+use scenario::typography::{colon, join};
 use sim::InitialLogs;
 
 /// The notice.
@@ -60,11 +60,10 @@ impl NoticeView {
             Notice::NotSaved => (true, say!(language, "page-not-saved").to_owned()),
             Notice::NoLink(error) => (true, scenario::explain_link_error(error, language)),
             Notice::Run(remark) => (true, remark.say(language)),
-            Notice::LogRefused(limit) => (true, playback::internal::refusal(*limit, language)),
+            Notice::LogRefused(limit) => (true, playback::messages::log_refusal(*limit, language)),
             Notice::NothingFound(jump, forward) => {
                 let way = if *forward { "later" } else { "before" };
-                let sentence =
-                    scenario::internal::row_text(language, "nothing-found", jump.id(), way);
+                let sentence = scenario::row_text(language, "nothing-found", jump.id(), way);
                 (false, sentence.to_owned())
             }
             Notice::Refused(why) => (true, say!(language, "not-done", why = why)),

@@ -6,9 +6,9 @@ use crate::geometry::folds::LogColumn;
 use crate::panel::requests::RequestView;
 use crate::state::store::Store;
 use playback::Seen;
-use playback::internal::Narrator;
+use playback::messages::Narrator;
 use raft::{Index, NodeId, RequestId};
-use sim::internal::story::{Step, Subject};
+use sim::story::{Step, Subject};
 
 /// The entries that a server has deleted in one step.
 #[derive(Clone, Copy, Debug, PartialEq)]

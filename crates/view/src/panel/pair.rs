@@ -3,7 +3,7 @@
 use super::clock;
 use crate::text::words::Language;
 use playback::Playback;
-use playback::internal::run_names;
+use playback::messages::run_names;
 use scenario::{say, written};
 use sim::{Branch, LeftOut, Refusal, World};
 
@@ -63,7 +63,7 @@ pub(crate) fn skipped<'a>(
 }
 
 pub(crate) fn renumbered(play: &Playback, language: Language) -> impl Iterator<Item = String> {
-    sim::internal::renumbered(play.timeline()).map(move |timed| {
+    play.timeline().renumbered().map(move |timed| {
         let act = written(&timed.act);
         let clock = clock::clock(timed.at);
         say!(language, "compare-renumbered", act = act, clock = clock)

@@ -5,9 +5,9 @@ use super::explanation::step_why;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
 use raft::{NodeId, NodeSet, Term, Timer};
-use sim::internal::{EditTarget, edits_of};
 use sim::{
-    Act, Fate, InFlight, MessageAct, MessageId, MessageKind, Record, ServerAct, Several, World,
+    Act, EditTarget, Fate, InFlight, MessageAct, MessageId, MessageKind, Record, ServerAct,
+    Several, World,
 };
 
 /// The list of pending events.
@@ -102,7 +102,7 @@ pub(super) fn previewed(store: &Store) -> Option<(World, Vec<Record>)> {
 
 /// The fields of a message, and then the old and the new value of each edit.
 fn with_edits(mut fields: String, world: &World, id: MessageId) -> String {
-    for past in edits_of(world, EditTarget::Message(id)) {
+    for past in world.edits_of(EditTarget::Message(id)) {
         fields += &format!(" ✎ {}", past.change());
     }
     fields

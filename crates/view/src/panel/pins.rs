@@ -6,7 +6,6 @@ use super::requests::{self, RequestState};
 use crate::state::store::Store;
 use raft::NodeId;
 use scenario::{Language, Pin, Variable, say};
-use sim::internal::sent;
 use sim::{MessageId, Server, World};
 
 /// The pinned values at one moment.
@@ -125,7 +124,7 @@ fn message(store: &Store, id: MessageId) -> PinnedCard {
         (None, Some(_)) => say!(language, "pin-lost"),
         (None, None) => say!(language, "pin-unsent"),
     };
-    let message = flying.or_else(|| sent(timeline, flight?.record, id));
+    let message = flying.or_else(|| timeline.sent_message(flight?.record, id));
     PinnedCard {
         pin: Pin::Message(id),
         ends: id.to_string().replace("->", " → "),

@@ -3,13 +3,13 @@
 use super::clock::span;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::internal::{Narrator, Wait};
+use playback::Wait;
+use playback::messages::Narrator;
 use playback::messages::entry::{changed, short};
 use raft::{LogPosition, NodeId, RequestId};
 use scenario::say;
-use sim::internal::past_departures;
-use sim::internal::quorum::servers_where;
-use sim::internal::story::{Attempts, WriteHistory, WriteState, holders};
+use sim::quorum::servers_where;
+use sim::story::{Attempts, WriteHistory, WriteState, holders};
 use sim::{
     Act, CallerAct, ClientId, ClientOperation, Command, Outcome, ReadBy, RequestCost, RequestLife,
     RequestStatus, Response, Span, Target, Told, Watched,
@@ -266,7 +266,7 @@ fn ended(
 /// another history goes on without it.
 fn is_in_one_history(store: &Store, write: &WriteHistory<'_>) -> bool {
     let world = store.timeline().world();
-    if !past_departures(world).may_be_split() {
+    if !world.past_departures().may_be_split() {
         return false;
     }
 

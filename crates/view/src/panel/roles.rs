@@ -5,13 +5,11 @@ use super::names::ServerNames;
 use crate::geometry::Occurs;
 use crate::geometry::diagram::RolePair;
 use crate::state::store::Store;
-use playback::Observed;
-use playback::internal::{Gaps, deciding_configuration};
+use playback::{Gaps, Observed, deciding_configuration};
 use raft::{NodeId, Term};
 use scenario::Language;
-use scenario::internal::counts::majority;
-use sim::internal::TransitionCount;
-use sim::{Edge, RoleKind, Server, World, internal};
+use scenario::counts::majority;
+use sim::{Edge, RoleKind, Server, TransitionCount, World};
 
 /// The role diagram (Figure 4).
 #[derive(Clone, Debug, PartialEq)]
@@ -41,7 +39,7 @@ impl RolesPanel {
             names: ServerNames::of(store),
             selected: store.selected.server(),
             occurs: occurring_roles(shown),
-            transitions: internal::transitions(store.play.history()).counts(store.play.record()),
+            transitions: store.play.history().transitions().counts(store.play.record()),
             majority: shown.world.map_or(String::new(), |world| majorities(world, store.language)),
             pointed_arrow,
         }

@@ -9,8 +9,7 @@ use playback::Seen;
 use playback::messages::Concern;
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use scenario::say;
-use sim::internal::quorum;
-use sim::{Fate, InFlight, RoleKind, Server, Status, World};
+use sim::{Fate, InFlight, RoleKind, Server, Status, World, quorum};
 
 /// A joint configuration: agreement needs a majority of the old and one of the new (thesis §4.3).
 #[derive(Clone, Debug, PartialEq)]
@@ -149,7 +148,7 @@ pub(super) fn seen(store: &Store, server: &Seen, votes_needed: u32) -> ServerVie
         refuses: false,
         hands_over: None,
         receiving: None,
-        concern: playback::internal::selected_step(&store.play, server.id),
+        concern: playback::messages::selected_step(&store.play, server.id),
         is_selected: store.selected.what == Some(Selection::Server(server.id)),
         answers: None,
     }
@@ -162,12 +161,12 @@ pub(super) fn view(store: &Store, server: &Server, seen: ServerView) -> ServerVi
     let id = node.id();
     let configuration = node.configuration().0;
     // After a forced recovery each server is a member of its own cluster.
-    let is_divided = !sim::internal::recoveries(world).is_empty();
+    let is_divided = !world.recoveries().is_empty();
     let queued = waiting_for(world, server).unwrap_or_default();
     let faults = marks::ServerMarks::of(server, queued, store.language);
     let members = if is_divided { *configuration } else { world.configuration().0 };
     ServerView {
-        cut_off: playback::internal::is_cut_off(world, server),
+        cut_off: playback::is_cut_off(world, server),
         is_member: members.members().contains(id),
         in_joint: members
             .is_joint()
@@ -178,7 +177,7 @@ pub(super) fn view(store: &Store, server: &Server, seen: ServerView) -> ServerVi
         disk: faults.disk,
         clock: faults.clock,
         troubles: faults.labels,
-        refuses: matches!(server.status(), Status::Refuses(_)) || sim::internal::is_stopped(server),
+        refuses: matches!(server.status(), Status::Refuses(_)) || server.is_stopped(),
         hands_over: match node.role() {
             Role::Leader(leader) => leader.transfer.map(|transfer| transfer.target),
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => None,

@@ -2,11 +2,10 @@
 
 use crate::state::selection::Selection;
 use crate::state::store::Store;
-use playback::internal::{deciding_configuration, failed_sites};
+use playback::{deciding_configuration, failed_sites};
 use raft::NodeId;
-use sim::internal::ServerFault;
-use sim::internal::quorum::Count;
-use sim::{Site, Sites};
+use sim::quorum::Count;
+use sim::{ServerFault, Site, Sites};
 
 /// The sites at one moment. The default is a cluster without any.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -11,7 +11,7 @@ use playback::messages::is_usual;
 use playback::{Observed, Seen, messages};
 use raft::{Body, Index, NodeId, Term};
 use scenario::{Pin, Variable};
-use sim::internal::lanes::Copies;
+use sim::lanes::Copies;
 use sim::{BranchId, RoleKind};
 
 /// The distance between two cells.

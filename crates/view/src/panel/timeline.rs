@@ -4,19 +4,16 @@ use super::branches::BranchView;
 use super::clock::ticks;
 use super::names::ServerNames;
 use super::overview::Overview;
-use super::tracks::Band;
-use super::tracks::{Past, band, flights, markers, step_ticks};
+use super::tracks::{Band, Past, band, flights, markers, step_ticks};
 use crate::panel::leadership::Leadership;
 use crate::panel::tracks::{BesideView, FlightView};
 use crate::panel::{MarkerKind, MarkerView};
 use crate::state::player::Player;
 use crate::state::store::Store;
-use playback::Observed;
-use playback::internal::failover::{Period, bracket_label};
-use playback::internal::is_harmful;
-use sim::internal::Stamped;
-use sim::{History, Mark, Note, Span, Time, internal};
-use trace::internal::Details;
+use playback::failover::Period;
+use playback::messages::failover::bracket_label;
+use playback::{Observed, is_harmful};
+use sim::{History, Mark, Note, Span, Stamped, Time};
 
 /// The most lines of console output on the timeline.
 const MAX_CONSOLE_LINES: usize = 300;
@@ -189,7 +186,7 @@ fn is_repair(marker: &MarkerView, store: &Store, history: &History) -> bool {
 }
 
 fn console(store: &Store) -> Vec<Stamped<Note>> {
-    let lines = internal::console(store.timeline().world());
+    let lines = store.timeline().world().console();
     let start = lines.partition_point(|line| line.time < store.window.from);
     let end = lines.partition_point(|line| line.time < store.window.to());
     lines[start.max(end.saturating_sub(MAX_CONSOLE_LINES))..end].to_vec()
@@ -198,6 +195,6 @@ fn console(store: &Store) -> Vec<Stamped<Note>> {
 fn selected_step(store: &Store, shown: &Observed<'_>) -> Option<(raft::NodeId, sim::Time)> {
     let mut servers = shown.servers.iter().map(|server| server.id);
     let server =
-        servers.find(|id| playback::internal::selected_step(&store.play, *id).is_some())?;
+        servers.find(|id| playback::messages::selected_step(&store.play, *id).is_some())?;
     Some((server, store.play.now()))
 }

@@ -8,9 +8,9 @@ use crate::state::window::Window;
 use crate::text::words::Language;
 use raft::{NodeId, Term};
 use scenario::say;
-use sim::internal::{is_routine, manual_since, steps, switches_manual};
 use sim::{
     Act, Flight, History, Mark, MarkKind, Marker, MessageKind, RoleKind, Span, Time, TimedAction,
+    is_routine,
 };
 
 /// The run beside the one that is shown.
@@ -124,9 +124,9 @@ impl BesideView {
 pub(super) fn step_ticks(store: &Store) -> Vec<(Time, String)> {
     let window = store.window;
     let timeline = store.timeline();
-    let since = manual_since(timeline.world()).unwrap_or_default();
+    let since = timeline.world().manual_since().unwrap_or_default();
     let acts = timeline.branch().script().acts.iter().filter(|it| {
-        since < it.at || since == Time::ZERO && switches_manual(&it.act) != Some(true)
+        since < it.at || since == Time::ZERO && it.act.switches_manual() != Some(true)
     });
     let shown = acts.zip(1..).filter(|(it, _)| (window.from..=window.to()).contains(&it.at));
     let mut ticks: Vec<(Time, String)> =
@@ -253,15 +253,15 @@ impl Past<'_> {
 
     fn single(self, marker: &Marker) -> Option<MarkerView> {
         let (mut kind, mut label) = mark(&marker.mark, self.language)?;
-        let mut edits = sim::internal::branch_edits(self.history).iter();
+        let mut edits = self.history.edits().iter();
         if let (Mark::Act(_), Some(past)) =
             (&marker.mark, edits.find(|it| it.record == marker.record))
         {
-            label = format!("✎ {}", scenario::internal::edit_label(past));
+            label = format!("✎ {}", scenario::edit_label(past));
         }
         if let Mark::Act(act) = &marker.mark
             && is_routine(act)
-            && steps(self.history).binary_search_by_key(&marker.record, |it| it.1).is_ok()
+            && self.history.manual_steps().binary_search_by_key(&marker.record, |it| it.1).is_ok()
         {
             // The line of a delivered message shows its step.
             if matches!(act, Act::Message(_)) {
@@ -334,9 +334,7 @@ fn fold_sites(markers: &mut Vec<MarkerView>, store: &Store, window: Window) {
     let script = store.timeline().branch().script();
     let first = script.acts.partition_point(|timed| timed.at < window.from);
     let last = script.acts.partition_point(|timed| timed.at <= window.to());
-    for (position, fold) in
-        sim::internal::site_folds(script, first..last.min(first + 10 * MAX_MARKS))
-    {
+    for (position, fold) in sim::site_folds(script, first..last.min(first + 10 * MAX_MARKS)) {
         let parts = &script.acts[position..position + fold.count];
         let labels: Vec<String> =
             parts.iter().map(|part| scenario::mark(&part.act, store.language)).collect();
@@ -347,7 +345,7 @@ fn fold_sites(markers: &mut Vec<MarkerView>, store: &Store, window: Window) {
             marker.time == parts[0].at && (is_combined || labels.contains(&marker.label))
         };
         if let Some(kept) = markers.iter().rposition(is_part) {
-            markers[kept].label = scenario::internal::site_mark(&fold.act, store.language);
+            markers[kept].label = scenario::site_mark(&fold.act, store.language);
             markers[kept].count = 1;
             markers.retain(|marker| !is_part(marker));
         }

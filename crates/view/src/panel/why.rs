@@ -7,7 +7,6 @@ use crate::tools::story::view::StoryView;
 use crate::tools::views::Views;
 use crate::tools::violation::view::ViolationView;
 use scenario::say;
-use sim::internal::is_loss;
 use std::rc::Rc;
 
 /// The story, the last records, the algorithm, or a violation.
@@ -38,7 +37,7 @@ pub struct WhyPanel {
 impl WhyPanel {
     pub(crate) fn of(store: &Store, tools: &mut Views) -> Self {
         let is_log = store.play.log().is_some();
-        let has_losses = !is_log && store.timeline().recent().any(is_loss);
+        let has_losses = !is_log && store.timeline().recent().any(sim::Record::is_loss);
         let mut violation = None;
         if is_log || store.play.account().is_some() {
             violation = BrokenView::of(&store.play, store.language).map(Rc::new);

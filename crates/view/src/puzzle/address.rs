@@ -2,8 +2,9 @@
 
 use super::{BuiltIn, LEVELS};
 use crate::site::PUZZLES;
-use scenario::internal::{Game, Level, Move, ends_address, open_built_in, puzzle_in};
-use scenario::{Language, OpenError, say, unescaped};
+use scenario::{
+    Game, Language, Level, Move, OpenError, ends_address, open_built_in, puzzle_in, say, unescaped,
+};
 use std::fmt;
 
 /// The start of a level that is written out in its address.

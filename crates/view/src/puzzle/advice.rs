@@ -4,9 +4,9 @@
 //! free moves, and then an end of the solution. The win that is found is kept, so that following the hints always wins.
 
 use core::task::Poll;
-use playback::internal::{Sliced, pause};
+use playback::{Sliced, pause};
 use raft::NodeId;
-use scenario::internal::{Game, Level, Move};
+use scenario::{Game, Level, Move};
 use std::rc::Rc;
 
 /// The number of events after which the search from the present position gives up.

@@ -2,8 +2,7 @@
 
 use crate::text::words::parts;
 use raft::NodeId;
-use scenario::internal::{Game, Move, MoveKind};
-use scenario::{Language, say};
+use scenario::{Game, Language, Move, MoveKind, say};
 
 /// The button of a move. A move and its inverse share one.
 #[derive(Clone, Debug, PartialEq, Eq)]

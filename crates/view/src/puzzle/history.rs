@@ -1,12 +1,11 @@
 //! The moves of a game, each with the story of its turn.
 
 use super::buttons;
-use playback::internal::Narrator;
+use playback::messages::Narrator;
 use raft::Fired;
-use scenario::internal::typography::colon;
-use scenario::internal::{Game, Move, Turn, explain_violation_in};
-use scenario::{Aim, Language, say};
-use sim::internal::story::{EventKind, Row, Step, Subject};
+use scenario::typography::colon;
+use scenario::{Aim, Game, Language, Move, Turn, explain_violation_in, say};
+use sim::story::{EventKind, Row, Step, Subject};
 use sim::{Property, Timeline};
 
 /// The maximum number of sentences about one turn.

@@ -19,6 +19,6 @@ pub use buttons::MoveButton;
 pub use figure::FigureLayout;
 pub use history::{MoveRow, history, violation};
 pub use rescue::Rescue;
-pub use scenario::internal::{BuiltIn, LEVELS};
+pub use scenario::{BuiltIn, LEVELS};
 pub use session::{PuzzleMsg, Session};
 pub use view::{Phase, PuzzleView};

@@ -1,9 +1,9 @@
 //! The line that saves correct Raft from a reader's winning moves.
 
-use listing::internal::{LineId, Listing};
+use listing::{LineId, Listing};
 use raft::{Node, Rule};
-use scenario::internal::Game;
-use sim::internal::replay::step_run;
+use scenario::Game;
+use sim::replay::step_run;
 use sim::{Outcome, Record, RequestStatus, Run, World};
 use std::rc::Rc;
 

@@ -10,8 +10,7 @@ use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::{Store, Toolbox};
 use playback::{Opening, Playback};
-use scenario::Language;
-use scenario::internal::{BadMove, Game, Move};
+use scenario::{BadMove, Game, Language, Move};
 use sim::Time;
 use std::rc::Rc;
 

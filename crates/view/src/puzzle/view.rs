@@ -13,11 +13,10 @@ use crate::panel::listing::ListingView;
 use crate::panel::table::Table;
 use crate::run::RunView;
 use crate::tools::algorithm::view::{Pointed, with_values, without_values};
-use listing::internal::{Handler, Row, State};
+use listing::{Handler, Row, State};
 use raft::NodeId;
-use scenario::internal::typography::join;
-use scenario::internal::{Game, MAX_MOVES, Obstacle};
-use scenario::{Language, Text, say};
+use scenario::typography::join;
+use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, say};
 
 /// The part of a visit that is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

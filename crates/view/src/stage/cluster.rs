@@ -8,7 +8,7 @@ use crate::panel::{Motion, Moving};
 use crate::state::plan::Plan;
 use playback::Playback;
 use raft::{Index, NodeId, Term};
-use sim::internal::quorum::votes_needed;
+use sim::quorum::votes_needed;
 use sim::{Edge, MessageKind, RoleKind, Span, Time, World};
 
 /// The picture at a moment.
@@ -151,7 +151,6 @@ impl Stage {
     }
 
     /// The column of a server, from 0. One that has not joined yet has that of its number.
-    #[doc(hidden)]
     #[must_use]
     pub fn column_of(&self, id: NodeId) -> usize {
         let position = self.servers.iter().position(|actor| actor.id == id);

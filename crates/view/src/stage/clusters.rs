@@ -3,9 +3,8 @@
 use super::cluster::Stage;
 use crate::text::words::Language;
 use core::ops::Range;
-use playback::internal::founder;
+use playback::founder;
 use scenario::say;
-use sim::internal::recoveries;
 use sim::{Act, Server, Timeline, World};
 
 /// Neighbouring servers of one cluster or site.
@@ -22,7 +21,7 @@ pub struct Cluster {
 /// The brackets from left to right; none if the run never has any.
 pub(super) fn of(timeline: &Timeline, stage: &Stage, language: Language) -> Option<Vec<Cluster>> {
     let world = timeline.world();
-    if !recoveries(world).is_empty() {
+    if !world.recoveries().is_empty() {
         return Some(brackets(world, stage, false, &|server| match founder(world, server) {
             Some(id) => (id.number(), say!(language, "stage-new-cluster").to_owned()),
             None => (0, say!(language, "stage-old-cluster").to_owned()),

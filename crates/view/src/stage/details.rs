@@ -6,11 +6,10 @@ use super::scene::Scene;
 use super::step::Step;
 use super::{clusters, faults, focus, logs, runs};
 use crate::state::store::Store;
-use playback::internal::{Narrator, removed_servers};
-use scenario::internal::Circumstances;
-use scenario::internal::typography::join;
-use scenario::{Marked, explain_violation, say};
-use sim::internal::{edits, last_commit_index};
+use playback::messages::Narrator;
+use playback::removed_servers;
+use scenario::typography::join;
+use scenario::{Circumstances, Marked, explain_violation, say};
 
 impl Scene {
     /// Adds the details of an embed or a picture, which follow the time.
@@ -33,7 +32,7 @@ impl Scene {
     fn add_run_details(&mut self, store: &Store) {
         let timeline = store.timeline();
         let world = timeline.world();
-        self.commit_indexes = world.servers().iter().map(last_commit_index).collect();
+        self.commit_indexes = world.servers().iter().map(sim::Server::last_commit_index).collect();
         self.is_shortened = logs::is_shortened(world, self.stage.plan, self.stage.first);
         self.links = Links::of(world, &self.stage, self.language);
         self.faults = faults::listed(world, &self.stage, self.language);
@@ -69,10 +68,10 @@ impl Scene {
 
             // A lesson's notes explain its forced recoveries, but an edit is easy to miss.
             let mut cause = None;
-            if !edits(world).is_empty() {
+            if !world.edits().is_empty() {
                 let circumstances = Circumstances::of(world, world.record().number);
                 cause = circumstances.cause(violation.property, language);
-                self.replay = Some(if edits(world).len() == 1 {
+                self.replay = Some(if world.edits().len() == 1 {
                     say!(language, "broke-without-edit")
                 } else {
                     say!(language, "broke-without-edits")

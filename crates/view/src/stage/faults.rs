@@ -4,10 +4,9 @@ use super::cluster::Stage;
 use super::lane::Lane;
 use crate::text::words::Language;
 use raft::NodeId;
-use scenario::internal::typography::{colon, comma};
 use scenario::say;
-use sim::World;
-use sim::internal::ServerFault;
+use scenario::typography::{colon, comma};
+use sim::{ServerFault, World};
 
 /// The note of one server, below the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,11 +5,11 @@ use super::lane::Lane;
 use super::logs::{self, EntryView};
 use crate::state::plan::Plan;
 use crate::state::store::Store;
-use playback::internal::{Narrator, StepFocus};
+use playback::messages::{Narrator, StepFocus};
 use raft::Index;
 use scenario::{Language, say};
 use sim::World;
-use sim::internal::story::Entry;
+use sim::story::Entry;
 
 /// The focus of the step at which a walkthrough stands.
 pub(super) fn current(store: &Store) -> Option<&StepFocus> {

@@ -6,8 +6,8 @@ use crate::geometry::text_width;
 use crate::panel::marks::{Direction, network_faults};
 use crate::text::words::{Language, parts};
 use raft::NodeId;
-use scenario::internal::typography::{colon, comma};
 use scenario::say;
+use scenario::typography::{colon, comma};
 use sim::World;
 
 /// The lines between running servers.

@@ -2,11 +2,9 @@
 
 use crate::geometry::code_width;
 use crate::state::plan::Plan;
-use playback::Playback;
-use playback::internal::founder;
 use playback::messages::entry::{UNKNOWN, label, short};
+use playback::{Playback, founder};
 use raft::{Entry, Index, LogPosition, Node, Payload, Term};
-use sim::internal::is_committed;
 use sim::{Asked, Command, World};
 
 /// An entry, or a snapshot.
@@ -80,7 +78,7 @@ pub(super) fn shown(
         command: command(&entry.payload),
         index,
         term: entry.term,
-        is_safe: is_committed(world, LogPosition { term: entry.term, index }),
+        is_safe: world.is_committed(LogPosition { term: entry.term, index }),
         is_writing: world.settings().own.is_none() && node.durable_index() < index,
         conflicts: leader.is_some_and(|leader| conflicts(world, leader, index, entry)),
         ..EntryView::default()
@@ -167,7 +165,7 @@ pub fn saved(play: &Playback, key: &str) -> Option<String> {
         let mut found = None;
         for (index, entry) in entries {
             if let Some(value) = value(entry, key)
-                && is_committed(world, LogPosition { term: entry.term, index })
+                && world.is_committed(LogPosition { term: entry.term, index })
             {
                 found = Some((index, value));
             }

@@ -5,7 +5,7 @@ use core::fmt;
 use raft::{NodeId, NodeSet};
 use scenario::say;
 use sim::World;
-use sim::internal::quorum::{Count, servers_where};
+use sim::quorum::{Count, servers_where};
 
 /// One list of members.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -16,14 +16,13 @@ use crate::state::plan::Plan;
 use crate::state::staging::Screen;
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::internal::{Health, StateReport, Wait};
-use playback::{Lesson, Playback};
+use playback::messages::StateReport;
+use playback::{Health, Lesson, Playback, Wait};
 use raft::Index;
-use scenario::internal::counts::share;
-use scenario::internal::typography::{colon, join, reading_length, sentence_end};
+use scenario::counts::share;
+use scenario::typography::{colon, join, reading_length, sentence_end};
 use scenario::{Aim, Marked, Note, Pin, Word, say};
-use sim::internal::WorkingLeader;
-use sim::{ClientOperation, Outcome, RequestStatus, RoleKind};
+use sim::{ClientOperation, Outcome, RequestStatus, RoleKind, WorkingLeader};
 
 /// The picture and its text.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,9 +3,8 @@
 use super::narration::{Narration, Sources};
 use crate::state::staging::Screen;
 use crate::state::store::Store;
-use scenario::internal::typography::reading_length;
-use scenario::internal::{edit_label, modifications};
-use sim::internal;
+use scenario::typography::reading_length;
+use scenario::{edit_label, modifications};
 
 /// The stage, which takes the place of the panels.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,7 +37,7 @@ impl StagePanel {
 fn stage_modifications(store: &Store) -> Option<String> {
     let world = store.timeline().world();
     let list = modifications(world, store.language)?;
-    Some(match internal::edits(world).last() {
+    Some(match world.edits().last() {
         Some(edit) => format!("{list} · {}", edit_label(edit)),
         None => list,
     })

@@ -7,8 +7,7 @@ use crate::text::words::Language;
 use playback::{Lesson, Playback};
 use raft::Term;
 use scenario::say;
-use sim::internal::{leaderless, working_leads};
-use sim::{Lead, Time};
+use sim::{Lead, Time, leaderless};
 
 /// One side of the switch.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,7 +42,7 @@ pub(super) fn tabs(
         let is_second = side == 1;
         let is_shown = is_second == names.is_changed;
         let is_later = is_second && !is_shown && lesson.place < first_shown_at;
-        let mut leaders = leaders(working_leads(branch.history()), play.now());
+        let mut leaders = leaders(branch.history().working_leads(), play.now());
         let violation = step.first_violation(branch, world);
         let summary = if is_later {
             leaders.clear();

@@ -14,15 +14,14 @@ use crate::geometry::shapes::TERM_COLOURS;
 use crate::state::plan::{Plan, cuts};
 use crate::text::words::Language;
 use core::fmt::Display;
-use playback::Playback;
-use playback::internal::{ServerState, fault_label, removed_servers};
 use playback::messages::entry::short;
+use playback::messages::fault_label;
+use playback::{Playback, ServerState, removed_servers};
 use raft::{Index, NodeId, NodeSet};
-use scenario::internal::typography::colon;
+use scenario::typography::colon;
 use scenario::{key, say};
-use sim::internal::quorum::passes;
-use sim::internal::{EditTarget, ServerFault, edits_of, recoveries};
-use sim::{Command, RoleKind, World};
+use sim::quorum::passes;
+use sim::{Command, EditTarget, RoleKind, ServerFault, World};
 
 /// Everything that the component of the stage draws.
 #[derive(Clone, Debug, PartialEq)]
@@ -175,7 +174,7 @@ impl Scene {
         }
 
         for flight in &mut stage.flights {
-            if edits_of(world, EditTarget::Message(flight.id)).next().is_some() {
+            if world.edits_of(EditTarget::Message(flight.id)).next().is_some() {
                 say!(language, "edited").clone_into(&mut flight.label);
             }
         }
@@ -291,7 +290,6 @@ impl Scene {
     }
 
     /// True if a command is so long that the entries take their whole columns.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_wide_entries(&self) -> bool {
         let mut entries = self.stage.servers.iter().flat_map(|actor| &actor.log);
@@ -303,7 +301,7 @@ impl Scene {
 fn lease(world: &World, actor: &Actor, language: Language) -> Option<String> {
     let server = world.server(actor.id)?;
     server.running()?;
-    let left = raft::internal::lease_left(server.node(), server.clock().shows(world.now()))?;
+    let left = raft::simulation::lease_left(server.node(), server.clock().shows(world.now()))?;
     Some(say!(language, "stage-lease", time = sim::Span::ms(left.0 / 1_000)))
 }
 
@@ -322,13 +320,13 @@ fn remark(
         None
     } else if removed_servers(world).contains(id) {
         Some(ServerState::Removed.name(language))
-    } else if !world.members().contains(id) && recoveries(world).is_empty() {
+    } else if !world.members().contains(id) && world.recoveries().is_empty() {
         Some(ServerState::NotMember.name(language))
     } else if matches!(actor.standing, RoleKind::Learner | RoleKind::PreCandidate) {
         Some(state.name(language))
     } else if !has_borders && is_alone {
         Some(say!(language, "stage-cut-off"))
-    } else if edits_of(world, EditTarget::Server(id)).next().is_some() {
+    } else if world.edits_of(EditTarget::Server(id)).next().is_some() {
         Some(say!(language, "edited"))
     } else {
         None

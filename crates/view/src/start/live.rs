@@ -8,10 +8,9 @@ use crate::text::reading_time;
 use crate::text::words::Language;
 use playback::{Observed, Playback, Seen};
 use raft::{LogPosition, NodeId, NodeSet, Term};
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Line, key};
-use sim::internal::is_committed;
-use sim::internal::quorum::{Count, runs, servers_where};
+use sim::quorum::{Count, runs, servers_where};
 use sim::{
     Act, ClientAct, Command, LinkAct, RoleKind, Script, ServerAct, Span, Target, Time, World,
 };
@@ -239,7 +238,7 @@ impl Live {
     }
 
     fn has_saved(&self, play: &Playback) -> bool {
-        self.entries.iter().any(|it| is_committed(play.timeline().world(), *it))
+        self.entries.iter().any(|it| play.timeline().world().is_committed(*it))
     }
 
     /// Asks the leader for the value, unless that one has it. True if there is a leader.

@@ -205,7 +205,6 @@ impl Start {
     }
 
     /// The address of the screen: `start`, or `start/2` for the second question.
-    #[doc(hidden)]
     #[must_use]
     pub fn address(&self) -> String {
         self.door
@@ -214,7 +213,6 @@ impl Start {
     }
 
     /// Opens the question that an address names, or leaves the open one. The open one is not restarted.
-    #[doc(hidden)]
     pub fn open_address(&mut self, fragment: &str) {
         match question(fragment) {
             Some(number) if self.door.as_ref().is_some_and(|door| door.number == number) => {}

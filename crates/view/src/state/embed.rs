@@ -7,7 +7,7 @@ use crate::state::msg::Msg;
 use crate::state::player::{Player, Speed};
 use crate::text::decimal::decimal;
 use crate::text::words::{self, Language};
-use scenario::internal::Attempt;
+use scenario::Attempt;
 use sim::Time;
 use std::fmt;
 
@@ -246,7 +246,6 @@ impl Embed {
     }
 
     /// True if its speed is a number, which does not depend on the run.
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_fixed_speed(&self) -> bool {
         matches!(self.speed, Some(Speed::Fixed(_)))
@@ -320,14 +319,12 @@ impl Embed {
 }
 
 /// True if the embed plays by itself.
-#[doc(hidden)]
 #[must_use]
 pub const fn autoplays(embed: &Embed) -> bool {
     embed.autoplay
 }
 
 /// The value of `start` with which an embed shows its outcome.
-#[doc(hidden)]
 pub const OUTCOME: &str = "end";
 
 /// `cluster,logs`: each once.

@@ -1,7 +1,8 @@
 //! The sentence about the cluster, which holds still while the run plays and it is true.
 
 use crate::text::reading_time;
-use playback::internal::{Health, Outcome, StateReport};
+use playback::messages::StateReport;
+use playback::{Health, Outcome};
 
 /// The least real time between two looks ahead while the run plays, in milliseconds. At a high speed,
 /// every frame would have a new origin.

@@ -2,9 +2,7 @@
 
 use super::details;
 use raft::{Index, NodeId, Payload};
-use scenario::internal::Attempt;
-use scenario::{Aim, Scenario};
-use sim::internal::switches_manual;
+use scenario::{Aim, Attempt, Scenario};
 use sim::{Act, Action, RoleKind, Run, Script, Server, Timeline, World};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
@@ -155,7 +153,7 @@ fn is_candidate(server: &Server) -> bool {
 }
 
 fn has_manual_steps(script: &Script) -> bool {
-    script.settings.manual || script.acts.iter().any(|it| switches_manual(&it.act) == Some(true))
+    script.settings.manual || script.acts.iter().any(|it| it.act.switches_manual() == Some(true))
 }
 
 fn is_of_clocks(act: &Act) -> bool {

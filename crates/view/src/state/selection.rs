@@ -1,8 +1,7 @@
 //! The server, message, link or site that the user selected.
 
 use raft::NodeId;
-use sim::internal::Field;
-use sim::{MessageId, World};
+use sim::{Field, MessageId, World};
 
 /// The selection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

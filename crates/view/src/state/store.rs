@@ -35,13 +35,12 @@ use crate::tools::settings::state::SettingsState;
 use crate::tools::share::state::ShareState;
 use crate::tools::story::state::StoryState;
 use crate::tools::table::state::{Analysis, Editor};
-use playback::internal::{Health, StateReport, StepFocus};
-use playback::{Done, Opening, Playback, Remark};
+use playback::messages::{StateReport, StepFocus};
+use playback::{Done, Health, Opening, Playback, Remark};
 use raft::NodeId;
 use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
-use sim::internal::manual_since;
-use sim::internal::table::{impossible_start, needs_unknown_logs};
+use sim::table::{impossible_start, needs_unknown_logs};
 use sim::{Act, BranchId, MessageId, Script, Settings, Sites, Span, Time, Timeline};
 use std::fmt::Debug;
 use std::rc::Rc;
@@ -150,7 +149,6 @@ pub(crate) trait Handler: Debug {
 
 /// The tools that a store has, and the messages that wait for the others. The default has none.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct Toolbox {
     pub(crate) installed: Vec<&'static dyn Handler>,
     pub(crate) waiting: Vec<(ToolId, Msg)>,
@@ -250,7 +248,6 @@ impl Store {
     }
 
     /// Takes over what other tabs have stored since `base` was read, and returns the result.
-    #[doc(hidden)]
     pub fn merge_learned(&mut self, base: &Learned, stored: &Learned) -> &Learned {
         self.learned.merge(base, stored);
         &self.learned
@@ -385,7 +382,7 @@ impl Store {
 
     /// The timeline shows the part where the moment is.
     pub(crate) fn window_shows_now(&mut self) {
-        let since = manual_since(self.timeline().world()).unwrap_or_default();
+        let since = self.timeline().world().manual_since().unwrap_or_default();
         // A run that has just become manual keeps showing its past, until there is a step to show.
         let awaits_first_step =
             Time::ZERO < since && since == self.play.now() && !self.layout.shows_steps;
@@ -474,7 +471,7 @@ impl Store {
     /// True if Why explains single records instead of the story: by the algorithm, or else in sentences. Only those
     /// have console output.
     pub(crate) fn shows_records(&self) -> bool {
-        let has_console = !sim::internal::console(self.timeline().world()).is_empty();
+        let has_console = !self.timeline().world().console().is_empty();
         let by_default = self.play.log().is_none() && (self.play.is_manual() || has_console);
         self.story.is_stepping || self.story.wants_records.unwrap_or(by_default)
     }

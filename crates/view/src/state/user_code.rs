@@ -59,7 +59,6 @@ impl UserCode {
 }
 
 /// True if only our algorithm reads this setting.
-#[doc(hidden)]
 #[must_use]
 pub fn is_ours(setting: &Setting) -> bool {
     setting.name.starts_with("raft ") || setting.name.starts_with("rules ")

@@ -13,7 +13,7 @@ impl Window {
     /// The initial length.
     pub(crate) const USUAL: Span = Span::ms(2_400);
     /// The initial length in manual mode.
-    pub(crate) const STEPS: Span = Span(16 * sim::internal::STEP.0);
+    pub(crate) const STEPS: Span = Span(16 * sim::STEP.0);
     /// A microsecond is the world's smallest time.
     pub(crate) const SHORTEST: Span = Span(1);
     /// An hour. Only a fit to a longer run or log exceeds it.

@@ -3,7 +3,6 @@
 use crate::geometry::code_width;
 use playback::messages::entry::short;
 use raft::{NodeId, NodeSet};
-use sim::internal::initial_commands;
 use sim::{ClientOperation, Command, RoleKind, Script, World};
 
 /// The offer of the Write button.
@@ -47,7 +46,7 @@ impl Writes {
 
     pub(crate) fn of(script: &Script) -> Self {
         let mut writes = Self { longest_command: String::new(), next_value: 1 };
-        for (_, command) in initial_commands(&script.settings) {
+        for (_, command) in script.settings.initial_commands() {
             writes.add(&command);
         }
         for timed in &script.acts {

@@ -9,7 +9,6 @@ use scenario::Scenario;
 use words::Language;
 
 /// The name of a file with this run, by its title: `a-cut-off-leader`.
-#[doc(hidden)]
 #[must_use]
 pub fn file_name(scenario: &Scenario, language: Language) -> String {
     let plain = |sign: char| if sign.is_alphanumeric() { sign } else { '-' };
@@ -22,5 +21,5 @@ pub fn file_name(scenario: &Scenario, language: Language) -> String {
 pub(crate) fn reading_time(sentence: &str) -> f64 {
     const LEAST: f64 = 2_600.0;
     const PER_LETTER: f64 = 40.0;
-    (scenario::internal::typography::reading_length(sentence) as f64 * PER_LETTER).max(LEAST)
+    (scenario::typography::reading_length(sentence) as f64 * PER_LETTER).max(LEAST)
 }

@@ -28,7 +28,7 @@ impl ToolSet {
         all
     }
 
-    /// The group [`Card`](crate::internal::ToolGroup::Card).
+    /// The group [`Card`](crate::ToolGroup::Card).
     #[must_use]
     pub fn card() -> Self {
         let mut set = Self::default();
@@ -38,7 +38,7 @@ impl ToolSet {
         set
     }
 
-    /// The group [`Algorithm`](crate::internal::ToolGroup::Algorithm).
+    /// The group [`Algorithm`](crate::ToolGroup::Algorithm).
     #[must_use]
     pub fn algorithm() -> Self {
         let mut set = Self::default();
@@ -46,7 +46,7 @@ impl ToolSet {
         set
     }
 
-    /// The group [`Violation`](crate::internal::ToolGroup::Violation).
+    /// The group [`Violation`](crate::ToolGroup::Violation).
     #[must_use]
     pub fn violation() -> Self {
         let mut set = Self::default();
@@ -54,7 +54,7 @@ impl ToolSet {
         set
     }
 
-    /// The group [`Tools`](crate::internal::ToolGroup::Tools).
+    /// The group [`Tools`](crate::ToolGroup::Tools).
     #[must_use]
     pub fn tools() -> Self {
         let mut set = Self::default();
@@ -69,7 +69,7 @@ impl ToolSet {
         set
     }
 
-    /// The group [`Import`](crate::internal::ToolGroup::Import).
+    /// The group [`Import`](crate::ToolGroup::Import).
     #[must_use]
     pub fn import() -> Self {
         let mut set = Self::default();

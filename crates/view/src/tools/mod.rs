@@ -34,3 +34,53 @@ pub(crate) mod story;
 pub(crate) mod table;
 pub(crate) mod views;
 pub(crate) mod violation;
+
+pub use algorithm::names::parse_line;
+pub use algorithm::state::{ALGORITHM, AlgorithmMsg, Purpose};
+pub use algorithm::view::{AlgorithmView, Pointed};
+pub use card::edit::{Editable, Editing};
+pub use card::groups::CardRow;
+pub use card::inspector::{Inspector, PeerView};
+pub use card::view::{CardView, Subject};
+pub use compare::state::CompareMsg;
+pub use compare::trials::deployment::Deployment;
+pub use compare::trials::state::TrialsMsg;
+pub use compare::trials::view::{StudyView, TrialProgress, TrialsView};
+pub use compare::trials::worker::{TrialBatch, TrialTask};
+pub use compare::view::{ChoosingView, CompareView, FirstView, PairView};
+pub use course::state::CourseMsg;
+pub use course::view::{ChapterRows, Course, LessonRow, NextLesson};
+pub use find::question::model::{Answers, Offer, SearchView};
+pub use find::question::state::SearchMsg;
+pub use find::question::view::figure_8_title;
+pub use find::question::worker::{SearchProgress, SearchTask};
+pub use find::state::FindMsg;
+pub use find::view::{FindView, FoundView, StepsView};
+pub use import::state::{ImportMsg, Load};
+pub use import::view::{ClusterRow, ImportView, LogReport};
+pub use list::ToolSet;
+pub use scenario::state::ScenarioMsg;
+pub use scenario::task::TaskPreview;
+pub use scenario::view::{Mistake, State, TextView, VerdictView};
+pub use settings::network::{DialView, NetworkView, TroubleView, WayCell, WayView};
+pub use settings::rules::{ChapterView, RuleRow, RulesView, Runs};
+pub use settings::sites::{LAYOUTS, SiteInput, SitesView};
+pub use settings::state::{SettingsMsg, SiteField, SitesMsg};
+pub use settings::view::{GroupView, RowView, SettingsView};
+pub use share::state::ShareMsg;
+pub use share::view::{Exports, FilmView, PageFile, ShareView, is_local};
+pub use status::metrics::{Layer, MetricsView, Plot, Series};
+pub use status::view::StatusView;
+pub use story::state::StoryMsg;
+pub use story::view::{StoryRow, StoryView};
+pub use table::state::{Claim, Edit, PRESETS, RowEdit};
+pub use table::view::{EditorRow, EditorView};
+pub use views::Viewers;
+pub use violation::state::ViolationMsg;
+pub use violation::view::ViolationView;
+
+/// The failover times that Compare plots.
+pub mod failover {
+    pub use playback::failover::*;
+    pub use playback::messages::failover::*;
+}

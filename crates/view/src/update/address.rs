@@ -10,11 +10,10 @@ use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
 use crate::tools::table::state::Edit;
-use playback::internal::failover::Bracket;
+use playback::failover::Bracket;
 use raft::NodeId;
-use scenario::Pin;
-use scenario::internal::ViewOption;
 use scenario::link::LinkError;
+use scenario::{Pin, ViewOption};
 use std::fmt::Display;
 
 /// Between the link and each word.

@@ -5,7 +5,7 @@ use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
-use scenario::internal::ViewOption;
+use scenario::ViewOption;
 
 impl Store {
     /// True if this run's servers follow the pseudocode.
@@ -19,7 +19,6 @@ impl Store {
     }
 
     /// True during the search for a line.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_searching_line(&self) -> bool {
         self.algorithm.search.is_some()
@@ -41,7 +40,6 @@ impl Store {
     }
 
     /// `algorithm` or `algorithm.HANDLER.LINE`, unless a link opens with the same view anyway.
-    #[doc(hidden)]
     #[must_use]
     pub fn algorithm_word(&self) -> Option<String> {
         let has_stepped = self.story.is_stepping && !self.play.is_manual() && self.has_why();

@@ -23,7 +23,6 @@ impl Store {
     }
 
     /// The same with only these tools.
-    #[doc(hidden)]
     #[must_use]
     pub fn embedded_with(
         address: &str,
@@ -60,7 +59,6 @@ impl Store {
     }
 
     /// True if the script has requests, and the run has opened before all of them. A task waits for its reader instead.
-    #[doc(hidden)]
     #[must_use]
     pub fn awaits_requests(&self) -> bool {
         let (opening, _) = self.play.destination();
@@ -68,7 +66,6 @@ impl Store {
     }
 
     /// Returns from a default outcome to the start, where a script that has named no moment expects to act.
-    #[doc(hidden)]
     pub fn leave_default_outcome(&mut self) {
         let Some(embedded) = &mut self.embedded else { return };
         let is_at_outcome =
@@ -82,7 +79,6 @@ impl Store {
     }
 
     /// True if a client sends a request in the run's script.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_requests(&self) -> bool {
         self.first_request().is_some()
@@ -172,7 +168,6 @@ impl Store {
 
     /// Pauses for a reader who prefers reduced motion. An embed that would show an empty cluster, or that
     /// has no controls to go on with, shows its outcome instead; Play then starts it again.
-    #[doc(hidden)]
     pub fn hold_still(&mut self) {
         if self.is_moving() {
             self.dispatch(Msg::PlayOrPause);
@@ -207,14 +202,12 @@ impl Store {
     }
 
     /// The time at which the run shows its outcome.
-    #[doc(hidden)]
     #[must_use]
     pub fn outcome_time(&self) -> Time {
         self.end_of(self.scenario().end)
     }
 
     /// True if the first moment shows nothing of the run: it has no note, and is no table of logs without actions.
-    #[doc(hidden)]
     #[must_use]
     pub fn starts_empty(&self) -> bool {
         let scenario = self.scenario();

@@ -6,7 +6,7 @@ use crate::state::lost_write::LostWrite;
 use crate::state::msg::Msg;
 use crate::state::player::Speed;
 use crate::state::store::Store;
-use scenario::internal::Attempt;
+use scenario::Attempt;
 use sim::Span;
 
 /// The number of election timeouts that play after a reader's action: enough for an election with split votes.
@@ -14,7 +14,6 @@ const TIMEOUTS_AFTER_ACTION: u64 = 4;
 
 impl Store {
     /// The task of an embed with buttons, at the end of its current turn.
-    #[doc(hidden)]
     #[must_use]
     pub fn attempt(&self) -> Option<&Attempt> {
         self.embedded.as_ref()?.attempt.as_deref()
@@ -33,14 +32,12 @@ impl Store {
     }
 
     /// The number of times that actions were added to this run.
-    #[doc(hidden)]
     #[must_use]
     pub const fn action_count(&self) -> usize {
         self.action_count
     }
 
     /// The message that follows a reader's input, given the [`Store::action_count`] before it. A host's input has none.
-    #[doc(hidden)]
     #[must_use]
     pub fn sequel(&self, earlier_actions: usize) -> Option<Msg> {
         let has_end = self.embedded.as_ref()?.embed.end.is_some();

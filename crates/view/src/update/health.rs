@@ -2,7 +2,8 @@
 
 use crate::state::headline::HeldHealth;
 use crate::state::store::Store;
-use playback::internal::{Health, StateReport};
+use playback::Health;
+use playback::messages::StateReport;
 
 impl Store {
     /// Updates the sentence. It lags only while the run plays and the user does nothing.

@@ -14,9 +14,8 @@ use crate::state::window::Window;
 use crate::tools::scenario::state::{Draft, ScenarioMsg};
 use crate::tools::story::state::Moment;
 use crate::tools::table::state::Editor;
-use playback::internal::SavedView;
-use playback::internal::failover::Bracket;
-use playback::{Playback, Visit};
+use playback::failover::Bracket;
+use playback::{Playback, SavedView, Visit};
 use raft::NodeId;
 use scenario::Pin;
 use scenario::limits::MAX_BYTES;
@@ -162,7 +161,6 @@ impl Store {
     }
 
     /// True if a later visit should offer to continue this run. The exercises keep user code themselves.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_work(&self) -> bool {
         self.past.has_work && self.embedded.is_none() && self.code().is_none()

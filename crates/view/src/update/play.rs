@@ -9,12 +9,10 @@ use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::tools::algorithm::state::AlgorithmMsg;
 use playback::{Destination, Passage, Remark};
-use sim::internal::{manual_since, transitions};
 use sim::{Span, Time};
 
 impl Store {
     /// The factor by which a picture of this span plays slower than usual: a second per step in manual mode.
-    #[doc(hidden)]
     #[must_use]
     pub fn slower_between(&self, from: Time, until: Time) -> f64 {
         if self.play.is_manual_at(from) && self.play.is_manual_at(until) {
@@ -25,7 +23,6 @@ impl Store {
     }
 
     /// The factor by which an animation from this time plays slower than the run, unless its author chooses one.
-    #[doc(hidden)]
     #[must_use]
     pub fn usual_slower(&self, from: Time) -> f64 {
         if self.play.is_manual_at(from) {
@@ -119,7 +116,7 @@ impl Store {
 
     /// Goes to the last time that a server took this arrow of the role diagram, or else to the first.
     pub(crate) fn seek_arrow(&mut self, pair: RolePair) {
-        let all = transitions(self.play.history()).up_to(u64::MAX);
+        let all = self.play.history().transitions().up_to(u64::MAX);
         let mut taken = all.iter().filter(|transition| RolePair::of(transition) == pair);
         let earlier = taken.clone().rfind(|transition| transition.record < self.play.record());
         if let Some(transition) = earlier.or_else(|| taken.next()) {
@@ -130,7 +127,7 @@ impl Store {
     /// Fits the whole run into the timeline; in manual mode, its steps.
     pub(crate) fn fit(&mut self) {
         self.window.fit(self.play.known_end());
-        if let Some(from) = manual_since(self.timeline().world())
+        if let Some(from) = self.timeline().world().manual_since()
             && self.layout.shows_steps
         {
             let steps = self.play.known_end().since(from).0;

@@ -8,8 +8,7 @@ use crate::state::store::{Store, Toolbox};
 use crate::text::words::Language;
 use crate::tools::list::ToolSet;
 use playback::{GREETING_SEED, Opened, Opening, Playback};
-use scenario::internal::UnrealProfile;
-use scenario::{OpenedRun, Run, Scenario};
+use scenario::{OpenedRun, Run, Scenario, UnrealProfile};
 use sim::{BranchId, Script};
 
 impl Store {
@@ -21,7 +20,6 @@ impl Store {
     }
 
     /// The same with only these tools.
-    #[doc(hidden)]
     #[must_use]
     pub fn open_with(
         address: &str,
@@ -30,7 +28,7 @@ impl Store {
         theme: Theme,
         tools: Toolbox,
     ) -> Self {
-        match scenario::internal::open_built_in(run) {
+        match scenario::open_built_in(run) {
             Ok(opened) => Self::showing_with(address, opened, language, theme, tools),
             Err(error) => {
                 let greeting = OpenedRun { run: Run::Greeting, shown: Vec::new(), text: None };
@@ -124,7 +122,7 @@ impl Store {
     /// Opens a fragment, an address or a text. If that fails, shows a fresh cluster with the
     /// reason.
     pub(crate) fn open_fragment(&mut self, fragment: &str) {
-        match scenario::internal::open_built_in(fragment.as_bytes()) {
+        match scenario::open_built_in(fragment.as_bytes()) {
             Ok(OpenedRun { run, shown, text }) => {
                 self.open_run(run);
                 self.keep_unreal_profile(text);

@@ -20,7 +20,6 @@ impl Store {
     }
 
     /// The size of the stage; none if the run is not shown on one.
-    #[doc(hidden)]
     #[must_use]
     pub const fn stage_plan(&self) -> Option<Plan> {
         self.staging.plan

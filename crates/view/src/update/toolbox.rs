@@ -21,7 +21,6 @@ impl Store {
     }
 
     /// Adds tools, and returns the messages that have waited for them. The caller dispatches those.
-    #[doc(hidden)]
     #[must_use]
     pub fn install(&mut self, tools: Toolbox) -> Vec<Msg> {
         for tool in tools.installed {
@@ -42,7 +41,6 @@ impl Store {
 
     /// Makes the view model leave out what is slow to compute: the forecast, and the log editor's answers. The caller
     /// paints the rest, and then calls [`Self::resume_work`].
-    #[doc(hidden)]
     pub fn defer_work(&mut self, is_on: bool) {
         self.toolbox.defers_work = is_on;
         self.held_health.take_if(|held| held.is_interim);
@@ -52,7 +50,6 @@ impl Store {
     }
 
     /// A copy that leaves nothing out.
-    #[doc(hidden)]
     #[must_use]
     // Each crate that calls `clone` would get its own 12 KB of it.
     #[inline(never)]
@@ -63,7 +60,6 @@ impl Store {
     }
 
     /// True if the view model leaves something out.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_deferred_work(&self) -> bool {
         let store = self.on_screen();
@@ -71,7 +67,6 @@ impl Store {
     }
 
     /// Runs one slice of the deferred work.
-    #[doc(hidden)]
     pub fn resume_work(&mut self) {
         if let Some(walkthrough) = &mut self.walkthrough {
             return walkthrough.resume_work();
@@ -85,7 +80,6 @@ impl Store {
     }
 
     /// The group of a tool that is open or has a waiting message, but is not installed.
-    #[doc(hidden)]
     #[must_use]
     pub fn missing_tools(&self) -> Option<ToolGroup> {
         // An embed reports its height once it has all its panels.
@@ -111,7 +105,6 @@ impl Store {
     }
 
     /// Gives up on the missing tools. A draft and an edited table are kept.
-    #[doc(hidden)]
     pub fn cancel_missing_tools(&mut self) {
         self.toolbox.waiting.clear();
         self.toolbox.is_cancelled = true;

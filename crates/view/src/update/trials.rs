@@ -6,8 +6,8 @@ use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::state::window::Window;
 use crate::tools::compare::trials::state::TrialsMsg;
-use playback::internal::failover::Bracket;
-use scenario::internal::ViewOption;
+use playback::failover::Bracket;
+use scenario::ViewOption;
 use sim::{Span, Time};
 
 impl Store {

@@ -3,8 +3,7 @@
 use crate::state::notice::Notice;
 use crate::state::past::Change;
 use crate::state::store::Store;
-use playback::internal::SavedView;
-use playback::{Playback, Remark};
+use playback::{Playback, Remark, SavedView};
 
 impl Store {
     /// Restores the state before the last change.

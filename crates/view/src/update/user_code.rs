@@ -24,7 +24,6 @@ impl Store {
     }
 
     /// The same with only these tools.
-    #[doc(hidden)]
     #[must_use]
     pub fn user_code_with(
         address: &str,

@@ -9,7 +9,6 @@ use sim::{BranchId, MarkKind};
 
 impl Store {
     /// The store that is on the screen: that of the walkthrough while it is open.
-    #[doc(hidden)]
     #[must_use]
     pub fn on_screen(&self) -> &Self {
         self.walkthrough.as_deref().unwrap_or(self)

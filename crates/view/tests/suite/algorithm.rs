@@ -5,12 +5,12 @@ use raft::{Index, Rule};
 use sim::{RoleKind, ServerAct, Time};
 use std::rc::Rc;
 use view::embed::Embed;
-use view::internal::{
-    AlgorithmMsg, AlgorithmView, Handler, LineView, Page, Purpose, ShareMsg, State, StoryMsg,
-};
 use view::msg::Msg;
+use view::panel::ListingLine;
 use view::store::Store;
+use view::tools::{AlgorithmMsg, AlgorithmView, Purpose, ShareMsg, StoryMsg};
 use view::words::Language;
+use view::{Handler, Page, State};
 
 /// S1 has two entries that S2 replaces, two at a time.
 const REPAIR: &str = "servers 3; seed 7; raft batch 2; at 10ms timeout S1; at 300ms put x 1; at 400ms isolate S1; \
@@ -51,7 +51,7 @@ fn handlers(store: &mut Store) -> Vec<Handler> {
     shown(store).listings.iter().map(|it| it.handler).collect()
 }
 
-fn line(store: &mut Store, id: &str) -> LineView {
+fn line(store: &mut Store, id: &str) -> ListingLine {
     shown(store).listings[0].lines.iter().find(|it| it.line.id == id).expect("the line").clone()
 }
 

@@ -6,10 +6,11 @@ use raft::{Rule, RuleSet};
 use scenario::corpus;
 use sim::{Property, Run, Script, Time, Violation};
 use std::fmt::Write;
-use view::internal::{Page, ViolationMsg};
+use view::Page;
 use view::msg::Msg;
 use view::panel::StepView;
 use view::store::Store;
+use view::tools::ViolationMsg;
 
 /// The rows about the first violation of a property, or of any, the oldest first.
 fn story(store: &mut Store, property: Option<Property>) -> Vec<StepView> {

@@ -7,7 +7,7 @@ use raft::NodeId;
 use scenario::Language;
 use view::choice::{MenuOf, Theme};
 
-use view::internal::Page;
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
 

@@ -3,7 +3,7 @@
 use crate::support::clusters::{Truth, random_cluster, truth};
 use crate::support::{at_end, headline};
 use sim::{Link, World};
-use view::internal::Page;
+use view::Page;
 
 const FIVE: &str = "servers 5; at 0us timeout S1";
 

@@ -2,12 +2,14 @@
 
 use crate::support::clusters::random_cluster;
 use crate::support::{at_end, headline};
-use playback::internal::{Health, StateReport};
+use playback::Health;
+use playback::messages::StateReport;
 use raft::NodeId;
 use sim::{ServerAct, Time};
-use view::internal::{Answers, Edit, EditorRow, EditorView, Page};
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{Answers, Edit, EditorRow, EditorView};
 
 const HEALTHY: &str = "at 0s timeout S1; end 1s";
 const WORKS: &str = "Writes can commit.";

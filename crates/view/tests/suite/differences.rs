@@ -16,7 +16,7 @@ fn switches() -> Vec<Rule> {
 
 fn without_settings(server: &Server) -> Node {
     let mut node = server.node().clone();
-    raft::internal::set_disabled_rules(&mut node, RuleSet::NONE);
+    raft::simulation::set_disabled_rules(&mut node, RuleSet::NONE);
     node
 }
 

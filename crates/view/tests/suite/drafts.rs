@@ -1,10 +1,11 @@
 //! A scenario text that was not run is never lost.
 
 use crate::support::open;
+use view::Page;
 use view::choice::Tool;
-use view::internal::{Page, ScenarioMsg, SettingsMsg};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{ScenarioMsg, SettingsMsg};
 
 fn write(store: &mut Store, text: &str) {
     store.dispatch(Msg::Scenario(ScenarioMsg::Write(text.into())));

@@ -1,18 +1,18 @@
 //! Edits in the card, and the panels and verdicts after one.
 
 use crate::support::{open_any, seek};
-use explore::internal::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
-use playback::internal::Narrator;
+use explore::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
+use playback::messages::Narrator;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Language;
-use sim::internal::{Field, edits};
-use sim::{MessageAct, MessageKind, Time};
+use sim::{Field, MessageAct, MessageKind, Time};
 use view::events::Teller;
-use view::internal::ViolationMsg;
+use view::tools::ViolationMsg;
 
-use view::internal::{CardEdit, Editing, Page, StoryView};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{Editing, StoryView};
+use view::{CardEdit, Page};
 
 const DENIED: &str = "manual on; step timeout S1; step timeout S3; step deliver S1->S2; step deliver S2->S1; \
     step deliver S3->S2";
@@ -61,10 +61,10 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
         assert!(shown.contains("voteGranted: false → true"), "{shown}");
     }
     let shared = open_any(&store.shared_link().unwrap());
-    assert_eq!(edits(shared.timeline().world()), edits(store.timeline().world()));
+    assert_eq!(shared.timeline().world().edits(), store.timeline().world().edits());
 
     store.dispatch(Msg::Undo);
-    assert_eq!((edits(store.timeline().world()).len(), denials_on_timeline(&store)), (0, 1));
+    assert_eq!((store.timeline().world().edits().len(), denials_on_timeline(&store)), (0, 1));
     store.dispatch(Msg::Redo);
     store.dispatch(Msg::Act(MessageAct::Deliver(denial).into()));
     let broken = Page::of_one_run(&store).run.why.violation.unwrap();
@@ -74,7 +74,7 @@ fn a_forged_vote_is_previewed_shown_everywhere_and_can_be_replayed_without() {
 
     store.dispatch(Msg::Violation(ViolationMsg::Replay));
     let world = store.timeline().world();
-    assert_eq!((world.now(), world.broken().len(), edits(world).len()), (Time::ms(7), 0, 0));
+    assert_eq!((world.now(), world.broken().len(), world.edits().len()), (Time::ms(7), 0, 0));
     assert!(
         Page::of_one_run(&store).run.timeline.to < Time::ms(100),
         "the steps fill the timeline"
@@ -164,7 +164,7 @@ fn the_story_and_the_lesson_view_name_a_forged_vote() {
     let moment = lesson.timeline().now();
     lesson.dispatch(Msg::Violation(ViolationMsg::Replay));
     assert_eq!(lesson.timeline().now(), moment);
-    assert!(edits(lesson.timeline().world()).is_empty());
+    assert!(lesson.timeline().world().edits().is_empty());
     assert_eq!(lesson.timeline().world().broken(), []);
 
     lesson.dispatch(Msg::Undo);
@@ -186,6 +186,6 @@ fn both_runs_of_a_comparison_have_the_edit() {
     assert!(store.playback().pair().is_some());
     assert_eq!(timeline.branches().len(), 2);
     for branch in timeline.branches() {
-        assert_eq!(sim::internal::branch_edits(branch.history()).len(), 1);
+        assert_eq!(branch.history().edits().len(), 1);
     }
 }

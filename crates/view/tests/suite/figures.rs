@@ -2,11 +2,11 @@
 
 use sim::Time;
 use view::embed::Embed;
-use view::internal::{FigureMsg, Page, TaskView};
 use view::msg::{Msg, Press};
 use view::queries::{Asked, Question};
 use view::store::Store;
 use view::words::Language;
+use view::{FigureMsg, Page, TaskView};
 
 const TASKS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenario/lessons/tasks");
 const FRAME_MS: u32 = 20;
@@ -237,7 +237,7 @@ fn each_dead_end_of_the_course_has_a_sentence_that_survives_printing() {
     for file in std::fs::read_dir(TASKS).unwrap() {
         let path = file.unwrap().path();
         let scenario = scenario::parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
-        let solutions = scenario::internal::Solutions::of(&scenario).unwrap();
+        let solutions = scenario::Solutions::of(&scenario).unwrap();
         assert_eq!(solutions.unexplained_dead_end(), None, "{path:?}");
         assert_eq!(scenario::parse(&scenario::print(&scenario)).unwrap(), scenario);
     }
@@ -249,7 +249,7 @@ fn a_wrong_choice_that_is_incomplete_or_never_shown_is_reported() {
         |lines: &str| scenario::parse(&text("three-and-two").replace("if west is down", lines));
     let impossible = with("if S1 has x = 9").unwrap();
     assert_eq!(scenario::check(&impossible).len(), 1);
-    let solutions = scenario::internal::Solutions::of(&impossible).unwrap();
+    let solutions = scenario::Solutions::of(&impossible).unwrap();
     assert_eq!(solutions.unexplained_dead_end().unwrap(), "\"Lose west\"");
 
     assert!(with("").unwrap_err().to_string().contains("“if …” before"));
@@ -419,6 +419,6 @@ fn an_impossible_condition_is_reported_at_its_line() {
     let failures = scenario::check(&scenario::parse(&text).unwrap());
     assert_eq!(text.lines().nth(failures[0].line as usize - 1), Some("when leader has x = 7"));
 
-    let preview = view::internal::TaskPreview::of(&text, Language::ENGLISH).unwrap();
+    let preview = view::tools::TaskPreview::of(&text, Language::ENGLISH).unwrap();
     assert!(preview.check[1].starts_with("“when leader has x = 7”: expected the goal"));
 }

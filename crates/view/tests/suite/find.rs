@@ -6,11 +6,12 @@ use raft::Rule;
 use sim::{Property, Time};
 use view::choice::Tool;
 use view::finder::{Fault, Finder, Mix, News, SearchOptions, Share, Task};
-use view::internal::{Effect, FindMsg, Page};
 use view::msg::Msg;
-use view::panel::{Content, FindView, FoundView};
+use view::panel::Content;
 use view::store::Store;
+use view::tools::{FindMsg, FindView, FoundView};
 use view::words::Language;
+use view::{Effect, Page};
 
 fn open_greeting() -> Store {
     open_any("")

@@ -2,9 +2,9 @@
 
 use crate::support::at_end;
 use crate::support::clusters::random_cluster;
-use playback::internal::Narrator;
+use playback::messages::Narrator;
 use raft::{Body, LogPosition, NodeId, Rule};
-use sim::internal::story::{Row, Step};
+use sim::story::{Row, Step};
 use sim::{RoleKind, Run, Script, Server, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use view::words::Language;

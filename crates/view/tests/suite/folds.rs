@@ -1,8 +1,10 @@
 //! Long logs fold, and keep their commands where they differ.
 
 use crate::support::{at_end, seek};
-use view::internal::{LogColumn, Page, Table};
+use view::Page;
+use view::geometry::LogColumn;
 use view::msg::Msg;
+use view::panel::Table;
 use view::store::Store;
 
 /// S1 and S2 have `old` entries from index 42 on, where the others have a no-op and `new` entries.

@@ -4,10 +4,11 @@ use crate::support::clusters::{Truth, random_cluster, truth};
 use crate::support::{at_end, headline, open};
 use sim::Time;
 use view::choice::Theme;
-use view::internal::{Page, ToolSet, Toolbox};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::ToolSet;
 use view::words::Language;
+use view::{Page, Toolbox};
 
 fn clusters() -> impl Iterator<Item = [&'static str; 3]> {
     let lines = include_str!("clusters.txt").lines().skip(1);

@@ -1,8 +1,7 @@
 //! The stage draws any partition as groups.
 
 use crate::support::at_end;
-use view::internal::{StageMark, captioned, marks};
-use view::stage::{Plan, Scene, Stage};
+use view::stage::{Plan, Scene, Stage, StageMark, captioned, marks};
 
 fn stage_of(lines: &str) -> Scene {
     let store = at_end(lines);

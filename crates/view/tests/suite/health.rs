@@ -1,18 +1,19 @@
 //! The facts in the sentence about the cluster, judged by counting and by playing on, and its pace.
 
 use crate::support::{headline, open_any, play, put};
-use playback::internal::{Health, StateReport, Wait};
+use playback::messages::StateReport;
+use playback::{Health, Wait};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use raft::{NodeId, NodeSet, Rule};
-use sim::internal::{Edit, EditTarget, Field, Recovery, RecoveryStyle, set, set_manual};
 use sim::{
-    Act, Amount, DiskAct, DiskState, LinkAct, LinkSelector, MemberAct, Outcome, RequestStatus,
-    RoleKind, Server, ServerAct, Settings, Span, Target, Time, World,
+    Act, Amount, DiskAct, DiskState, Edit, EditTarget, Field, LinkAct, LinkSelector, MemberAct,
+    Outcome, Recovery, RecoveryStyle, RequestStatus, RoleKind, Server, ServerAct, Settings, Span,
+    Target, Time, World, set,
 };
 use std::collections::BTreeSet;
+use view::Page;
 use view::choice::Theme;
-use view::internal::Page;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -46,7 +47,7 @@ fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
         34 => MemberAct::AddLearner(world.next_server()?).into(),
         35 => MemberAct::AddLearner(one).into(),
         24 => Act::Recovery(Recovery { server: one, style: RecoveryStyle::Etcd }),
-        25 => set_manual(!world.settings().manual)?,
+        25 => Act::set_manual(!world.settings().manual)?,
         26 => set("pre-vote", Amount::Switch(true))?,
         27 => LinkAct::Cut(LinkSelector { from: None, ..LinkSelector::one(one, world.leader()?) })
             .into(),
@@ -71,7 +72,7 @@ fn random_edit(world: &World, server: NodeId, side: NodeSet, rng: &mut TestRng) 
 /// The same world in automatic mode.
 fn automatic(world: &World) -> World {
     let mut world = world.clone();
-    world.step(set_manual(false).expect("a setting"));
+    world.step(Act::set_manual(false).expect("a setting"));
     world
 }
 
@@ -171,7 +172,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
         ("violated", !world.broken().is_empty())
     } else if has("separate clusters") || has("Their running servers") {
         let are_leaders = !has("lead separate") || named.iter().all(|it| leads(it));
-        let is_recovered = !sim::internal::recoveries(world).is_empty();
+        let is_recovered = !world.recoveries().is_empty();
         ("separate", is_recovered && are_leaders && named.iter().all(|it| is_up(it)))
     } else if has("disagree about") {
         let voters = world.servers().iter().map(|it| it.node().configuration().0.voters.bits());
@@ -392,8 +393,8 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
 
 /// The recent records, which Why lists where it has no algorithm to show.
 fn records(store: &mut Store) -> Vec<view::panel::Why> {
-    store.dispatch(view::msg::Msg::Story(view::internal::StoryMsg::ShowRecords(true)));
-    Page::with_viewers(store, &view::internal::Viewers::default(), false).run.why.records.to_vec()
+    store.dispatch(view::msg::Msg::Story(view::tools::StoryMsg::ShowRecords(true)));
+    Page::with_viewers(store, &view::tools::Viewers::default(), false).run.why.records.to_vec()
 }
 
 #[test]
@@ -409,7 +410,7 @@ fn a_timer_that_changed_nothing_is_no_event() {
 fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
     let mut store = open_at(&format!("{FIVE}end 2s"), 500);
     let start = |store: &mut Store| Page::of(store, false).run.timeline.from;
-    store.dispatch(Msg::Act(set_manual(true).expect("a setting")));
+    store.dispatch(Msg::Act(Act::set_manual(true).expect("a setting")));
     assert_eq!(start(&mut store), Time::ZERO);
     store.dispatch(Msg::Act(put(Target::Leader, "y")));
     assert!(Time::ms(500) <= start(&mut store));

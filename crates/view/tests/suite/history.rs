@@ -4,15 +4,13 @@ use crate::support::{open, server};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use scenario::{Pin, Variable};
-use sim::internal::set_manual;
 use sim::{LinkAct, Script, ServerAct, Time};
 use view::choice::{Opening, Tool};
-use view::internal::{
-    AlgorithmMsg, CompareMsg, Edit, Effect, HistoryStep, Page, ScenarioMsg, SearchMsg,
-};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{AlgorithmMsg, CompareMsg, Edit, ScenarioMsg, SearchMsg};
 use view::visit::Visit;
+use view::{Effect, HistoryStep, Page};
 
 /// A browser's tab: the page and its history.
 #[derive(Clone)]
@@ -70,7 +68,7 @@ fn gestures() -> Vec<Vec<Msg>> {
         Msg::Act(ServerAct::Crash(server(2)).into()),
         Msg::Act(ServerAct::Restart(server(1)).into()),
         Msg::Act(LinkAct::Heal().into()),
-        Msg::Act(set_manual(true).expect("a setting")),
+        Msg::Act(sim::Act::set_manual(true).expect("a setting")),
         Msg::Seek(Time(300_000)),
         Msg::Seek(Time(1_200_000)),
         Msg::StepForward,

@@ -7,9 +7,9 @@ use crate::support::{at_end, open, seek, server};
 use raft::Body;
 use scenario::Language;
 use sim::Time;
+use view::Page;
+use view::drawing::{Form, LanesDrawing, ScreenSpeed, Shape};
 use view::geometry::Anchor;
-use view::internal::Page;
-use view::internal::drawing::{Form, LanesDrawing, ScreenSpeed, Shape};
 use view::msg::Msg;
 use view::store::Store;
 

@@ -2,7 +2,7 @@
 
 use crate::support::{at_end, headline, seek};
 use sim::{RoleKind, Time, World};
-use view::internal::Page;
+use view::Page;
 use view::msg::Msg;
 
 /// Two leaders lose their majority, one by a crash and one by a partition, and the logs of S3 and S4 then conflict.

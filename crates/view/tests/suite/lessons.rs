@@ -6,10 +6,11 @@ use raft::NodeId;
 use sim::ServerAct;
 use std::rc::Rc;
 use view::choice::Opening;
-use view::internal::{CourseMsg, Effect, LessonPanel, Page, ScenarioMsg};
 use view::msg::Msg;
-use view::panel::{Course, Dialog};
+use view::panel::{Dialog, LessonPanel};
 use view::store::Store;
+use view::tools::{Course, CourseMsg, ScenarioMsg};
+use view::{Effect, Page};
 
 fn lesson(store: &Store) -> LessonPanel {
     LessonPanel::of(store).expect("a lesson is open")

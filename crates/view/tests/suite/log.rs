@@ -2,9 +2,10 @@
 
 use crate::support::open_any;
 use sim::Property;
-use view::internal::{ImportMsg, Page};
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::ImportMsg;
 
 fn open_log(text: &str) -> Store {
     let mut store = open_any("");

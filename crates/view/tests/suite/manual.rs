@@ -2,11 +2,10 @@
 
 use crate::support::{act, open, press, server};
 use proptest::prelude::*;
-use sim::internal::set_manual;
 use sim::{MessageAct, ServerAct, Several, Span, Time};
-use view::internal::{Page, Pending};
+use view::Page;
 use view::msg::Msg;
-use view::panel::Motion;
+use view::panel::{Motion, Pending};
 use view::store::Store;
 use view::words::Language;
 
@@ -135,7 +134,7 @@ proptest! {
                 (6, _) => Msg::Act(MessageAct::DeliverAll(Several::All).into()),
                 (7, _) => Msg::Act([ServerAct::Crash, ServerAct::Restart, ServerAct::Pause][place / 3](id).into()),
                 (8, _) => Msg::Act(ServerAct::Resume(id).into()),
-                (9, _) => Msg::Act(set_manual(!world.settings().manual).unwrap()),
+                (9, _) => Msg::Act(sim::Act::set_manual(!world.settings().manual).unwrap()),
                 (10, _) => [Msg::StepBack, Msg::StepForward, Msg::Undo][place % 3].clone(),
                 (11, _) => Msg::Act(scenario::act("put x 1", world.all()).unwrap()),
                 _ => Msg::Act(ServerAct::ElectionTimeout(id).into()),
@@ -150,7 +149,7 @@ proptest! {
         prop_assert_eq!(reloaded.timeline().world().digest(), digest);
         let written = store.scenario();
         prop_assert_eq!(scenario::parse(&scenario::print(&written)).unwrap().script, written.script);
-        act(&mut store, set_manual(false).unwrap());
+        act(&mut store, sim::Act::set_manual(false).unwrap());
         store.dispatch(Msg::Seek(store.timeline().now() + Span::ms(8_000)));
         prop_assert_eq!(store.timeline().world().broken(), []);
     }

@@ -2,11 +2,11 @@
 
 #![allow(clippy::float_arithmetic, reason = "measures are floats")]
 
-use view::internal::measures::{
+use view::stage::Lane;
+use view::stage::measures::{
     BRACKETS_HEIGHT, LEGEND_HEIGHT, LOGS, Layout, MEMBERS, MEMBERS_HEIGHT, SMALL_STAGE_TERM_SIZE,
     diameter, figure,
 };
-use view::stage::Lane;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/styles/measures.css");
 const LANES: [(Lane, &str); 4] = [

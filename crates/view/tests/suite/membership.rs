@@ -1,12 +1,12 @@
 //! The names of servers that join and leave, and the sites that are cut off.
 
 use crate::support::{at_end, headline, run_view, server};
-use playback::internal::{ServerState, removed_servers};
+use playback::{ServerState, removed_servers};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use raft::{NodeSet, Payload};
 use sim::World;
-use view::internal::Page;
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
 use view::words::Language;
@@ -37,7 +37,7 @@ fn random_run(seed: u64) -> String {
 
 /// The servers that some log shows as members at one committed index, and not at the last.
 fn removed_by_logs(world: &World) -> NodeSet {
-    let longest = world.servers().iter().max_by_key(|it| sim::internal::last_commit_index(it));
+    let longest = world.servers().iter().max_by_key(|it| it.last_commit_index());
     let longest = longest.expect("a server");
     let mut former = NodeSet::first(5);
     let mut latest = former;
@@ -141,7 +141,7 @@ fn a_write_waits_for_either_of_two_sites_that_are_equally_far() {
     let sites = "site a S1; site b S2; site c S3; rtt all 20ms; at 0us timeout S1";
     for (fault, awaited) in [("put x 1", "b or c,"), ("crash S2", "c,")] {
         let store = at_end(&format!("{sites}; at 500ms {fault}; end 1s"));
-        let health = playback::internal::Health::of(store.timeline().world());
+        let health = playback::Health::of(store.timeline().world());
         let last = health.conditions.last().expect("a condition").sentence(Language::ENGLISH);
         assert!(last.starts_with(&format!("Every write waits for {awaited}")), "{last}");
     }

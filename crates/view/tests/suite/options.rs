@@ -1,9 +1,9 @@
 //! Each view option after each kind of address.
 
 use crate::support::open_any;
-use scenario::internal::ViewOption;
+use scenario::ViewOption;
+use view::Page;
 use view::choice::{Tab, Tool};
-use view::internal::Page;
 
 /// The examples in the manual's table of options.
 fn documented() -> Vec<&'static str> {

@@ -5,11 +5,12 @@ use crate::support::open_any;
 use raft::{NodeId, Rule};
 use scenario::Change;
 use sim::{Amount, ServerAct, Setting, Time};
+use view::Page;
 use view::choice::Tool;
-use view::internal::{CompareMsg, Page, SettingsMsg};
 use view::msg::Msg;
-use view::panel::{CompareView, Content, PairView, RuleRow};
+use view::panel::Content;
 use view::store::Store;
+use view::tools::{CompareMsg, CompareView, PairView, RuleRow, SettingsMsg};
 
 /// S5 is alone from 600 ms to 1 s.
 const RUN: &str = "raft-scenario 1

@@ -3,11 +3,12 @@
 use crate::support::{act, open, server, sharing};
 use scenario::{Pin, Variable};
 use sim::{ServerAct, Time};
+use view::Page;
 use view::choice::{Opening, Tool};
-use view::internal::{Page, ScenarioMsg, ShareMsg};
 use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Store;
+use view::tools::{ScenarioMsg, ShareMsg};
 
 fn shared(store: &mut Store, choices: &[Msg]) -> Store {
     store.dispatch(Msg::Open(Opening::Share));

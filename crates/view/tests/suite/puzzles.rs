@@ -3,13 +3,10 @@
 use crate::support::open;
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
-use scenario::Language;
-use scenario::internal::{MAX_MOVES, Proof};
+use scenario::{Language, MAX_MOVES, Proof};
 use view::choice::Theme;
-use view::internal::puzzle::{
-    Address, Advice, LEVELS, Phase, PuzzleMsg, PuzzleView, Rescue, Session,
-};
-use view::internal::{Page, State, puzzle_fragment};
+use view::puzzle::{Address, Advice, LEVELS, Phase, PuzzleMsg, PuzzleView, Rescue, Session};
+use view::{Page, State, puzzle_fragment};
 
 /// A link to each level's solution, its struck line, and the digest of its run. Links promise these for good.
 const SOLVED: [(&str, &str, &str); 10] = [

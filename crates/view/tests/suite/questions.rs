@@ -3,15 +3,14 @@
 #![allow(clippy::float_arithmetic, reason = "the page measures time in floats")]
 
 use crate::support::{open, server};
-use explore::internal::Goal;
+use explore::Goal;
 use scenario::Language;
 use sim::{BranchId, Time};
 use view::choice::Theme;
-use view::internal::{
-    Edit, Effect, Offer, Page, SearchMsg, SearchTask, SearchView, ToolSet, Toolbox,
-};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{Edit, Offer, SearchMsg, SearchTask, SearchView, ToolSet};
+use view::{Effect, Page, Toolbox};
 
 const ANY: Goal = Goal::Violation(None);
 
@@ -200,7 +199,7 @@ fn every_note_of_every_lesson_gets_answers() {
                 .map(|it| (it.node().id(), it.node().log().last_index().0 as usize));
             for entry in entries {
                 let (answers, goals) =
-                    view::internal::Answers::in_run(&timeline, entry, Language::ENGLISH);
+                    view::tools::Answers::in_run(&timeline, entry, Language::ENGLISH);
                 let is_asked = |goal: &Goal| {
                     let view = SearchView::unanswered(&timeline, *goal, Language::ENGLISH);
                     view.verdict.is_some() || view.offer == Some(Offer::Start)

@@ -1,10 +1,11 @@
 //! The recent runs: one for each text, and none lost to another.
 
 use crate::support::{open, server};
-use view::internal::{RecentRun, RunKeeper, ScenarioMsg};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::ScenarioMsg;
 use view::words::Language;
+use view::{RecentRun, RunKeeper};
 
 struct Tab {
     store: Store,

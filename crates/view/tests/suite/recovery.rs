@@ -1,8 +1,8 @@
 //! Forced recovery in the lab.
 
 use raft::NodeId;
+use view::Page;
 use view::choice::{MenuOf, Theme};
-use view::internal::Page;
 use view::msg::Msg;
 use view::panel::{MenuRow, MenuView};
 use view::store::Store;
@@ -36,7 +36,7 @@ fn the_cost_comes_before_the_recovery_and_undo_takes_it_back() {
 
     store.dispatch(row(&costs, "etcd").items[0].message.clone());
     assert!(Page::of_one_run(&store).run.card.menu.is_none());
-    assert_eq!(sim::internal::recoveries(store.timeline().world()).len(), 1);
+    assert_eq!(store.timeline().world().recoveries().len(), 1);
     let mut undone = store.clone();
     undone.dispatch(Msg::Undo);
     assert_eq!(undone.timeline().world().digest(), digest);

@@ -4,9 +4,9 @@
 use crate::support::open;
 use scenario::link::{self, Reading, ShareLink};
 use sim::{Run, Settings};
-use view::internal::{ScenarioMsg, SettingsMsg};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{ScenarioMsg, SettingsMsg};
 
 /// The link that the last release made at a note of a lesson.
 fn old_link(lesson: &scenario::lessons::Lesson, note: usize) -> (String, sim::Digest) {

@@ -1,11 +1,11 @@
 //! The role diagram draws each transition on its arrow, with its cause.
 
 use crate::support::{act, at_end, open, run_view, seek, server};
+use view::drawing::{ArrowDrawing, RolesDrawing};
 use view::geometry::Size;
-use view::internal::ImportMsg;
-use view::internal::drawing::{ArrowDrawing, RolesDrawing};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::ImportMsg;
 
 const QUORUM: &str =
     "servers 3; raft pre-vote on; raft check-quorum on; at 0us timeout S1; at 200ms crash S2 S3";

@@ -5,9 +5,9 @@ use crate::support::{act, open, put, seek, server, sharing};
 use sim::{BranchId, ServerAct, Target, Time, TimedAction};
 use view::choice::Opening;
 use view::embed::Embed;
-use view::internal::{ScenarioMsg, ShareMsg};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{ScenarioMsg, ShareMsg};
 use view::words::Language;
 
 fn add_note(store: &mut Store, text: &str) {
@@ -202,5 +202,5 @@ fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
     let saved = format!("{effects:?}");
     assert!(saved.contains("# Mine") && saved.contains("crash S2"), "{saved}");
     assert!(!sharing(&store).has_draft);
-    assert!(view::internal::Page::of(&mut store, false).chrome.notice.is_none());
+    assert!(view::Page::of(&mut store, false).chrome.notice.is_none());
 }

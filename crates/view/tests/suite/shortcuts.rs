@@ -2,8 +2,8 @@
 
 use crate::support::{open, server};
 use sim::Time;
+use view::Page;
 use view::choice::{Composed, MenuOf};
-use view::internal::Page;
 use view::keys::TABLE;
 use view::msg::Msg;
 use view::panel::Item;
@@ -52,7 +52,7 @@ fn a_key_in_a_menu_has_no_other_meaning_outside_it() {
 
 #[test]
 fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
-    use view::internal::Page;
+    use view::Page;
 
     let mut store = crate::support::open("servers=3&seed=7&at=1s");
     store.dispatch(view::msg::Msg::ToggleClusterMenu);
@@ -68,8 +68,8 @@ fn the_cluster_menu_needs_no_selection_and_escape_closes_it() {
 
 #[test]
 fn a_remote_turns_the_notes_on_the_stage_and_leaps_in_the_lab() {
-    use view::internal::Keystroke;
     use view::msg::Msg;
+    use view::panel::Keystroke;
     use view::stage::Screen;
     let mut store = open("lesson/cut-off-leader");
     store.dispatch(Msg::Screen(Screen::Stage));

@@ -2,11 +2,12 @@
 
 use crate::support::{at_end, headline};
 use view::choice::Tool;
-use view::internal::SettingsMsg;
+use view::tools::SettingsMsg;
 
-use view::internal::{Page, SiteField, SitesMsg};
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{SiteField, SitesMsg};
 
 const RUN: &str = "profile etcd-3.6; site virginia S1 S2; site ohio S3 S4; site oregon S5; \
     rtt virginia ohio 12ms; rtt virginia oregon 70ms; rtt ohio oregon 50ms; at 0us timeout S1; end 2s";

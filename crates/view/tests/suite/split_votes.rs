@@ -2,9 +2,10 @@
 
 use crate::support::at_end;
 use sim::RoleKind;
-use view::internal::{Page, StoryMsg, StoryRow};
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{StoryMsg, StoryRow};
 
 const RIVALS: &str = "at 1ms timeout S1; at 1ms timeout S2";
 

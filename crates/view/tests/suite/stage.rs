@@ -5,11 +5,11 @@ use crate::support::open_any;
 use raft::NodeId;
 use scenario::{Language, Marked, lessons};
 use sim::Time;
+use view::Page;
 use view::choice::Tool;
 use view::embed::Embed;
-use view::internal::{Arrow, Page, StageMark, marks};
 use view::msg::Msg;
-use view::stage::{Lane, Narration, Press, Ring, Screen};
+use view::stage::{Arrow, Lane, Narration, Press, Ring, Screen, StageMark, marks};
 use view::store::Store;
 
 fn told(store: &Store) -> Narration {

@@ -4,11 +4,12 @@
 use crate::support::open_any;
 use raft::Index;
 use scenario::{Language, lessons};
+use view::Page;
 use view::choice::Tool;
-use view::internal::{Claim, Edit, Page, ScenarioMsg, StageMark, marks};
 use view::msg::Msg;
-use view::stage::Screen;
+use view::stage::{Screen, StageMark, marks};
 use view::store::Store;
+use view::tools::{Claim, Edit, ScenarioMsg};
 
 fn play(store: &mut Store) {
     for _ in 0..300 {
@@ -369,7 +370,7 @@ fn followers_whose_terms_share_a_colour_name_them() {
 fn a_second_run_without_a_comparison_gets_a_warning() {
     let warnings = |setting: &str| {
         let text = format!("raft-scenario 1\nservers 3\n{setting}\nnote A.\nMark second-run\n");
-        scenario::internal::static_warnings(&text, Language::ENGLISH)
+        scenario::static_warnings(&text, Language::ENGLISH)
     };
     let [(line, text)] = &warnings("seed 7")[..] else { panic!("expected one warning") };
     assert!(*line == 5 && text.contains("compare"), "{line}: {text}");

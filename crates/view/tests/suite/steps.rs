@@ -2,9 +2,10 @@
 
 use crate::support::clusters::random_cluster;
 use crate::support::{at_end, open};
-use view::internal::{Page, StoryMsg};
+use view::Page;
 use view::msg::Msg;
 use view::stage::{EntryView, Lane, Stage};
+use view::tools::StoryMsg;
 
 /// Equal writes on both sides of a partition of servers that are no neighbours.
 const CLICKS: &str = "seed 5; at 400ms put x 1; at 988.637ms crash S1; at 1.189113s restart S1; \

@@ -1,14 +1,15 @@
 //! The story in words, and what a link tells its reader.
 
 use crate::support::{act, open, server};
-use playback::internal::Narrator;
+use playback::messages::Narrator;
 use sim::{Act, ServerAct, Time, Timeline};
-use view::internal::ImportMsg;
+use view::tools::ImportMsg;
 
-use view::internal::{Page, StoryMsg, StoryView};
+use view::Page;
 use view::msg::Msg;
 use view::stage::Screen;
 use view::store::Store;
+use view::tools::{StoryMsg, StoryView};
 use view::words::Language;
 
 fn played(lines: &str, ms: u64) -> Store {
@@ -61,7 +62,7 @@ fn a_joint_membership_commits_before_the_new_one_is_appended() {
 
 #[test]
 fn a_recovery_names_the_writes_that_its_cost_has_predicted() {
-    use sim::internal::{Recovery, RecoveryStyle};
+    use sim::{Recovery, RecoveryStyle};
 
     let mut totals = [0, 0];
     for case in 0..48_u64 {

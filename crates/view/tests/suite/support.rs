@@ -3,18 +3,15 @@
 pub(crate) mod clusters;
 
 use raft::NodeId;
-use sim::internal::wait_until;
 use sim::{Act, ClientAct, Command, Span, Target, Time, World};
 use std::rc::Rc;
 use view::choice::{Opening, Theme};
-use view::internal::{
-    Answers, DrawerPanel, Effect, Headline, Keystroke, Page, RunView, ShareView, SitesView,
-    TrialsView,
-};
 use view::msg::Msg;
-use view::panel::{Content, Dialog, TextView};
+use view::panel::{Content, Dialog, DrawerPanel, Headline, Keystroke};
 use view::store::Store;
+use view::tools::{Answers, ShareView, SitesView, TextView, TrialsView};
 use view::words::Language;
+use view::{Effect, Page, RunView};
 
 /// Opens a run in English, even if it has a warning or an error.
 pub(crate) fn open_any(run: &str) -> Store {
@@ -57,10 +54,10 @@ pub(crate) fn press(store: &mut Store, key: &str) -> Vec<Effect> {
 pub(crate) fn play(world: &mut World, ms: u64) {
     let until = world.now() + Span::ms(ms);
     while let Some((_, event)) = world.next().filter(|(at, _)| *at <= until) {
-        wait_until(world, world.next().map_or(until, |(at, _)| at));
+        world.wait_until(world.next().map_or(until, |(at, _)| at));
         world.step(event);
     }
-    wait_until(world, until);
+    world.wait_until(until);
 }
 
 pub(crate) fn put(to: Target, key: &str) -> Act {

@@ -3,9 +3,10 @@
 use crate::support::{open, server};
 use sim::Time;
 
-use view::internal::{Claim, Edit, EditorView, PRESETS, Page, RowEdit};
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{Claim, Edit, EditorView, PRESETS, RowEdit};
 
 fn edit(store: &mut Store, edit: Edit) {
     store.dispatch(Msg::EditTable(edit));

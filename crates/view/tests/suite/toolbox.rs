@@ -1,12 +1,11 @@
 //! A store that gets its tools later, as in the page, ends up like one that has them all.
 
 use view::choice::{Opening, Theme, Tool};
-use view::internal::{
-    Edit, ImportMsg, Page, ScenarioMsg, SearchMsg, ToolGroup, ToolSet, Toolbox, Viewers,
-};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::{Edit, ImportMsg, ScenarioMsg, SearchMsg, ToolSet, Viewers};
 use view::words::Language;
+use view::{Page, ToolGroup, Toolbox};
 
 fn open_with_tools(run: &str, tools: Toolbox) -> Store {
     Store::open_with("https://a.example/", run.as_bytes(), Language::ENGLISH, Theme::System, tools)

@@ -1,11 +1,12 @@
 //! The comparison over many runs, with the page's workers played by the test.
 
 use crate::support::open_any;
-use view::internal::drawing::PlotPoint;
-use view::internal::failover::Measure;
-use view::internal::{Effect, Page, ScenarioMsg, StudyView, TrialsMsg};
+use view::drawing::PlotPoint;
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::failover::Measure;
+use view::tools::{ScenarioMsg, StudyView, TrialsMsg};
+use view::{Effect, Page};
 
 const RUN: &str = "servers=3&seed=7&at=700ms;compare;seeds.8;with.2.300000.600000";
 
@@ -133,7 +134,7 @@ fn the_workers_stop_with_cancel_and_with_the_drawer() {
 #[test]
 fn manual_mode_gets_a_reason_until_it_is_undone() {
     let mut store = open_and_tick(RUN);
-    send(&mut store, Msg::Act(sim::internal::set_manual(true).unwrap()));
+    send(&mut store, Msg::Act(sim::Act::set_manual(true).unwrap()));
     assert!(
         Page::of(&mut store, false)
             .drawer
@@ -165,7 +166,7 @@ fn each_row_opens_a_run_that_shows_its_number() {
         send(&mut store, Msg::Trials(TrialsMsg::Open(example, Measure::Failover)));
         let (period, _) =
             Page::of(&mut store, false).run.timeline.measured.clone().expect("a bracket");
-        assert_eq!(&view::internal::failover::rounded_time(period.length().0), cell);
+        assert_eq!(&view::tools::failover::rounded_time(period.length().0), cell);
         assert_eq!(period.to, store.timeline().now().0);
     }
 }

@@ -5,10 +5,11 @@ use crate::support::{at_end, open_any};
 use raft::Rule;
 use scenario::corpus;
 use sim::{Property, Time};
-use view::internal::{AlgorithmMsg, Page, Purpose, StoryMsg, ViolationMsg, ViolationView};
+use view::Page;
 use view::msg::Msg;
 use view::panel::StepKind;
 use view::store::Store;
+use view::tools::{AlgorithmMsg, Purpose, StoryMsg, ViolationMsg, ViolationView};
 
 /// Votes for a log that is behind, with `up-to-date-log` disabled by an action, at the violation.
 fn behind() -> Store {

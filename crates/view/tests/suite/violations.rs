@@ -331,7 +331,7 @@ fn a_snapshot_is_drawn_with_its_own_term_even_if_the_log_has_another() {
          at 110ms put x 1 to S1\nat 120ms put x 2 to S1\nat 150ms timeout S2\nat 400ms snapshot S2\nat 450ms heal\n",
     );
     store.dispatch(view::msg::Msg::Seek(Time::ms(600)));
-    let snapshots = view::internal::Page::of_one_run(&store)
+    let snapshots = view::Page::of_one_run(&store)
         .run
         .logs
         .table

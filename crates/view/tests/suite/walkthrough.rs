@@ -3,10 +3,11 @@
 use crate::support::{open, sharing};
 use raft::NodeId;
 use sim::{LinkAct, Time};
+use view::Page;
 use view::choice::Opening;
-use view::internal::{Page, StoryMsg};
 use view::msg::Msg;
 use view::store::Store;
+use view::tools::StoryMsg;
 use view::words::Language;
 
 const LOST_WRITE: &str = "seed 7; at 400ms put balance 100; at 600ms partition S1 S2 | S3 S4 S5; \

@@ -1,7 +1,7 @@
 //! Write sends a fresh value, and Play is offered when only time is needed.
 
 use crate::support::{at_end, headline, open, server};
-use view::internal::Page;
+use view::Page;
 use view::msg::Msg;
 use view::store::Store;
 

@@ -3,11 +3,12 @@
 use crate::support::{act, open_any, seek, server};
 use sim::{ServerAct, Time};
 use std::rc::Rc;
+use view::Page;
 use view::choice::{Opening, Tool};
-use view::internal::{Edit, Page, ScenarioMsg, SettingsMsg};
 use view::msg::Msg;
 use view::panel::{Content, Dialog};
 use view::store::Store;
+use view::tools::{Edit, ScenarioMsg, SettingsMsg};
 
 /// The text in the editor.
 fn text(store: &Store) -> String {

@@ -4,10 +4,10 @@ use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
 use raft::NodeId;
 use scenario::say;
-use sim::internal::quorum::{Count, Group};
+use sim::quorum::{Count, Group};
 use std::rc::Rc;
-use view::internal::{CardView, ClusterPanel, Subject};
-use view::panel::Joint;
+use view::panel::{ClusterPanel, Joint};
+use view::tools::{CardView, Subject};
 use view::words::Language;
 use yew::prelude::*;
 

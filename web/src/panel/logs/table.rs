@@ -6,11 +6,11 @@ use crate::panel::word::{Reach, named};
 use crate::panel::{pins, role_class, shape, term_class};
 use raft::NodeId;
 use scenario::say;
-use view::geometry::Round;
-use view::internal::drawing::{
+use view::drawing::{
     COMMAND_PADDING, CellDrawing, CellMark, Font, GAP, LANE_HEIGHT, LaneDrawing, LogColumn,
     LogsDrawing, Mark, Pointer, RowDrawing, RowSize, SideColumn, SideValue,
 };
+use view::geometry::Round;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;

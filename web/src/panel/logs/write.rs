@@ -4,7 +4,7 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::NodeId;
 use scenario::say;
-use view::internal::NextWrite;
+use view::NextWrite;
 use view::msg::Msg;
 use view::words::Language;
 use yew::prelude::*;

@@ -5,11 +5,10 @@ use crate::panel::button::{on_click, on_key_press};
 use crate::panel::drawing::{Drawing, drawn};
 use crate::panel::shape;
 use scenario::say;
+use view::drawing::{Shape, TimelineDrawing};
 use view::geometry::{Round, Tracks};
-use view::internal::TimelinePanel;
-use view::internal::drawing::{Shape, TimelineDrawing};
 use view::msg::Msg;
-use view::panel::{MarkerKind, MarkerView};
+use view::panel::{MarkerKind, MarkerView, TimelinePanel};
 use view::words::Language;
 use yew::prelude::*;
 

@@ -8,12 +8,11 @@ use crate::panel::button::{button, on_click};
 use crate::panel::listing::{facts, line_class, line_text};
 use crate::panel::reason::paragraph;
 use scenario::say;
-use view::internal::{
-    AlgorithmMsg, AlgorithmView, Handler, LineView, ListingView, Purpose, SettingsMsg, State,
-};
 use view::msg::Msg;
-use view::panel::Reason;
+use view::panel::{ListingLine, ListingView, Reason};
+use view::tools::{AlgorithmMsg, AlgorithmView, Purpose, SettingsMsg};
 use view::words::Language;
+use view::{Handler, State};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -100,7 +99,7 @@ impl Listings<'_> {
     /// A line, by the position of its listing and its row there.
     fn line(
         self,
-        line: &LineView,
+        line: &ListingLine,
         (position, row): (usize, usize),
         has_values: bool,
         ends_path: bool,
@@ -133,7 +132,7 @@ impl Listings<'_> {
     }
 
     /// The buttons of the chosen line, and its rule.
-    fn actions(self, line: &LineView, reason: &Reason) -> Html {
+    fn actions(self, line: &ListingLine, reason: &Reason) -> Html {
         let Self { view, language, dispatch } = self;
         let name = line.id.to_string();
         let is_off = line.state == State::Struck || line.line.is_replacement;

@@ -3,8 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::say;
-use view::internal::{CardEdit, Editing};
+use view::CardEdit;
 use view::msg::Msg;
+use view::tools::Editing;
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

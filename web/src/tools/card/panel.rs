@@ -12,9 +12,10 @@ use crate::panel::word::{Reach, definition};
 use crate::panel::{MENU, term_class};
 use scenario::{Word, say};
 use std::rc::Rc;
-use view::internal::{CardEdit, CardSection, CardView, Subject, TrialsMsg};
 use view::msg::Msg;
+use view::tools::{CardView, Subject, TrialsMsg};
 use view::words::Language;
+use view::{CardEdit, CardSection};
 use yew::prelude::*;
 
 /// A field with more letters than this takes a whole line.

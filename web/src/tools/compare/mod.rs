@@ -9,7 +9,7 @@ use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use crate::workers::Pool;
 use std::cell::RefCell;
-use view::internal::Effect;
+use view::Effect;
 use view::panel::Content;
 use view::store::Store;
 use view::words::Language;

@@ -3,9 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
 use scenario::{Change, say};
-use view::internal::{CompareMsg, SettingsMsg};
 use view::msg::Msg;
-use view::panel::{ChoosingView, CompareView, FirstView, PairView};
+use view::tools::{ChoosingView, CompareMsg, CompareView, FirstView, PairView, SettingsMsg};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

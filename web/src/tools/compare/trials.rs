@@ -9,11 +9,10 @@ use crate::panel::shape;
 use crate::ports;
 use scenario::say;
 use std::rc::Rc;
-use view::internal::drawing::PlotDrawing;
-use view::internal::failover::{Example, Measure, Note, Row, StepRow, measure_name, step_columns};
-use view::internal::{Deployment, StudyView, TrialProgress, TrialsMsg, TrialsView};
+use view::drawing::PlotDrawing;
 use view::msg::Msg;
-use view::panel::CompareView;
+use view::tools::failover::{Example, Measure, Note, Row, StepRow, measure_name, step_columns};
+use view::tools::{CompareView, Deployment, StudyView, TrialProgress, TrialsMsg, TrialsView};
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -93,7 +92,7 @@ impl StudyPanel<'_> {
         let report = Rc::clone(&study.report);
         let theme = study.theme;
         let save_svg = move |_| {
-            let svg = picture::internal::plot_file(&report, theme, language);
+            let svg = picture::plot_file(&report, theme, language);
             ports::save("failover.svg", &svg, "image/svg+xml");
         };
 

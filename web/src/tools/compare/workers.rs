@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::workers::{self, Pool, WorkerEvent};
 use std::rc::Rc;
-use view::internal::{TrialTask, TrialsMsg};
 use view::msg::Msg;
+use view::tools::{TrialTask, TrialsMsg};
 use wasm_bindgen::JsValue;
 
 /// Starts the workers, which end when the pool is dropped.

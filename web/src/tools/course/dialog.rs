@@ -5,9 +5,8 @@ use crate::panel::button::{button, on_click};
 use crate::ports;
 use crate::tools::scenario::editor::open_file;
 use scenario::say;
-use view::internal::{CourseMsg, ScenarioMsg};
 use view::msg::Msg;
-use view::panel::{ChapterRows, Course, LessonRow, NextLesson};
+use view::tools::{ChapterRows, Course, CourseMsg, LessonRow, NextLesson, ScenarioMsg};
 use view::words::Language;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::button;
 use scenario::say;
-use view::internal::{Answers, Claim, Edit, Offer, SearchMsg, SearchView};
 use view::msg::Msg;
+use view::tools::{Answers, Claim, Edit, Offer, SearchMsg, SearchView};
 use view::words::Language;
 use yew::prelude::*;
 

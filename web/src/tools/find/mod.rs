@@ -10,7 +10,7 @@ use crate::dispatch::Dispatch;
 use crate::workers::Pool;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::internal::Effect;
+use view::Effect;
 use view::panel::Content;
 use view::store::Store;
 use view::words::Language;

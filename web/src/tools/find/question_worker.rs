@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::workers::{Pool, WorkerEvent};
 use std::rc::Rc;
-use view::internal::{SearchMsg, SearchTask};
 use view::msg::Msg;
+use view::tools::{SearchMsg, SearchTask};
 use wasm_bindgen::JsValue;
 
 /// Starts a search, which ends when the pool is dropped.

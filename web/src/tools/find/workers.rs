@@ -5,8 +5,8 @@ use crate::workers::{self, Pool};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use view::finder::{Finder, Task};
-use view::internal::FindMsg;
 use view::msg::Msg;
+use view::tools::FindMsg;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 

@@ -2,10 +2,10 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use playback::internal::{Claim, LeaderRow, Period, Quoted};
+use playback::messages::{Claim, LeaderRow, Period, Quoted};
 use scenario::say;
-use view::internal::LogReport;
 use view::msg::Msg;
+use view::tools::LogReport;
 use view::words::Language;
 use yew::prelude::*;
 

@@ -12,10 +12,11 @@ use crate::screen::DroppedFile;
 use crate::single_file;
 use files::Follower;
 use std::cell::RefCell;
-use view::internal::Effect;
+use view::Effect;
 use view::msg::Msg;
-use view::panel::{Content, PageFile};
+use view::panel::Content;
 use view::store::Store;
+use view::tools::PageFile;
 use view::words::Language;
 use yew::Html;
 

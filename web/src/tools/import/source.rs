@@ -2,8 +2,8 @@
 
 use super::js::{call, called_back, construct, get, wait};
 use js_sys::{Array, Uint8Array};
-use playback::internal::Chunk;
-use view::internal::{Limit, Note, Skipped, is_log};
+use playback::Chunk;
+use view::{Limit, Note, Skipped, is_log};
 use wasm_bindgen::JsValue;
 
 /// A log file, and the part of it that has been read.

@@ -2,7 +2,7 @@
 
 use crate::task::figure::{buttons, stage, use_task};
 use scenario::say;
-use view::internal::TaskPreview;
+use view::tools::TaskPreview;
 use view::words::Language;
 use yew::prelude::*;
 

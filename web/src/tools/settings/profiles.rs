@@ -3,10 +3,9 @@
 use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use scenario::internal::etcd_differences;
-use scenario::{Figure, Profile, say};
-use view::internal::SettingsMsg;
+use scenario::{Figure, Profile, etcd_differences, say};
 use view::msg::Msg;
+use view::tools::SettingsMsg;
 use view::words::Language;
 use yew::prelude::*;
 

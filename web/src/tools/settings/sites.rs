@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use scenario::say;
-use view::internal::{LAYOUTS, SiteInput, SitesMsg, SitesView};
 use view::msg::Msg;
+use view::tools::{LAYOUTS, SiteInput, SitesMsg, SitesView};
 use view::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

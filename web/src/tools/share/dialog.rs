@@ -8,11 +8,11 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, choice};
 use crate::tools::scenario::task::Task;
 use crate::{ports, single_file};
-use scenario::internal::typography::colon;
 use scenario::say;
+use scenario::typography::colon;
 use std::rc::Rc;
-use view::internal::{ShareMsg, ShareView, StoryMsg};
 use view::msg::Msg;
+use view::tools::{ShareMsg, ShareView, StoryMsg};
 use view::words::Language;
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::dispatch::Dispatch;
 use dialog::ShareDialog;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::internal::Page;
+use view::Page;
 use view::panel::Dialog;
 use view::store::Store;
 use view::words::Language;

@@ -4,11 +4,12 @@ use picture::Passage;
 use std::rc::Rc;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab};
-use view::internal::{Chrome, StoryMsg, file_name};
+use view::file_name;
 use view::msg::Msg;
-use view::panel::Dialog;
+use view::panel::{Chrome, Dialog};
 use view::stage::{Plan, Screen};
 use view::store::Store;
+use view::tools::StoryMsg;
 
 /// The dialog's picture, with the choices that it was drawn for.
 #[derive(Default)]

@@ -7,7 +7,7 @@ use sim::Span;
 use view::geometry::plot::HEIGHT;
 use view::geometry::{Round, plot};
 use view::msg::Msg;
-use view::panel::{MetricsView, Plot, Series};
+use view::tools::{MetricsView, Plot, Series};
 use view::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
@@ -58,7 +58,7 @@ struct Drawn {
 impl Drawn {
     fn plot(&self, plot: &Plot) -> Html {
         let mut below = Vec::new();
-        let layer = |layer: &view::panel::Layer| {
+        let layer = |layer: &view::tools::Layer| {
             let series = layer.series;
             let path = if series.is_line() {
                 plot::line(&layer.values, plot.top)

@@ -6,7 +6,7 @@ use crate::panel::button::on_click;
 use crate::panel::term_class;
 use scenario::{Word, say};
 use view::msg::Msg;
-use view::panel::StatusView;
+use view::tools::StatusView;
 use view::words::Language;
 use yew::prelude::*;
 

@@ -5,9 +5,10 @@ use crate::panel::button::{button, on_click};
 use crate::panel::reason::paragraph;
 use crate::panel::term_class;
 use scenario::say;
-use view::internal::{RowReason, RowStep, StoryMsg, StoryRow, StoryView};
 use view::msg::Msg;
+use view::tools::{StoryMsg, StoryRow, StoryView};
 use view::words::Language;
+use view::{RowReason, RowStep};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -4,9 +4,9 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::term_class;
 use scenario::say;
-use view::internal::{ViolationMsg, ViolationView};
 use view::msg::Msg;
 use view::panel::{LineView, StepKind, StepView};
+use view::tools::{ViolationMsg, ViolationView};
 use view::words::Language;
 use yew::prelude::*;
 

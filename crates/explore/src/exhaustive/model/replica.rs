@@ -3,14 +3,13 @@
 use alloc::format;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
-use raft::internal::{dormant, persistent};
+use raft::simulation::{dormant, persistent};
 use raft::{
     Effect, Index, Input, LocalTime, Log, Message, Node, Persistent, Request, RequestId, Role,
     StableHash, Term, Timer, Write, WriteId,
 };
-use sim::internal::replay::effects_of_step;
-use sim::internal::{Monitor, SentVote, Summary, last_vote, pending_writes};
-use sim::{Command, DiskState, Server, Violation, World};
+use sim::replay::effects_of_step;
+use sim::{Command, DiskState, Monitor, SentVote, Server, Summary, Violation, World};
 
 /// Something that happens to one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -68,12 +67,12 @@ impl Replica {
 
         Self {
             disk: if disk == persistent(&node) { None } else { Some(disk.clone()) },
-            writes: pending_writes(server).cloned().collect(),
+            writes: server.pending_writes().cloned().collect(),
             is_stalled: server.disk().state() == DiskState::Stalled,
             has_free_crash: false,
             has_election_timer: is_set(Timer::Election),
             has_heartbeat_timer: is_set(Timer::Heartbeat),
-            vote: last_vote(world, node.id()),
+            vote: world.last_vote(node.id()),
             node,
         }
     }

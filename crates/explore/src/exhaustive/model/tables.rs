@@ -7,10 +7,9 @@ use crate::exhaustive::model::replica::{Context, Event, Replica, hash_log};
 use alloc::vec::Vec;
 use core::hash::{BuildHasher, Hash, Hasher};
 use foldhash::fast::FixedState;
-use raft::internal::forget_unread;
+use raft::simulation::forget_unread;
 use raft::{Body, Index, LocalTime, Log, Message, Role, StableHash, Term};
-use sim::internal::Monitor;
-use sim::{Property, Settings};
+use sim::{Monitor, Property, Settings};
 
 /// A set of properties, one bit each.
 pub(crate) type Properties = u16;

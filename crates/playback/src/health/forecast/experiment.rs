@@ -6,8 +6,7 @@
 use super::slices::pause;
 use crate::health::request::is_doomed;
 use raft::{NodeId, NodeSet, RequestId, Term};
-use sim::internal::story::{Sequel, WriteState};
-use sim::internal::{back_off_left, wait_until};
+use sim::story::{Sequel, WriteState};
 use sim::{
     CallerAct, ClientAct, ClientId, ClientOperation, Command, Event, RequestLife, RequestStatus,
     RoleKind, Settings, Span, Target, Time, World,
@@ -234,7 +233,7 @@ impl Experiments {
             if let Event::Lose(id) = event {
                 future.has_random_loss |= future.world.connects(id.from, id.to);
             }
-            wait_until(&mut future.world, time);
+            future.world.wait_until(time);
             let change = future.world.step(event).followed.change;
             if let Some(sequel) = &mut future.sequel {
                 sequel.observe(&future.world);
@@ -247,7 +246,7 @@ impl Experiments {
                 future.wins.push((time, change.server));
             }
         }
-        wait_until(&mut future.world, until);
+        future.world.wait_until(until);
         Some(())
     }
 }
@@ -255,7 +254,7 @@ impl Experiments {
 impl Future {
     fn new(world: &World) -> Self {
         // Whole seconds do not count down while they are read.
-        let back_off = Span(back_off_left(world).0.next_multiple_of(Span::ms(1_000).0));
+        let back_off = Span(world.back_off_left().0.next_multiple_of(Span::ms(1_000).0));
         Self {
             world: world.clone(),
             start: world.now(),

@@ -3,10 +3,9 @@
 use crate::health::clusters::founder;
 use crate::health::sites::failed_sites;
 use raft::{NodeId, NodeSet, Rule};
-use sim::internal::{NetworkFault, ServerFault, recoveries, set, stay_down};
 use sim::{
-    Act, Amount, DiskState, Mutability, Section, Setting, SettingAct, Settings, Site, Span,
-    SpanRange, World,
+    Act, Amount, DiskState, Mutability, NetworkFault, Section, ServerFault, Setting, SettingAct,
+    Settings, Site, Span, SpanRange, World, set,
 };
 
 /// The number of round trips between sites below which an election timeout is suspect, and the number that a
@@ -175,7 +174,7 @@ impl Fault {
 
 /// True if a server stays down for good, or a forced recovery has left it behind.
 fn is_abandoned(world: &World, id: NodeId) -> bool {
-    let is_of_old_cluster = !recoveries(world).is_empty()
+    let is_of_old_cluster = !world.recoveries().is_empty()
         && world.server(id).is_some_and(|server| founder(world, server).is_none());
-    is_of_old_cluster || stay_down(world).contains(id)
+    is_of_old_cluster || world.stay_down().contains(id)
 }

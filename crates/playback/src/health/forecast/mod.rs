@@ -18,7 +18,7 @@ pub(crate) use remedy::Remedy;
 pub use slices::{Sliced, pause};
 
 use experiment::Experiments;
-use sim::internal::story::Sequel;
+use sim::story::Sequel;
 use sim::{Settings, Timeline, TroubleAct, World};
 
 /// The result of the experiments from one origin.
@@ -51,7 +51,7 @@ impl Forecast {
     pub fn start(timeline: &Timeline, origin: Origin) -> Sliced<Option<Self>> {
         let mut world = origin.world(timeline);
         let premises = Premises::of(&world);
-        let story = sim::internal::story(timeline.branch().history(), world.record().number);
+        let story = timeline.branch().history().story(world.record().number);
         if world.trouble().0.is_some() {
             world.step(TroubleAct::Calm());
         }

@@ -1,7 +1,6 @@
 //! The moments from which forecasts start: each action, and fixed intervals after it.
 
 use super::experiment::time_unit;
-use sim::internal::{world_after, world_at};
 use sim::{BranchId, MarkKind, Time, Timeline, World};
 
 /// The number of origins in an election timeout, within which a cluster can change much.
@@ -49,8 +48,8 @@ impl Origin {
 
     pub(super) fn world(self, timeline: &Timeline) -> World {
         match self.later {
-            Some(time) => world_at(timeline, time),
-            None => world_after(timeline, self.action),
+            Some(time) => timeline.world_at(time),
+            None => timeline.world_after(self.action),
         }
     }
 }

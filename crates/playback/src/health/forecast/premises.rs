@@ -2,8 +2,7 @@
 
 use super::fault::Fault;
 use raft::Configuration;
-use sim::internal::ServerFault;
-use sim::{Link, Settings, World};
+use sim::{Link, ServerFault, Settings, World};
 
 /// The faults, the members and the settings of a cluster.
 #[derive(Clone, Debug, PartialEq)]

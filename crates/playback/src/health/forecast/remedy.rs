@@ -3,8 +3,7 @@
 use super::experiment::Experiments;
 use super::fault::Fault;
 use crate::health::survey::Survey;
-use sim::internal::NetworkFault;
-use sim::{Act, Amount, Setting, World};
+use sim::{Act, Amount, NetworkFault, Setting, World};
 
 /// The number of faults up to which every subset is tried, the smallest first.
 const MAX_EXHAUSTIVE: usize = 6;

@@ -1,10 +1,9 @@
 //! The limits of the model that affect a study. They belong to its answer, because a real cluster may do otherwise.
 
 use crate::failover::{Series, Study};
-use scenario::internal::typography::colon;
+use scenario::typography::colon;
 use scenario::{Language, Profile, say};
-use sim::internal::ALL_LOST_PPM;
-use sim::{Act, DiskAct, DiskState, LinkAct, Script, SettingAct, Settings, Span};
+use sim::{ALL_LOST_PPM, Act, DiskAct, DiskState, LinkAct, Script, SettingAct, Settings, Span};
 
 /// A sentence for each limit that affects some variant. It has that variant's name, unless it is the original.
 pub(super) fn limits(study: &Study, names: &[String], language: Language) -> Vec<String> {

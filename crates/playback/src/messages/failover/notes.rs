@@ -4,7 +4,7 @@ use super::numbers::{grouped, long_time, rounded_time};
 use super::sentence::lacks_majority;
 use crate::failover::{IdleLine, Outcome, Plan, Series, Skip, Study};
 use raft::NodeSet;
-use scenario::internal::typography::colon;
+use scenario::typography::colon;
 use scenario::{Language, say};
 use sim::{Act, LinkAct, Property, Time};
 

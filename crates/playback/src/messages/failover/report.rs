@@ -1,14 +1,13 @@
 //! Everything that the page, the CLI and a picture say about a study.
 
-use super::conditions;
 use super::limits::limits;
-use super::notes::{self, Example, Note, Subject};
+use super::notes::{Example, Note, Subject};
 use super::numbers::{grouped, rounded_bound, rounded_time};
-use super::sentence;
-use super::steps::{self, StepRow};
+use super::steps::StepRow;
+use super::{conditions, notes, sentence, steps};
 use crate::failover::{Distribution, Measure, Outcome, Series, Study};
 use crate::messages::change::change_names;
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, say};
 
 /// The text in the place of a value that no trial has.

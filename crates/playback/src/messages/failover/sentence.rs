@@ -4,10 +4,10 @@ use super::numbers::{grouped, rounded_bound, rounded_time};
 use crate::failover::{
     CLIENT_TIMEOUT, Distribution, Measure, Obstacle, Outcome, Plan, Series, Trial,
 };
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, say};
 use sim::Time;
-use sim::internal::quorum::{Count, Group};
+use sim::quorum::{Count, Group};
 use std::collections::BTreeMap;
 
 /// The number of a step's lines that a sentence or a table quotes.

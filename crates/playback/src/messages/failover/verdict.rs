@@ -3,7 +3,7 @@
 use super::numbers::grouped;
 use crate::failover::Failure;
 use core::mem::discriminant;
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Language, say};
 use sim::Span;
 

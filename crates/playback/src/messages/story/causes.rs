@@ -9,8 +9,8 @@ use crate::messages::violation::{StepKind, StepView};
 use crate::playback::Playback;
 use raft::{Index, NodeId, Term};
 use scenario::Language;
-use scenario::internal::typography::join;
-use sim::internal::story::{Event, EventKind, Step, Story, Subject};
+use scenario::typography::join;
+use sim::story::{Event, EventKind, Step, Story, Subject};
 use sim::{Act, Action, CausalChain, Property, ServerAct, Violation};
 
 /// The most rows, apart from forced recoveries and edits. Beyond that the oldest are left out, but no essential one.
@@ -30,7 +30,7 @@ pub fn causes(playback: &Playback, steps: &[StepView], language: Language) -> Ve
         let is_action = step.told.is_none() && !is_timeout(step, chain);
         if step.is_essential || is_action || step.passes_on_wrongly() {
             let mut view = view.clone();
-            let is_repair = step.record.act().is_some_and(|act| !crate::internal::is_harmful(act));
+            let is_repair = step.record.act().is_some_and(|act| !crate::is_harmful(act));
             if view.kind == StepKind::Fault && is_repair {
                 view.kind = StepKind::Rule;
             }

@@ -3,9 +3,9 @@
 use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::{NodeId, NodeSet, Term};
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{key, say};
-use sim::internal::story::{Defeat, Denials, Event, Row};
+use sim::story::{Defeat, Denials, Event, Row};
 
 /// The most elections in a row that are told by their terms.
 const MAX_EXAMINED: usize = 256;

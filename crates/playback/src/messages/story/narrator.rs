@@ -7,8 +7,8 @@ use crate::playback::Playback;
 use crate::state::log::OpenLog;
 use raft::{Configuration, NodeId, NodeSet, Payload};
 use scenario::{Language, described, say};
-use sim::internal::story::{Content, Entry, Row, Story};
-use sim::{ClientOperation, Command, Script, Timeline, World, internal};
+use sim::story::{Content, Entry, Row, Story};
+use sim::{ClientOperation, Command, Script, Timeline, World};
 
 /// A story up to a moment, and the language in which it is told.
 #[derive(Clone, Copy, Debug)]
@@ -29,7 +29,7 @@ impl<'a> Narrator<'a> {
     #[must_use]
     pub fn of(play: &'a Playback, language: Language) -> Self {
         let Some(log) = play.log() else { return Self::of_run(play.timeline(), language) };
-        let story = internal::story(log.trace.history(), log.record);
+        let story = log.trace.history().story(log.record);
         Self {
             story,
             log: Some(log),
@@ -42,13 +42,13 @@ impl<'a> Narrator<'a> {
 
     /// The story of a run up to this record, which may lie after the shown moment.
     pub(crate) fn until(play: &'a Playback, record: u64, language: Language) -> Self {
-        Self { story: internal::story(play.history(), record), ..Self::of(play, language) }
+        Self { story: play.history().story(record), ..Self::of(play, language) }
     }
 
     /// The story of a timeline's current branch.
     #[must_use]
     pub fn of_run(timeline: &'a Timeline, language: Language) -> Self {
-        let story = internal::story(timeline.branch().history(), timeline.record());
+        let story = timeline.branch().history().story(timeline.record());
         let script = Some(timeline.branch().script());
         Self {
             story,
@@ -68,7 +68,7 @@ impl<'a> Narrator<'a> {
 
     /// True if the run has not left Raft, so that its guarantees hold.
     pub(super) fn is_standard(&self) -> bool {
-        self.world.is_some_and(|world| internal::past_departures(world).guarantees_hold())
+        self.world.is_some_and(|world| world.past_departures().guarantees_hold())
     }
 
     /// The entries of a row's newest events, by index: as many as the stage has room for.

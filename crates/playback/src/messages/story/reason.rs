@@ -3,9 +3,9 @@
 use super::narrator::Narrator;
 use crate::clock;
 use raft::{Fired, RequestId, Rule};
-use scenario::internal::typography::join;
 use scenario::say;
-use sim::internal::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
+use scenario::typography::join;
+use sim::story::{Entry, Event, EventKind, Loss, Overwrite, Row, Step, Subject};
 use sim::{Act, Amount, ClientOperation, Outcome, ReadBy, Record, SettingAct};
 
 /// The maximum number of steps in a reason. Earlier ones are left out.
@@ -91,7 +91,7 @@ impl Narrator<'_> {
         let earlier = (0..position).rev().map_while(|position| self.story.event(position));
         earlier.take_while(|event| event.record == answer.record).find_map(|event| {
             let Step::Decided(_, record) = event.step()? else { return None };
-            scenario::internal::rejection_in(record, self.language)
+            scenario::rejection_in(record, self.language)
         })
     }
 

@@ -5,7 +5,7 @@ use super::write::late_commit;
 use crate::clock;
 use scenario::{key, say};
 use sim::Command;
-use sim::internal::story::{Attempts, Entry, Event, Row, Step, WriteState};
+use sim::story::{Attempts, Entry, Event, Row, Step, WriteState};
 
 impl Narrator<'_> {
     /// The fate of a write with all its attempts, in one sentence. None if no leader has appended it.

@@ -6,10 +6,9 @@ use crate::clock;
 use crate::messages::health::with_and;
 use crate::messages::lines::says;
 use raft::{NodeId, Term};
-use scenario::internal::did_in;
-use scenario::internal::typography::join;
-use scenario::{key, say};
-use sim::internal::story::{Entry, EventKind, Loss, MAX_EVENTS, Performed, Request, Row, Step};
+use scenario::typography::join;
+use scenario::{did_in, key, say};
+use sim::story::{Entry, EventKind, Loss, MAX_EVENTS, Performed, Request, Row, Step};
 use sim::{Act, LinkAct, MessageAct, Outcome, Property, Response, ServerAct, Violation};
 
 /// The most entries that a row of appends names.
@@ -140,7 +139,7 @@ impl Narrator<'_> {
     pub(super) fn action(&self, action: &Performed) -> String {
         let language = self.language;
         if let Some(past) = &action.edit {
-            return scenario::internal::explain_edit(past, language);
+            return scenario::explain_edit(past, language);
         }
 
         let act = &action.act;

@@ -2,12 +2,9 @@
 
 use super::narrator::Narrator;
 use raft::NodeSet;
-use scenario::internal::describe_site_act;
-use scenario::why_not;
-use scenario::{key, say};
-use sim::Value;
-use sim::internal::story::{Event, EventKind, Row};
-use sim::internal::{ServerVerb, SiteAct, SiteFold, site_folds};
+use scenario::{describe_site_act, key, say, why_not};
+use sim::story::{Event, EventKind, Row};
+use sim::{ServerVerb, SiteAct, SiteFold, Value, site_folds};
 
 /// An action on a site, with the positions and the events of its parts.
 struct Group<'a> {

@@ -4,7 +4,7 @@ use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::Term;
 use scenario::say;
-use sim::internal::story::{Defeat, Row, SplitVote};
+use sim::story::{Defeat, Row, SplitVote};
 
 /// The number of a row's first terms that are examined, and of the split votes that it names.
 const MAX_EXAMINED: usize = 32;

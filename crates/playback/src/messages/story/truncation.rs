@@ -3,9 +3,9 @@
 use super::narrator::Narrator;
 use crate::messages::health::with_and;
 use raft::NodeSet;
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{key, say};
-use sim::internal::story::{Entry, Row, Step};
+use sim::story::{Entry, Row, Step};
 
 /// The number of different entries up to which all are named.
 const MAX_NAMED: usize = 4;

@@ -8,11 +8,10 @@ use crate::clock;
 pub use focus::StepFocus;
 use priority::{Priority, Ranked, is_action, most_important, step_times};
 use raft::Rule;
-use scenario::internal::explain_violation_in;
-use scenario::internal::typography::join;
 use scenario::limits::LONGEST_TEXT;
-use scenario::say;
-use sim::internal::story::{EventKind, Step};
+use scenario::typography::join;
+use scenario::{explain_violation_in, say};
+use sim::story::{EventKind, Step};
 use sim::{Branch, History, RoleKind, Settings, Time};
 
 /// One step of a walkthrough.

@@ -3,10 +3,9 @@
 use super::narrator::Narrator;
 use crate::clock;
 use crate::messages::health::with_and;
-use scenario::internal::explain_violation_in;
-use scenario::internal::typography::join;
-use scenario::say;
-use sim::internal::story::{Content, Entry, Event, Loss, Step, WriteHistory, WriteState};
+use scenario::typography::join;
+use scenario::{explain_violation_in, say};
+use sim::story::{Content, Entry, Event, Loss, Step, WriteHistory, WriteState};
 use sim::{Property, Violation};
 
 impl Narrator<'_> {

@@ -8,9 +8,10 @@ use crate::format::reading::{
 };
 use crate::language::Language;
 use crate::language::phrase::phrase;
-use crate::model::aim::{self, Aim};
-use crate::model::expect::{self, Expect, SourceLine};
+use crate::model::aim::Aim;
+use crate::model::expect::{Expect, SourceLine};
 use crate::model::moment::Moment;
+use crate::model::{aim, expect};
 use crate::syntax::error::{Correction, ParseError, Severity};
 use crate::syntax::group::Names;
 use crate::syntax::limits::{MAX_ACTS, MAX_EXPECTS, MAX_NOTES};
@@ -20,8 +21,7 @@ use crate::syntax::{value, verb};
 use alloc::format;
 use alloc::vec::Vec;
 use raft::NodeSet;
-use sim::internal::{STEP, switches_manual};
-use sim::{Act, Time, TimedAction, Value};
+use sim::{Act, STEP, Time, TimedAction, Value};
 
 impl Reader {
     /// Reads an `at` line: a moment, which a note or an action may follow. In `at 1s after 2`, the first two
@@ -82,7 +82,7 @@ impl Reader {
 
         let Moment { at, after } = moment;
         for act in acts {
-            self.manual_override = switches_manual(&act).or(self.manual_override);
+            self.manual_override = act.switches_manual().or(self.manual_override);
             self.joined = self.joined.or(act.joins().into_iter().collect());
             self.scenario.script.acts.push(TimedAction { at, after, act });
         }

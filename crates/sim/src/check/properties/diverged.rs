@@ -5,7 +5,7 @@ use crate::check::histories::Conflict;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use alloc::vec::Vec;
-use raft::internal::persistent;
+use raft::simulation::persistent;
 use raft::{Entry, Index, Node, NodeId};
 
 impl Checks {

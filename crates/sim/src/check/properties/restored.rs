@@ -4,7 +4,7 @@ use super::{Checks, Property, Violation, violation_by};
 use crate::machine::state::{Asked, StateMachine};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft::internal::persistent;
+use raft::simulation::persistent;
 use raft::{Entry, Index, Node, Payload, RuleSet};
 
 impl Checks {

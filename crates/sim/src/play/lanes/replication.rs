@@ -8,7 +8,7 @@ use crate::records::exchange::{Check, CheckResult, RepairStage};
 use crate::records::history::History;
 use crate::server::state::peers;
 use alloc::vec::Vec;
-use raft::internal::is_probing;
+use raft::simulation::is_probing;
 use raft::{Body, Index, LogPosition, Message, Node, NodeId, Progress, Term, Verdict};
 
 /// Marks the entry that a request will check, and the indexes that it carries.

@@ -5,7 +5,7 @@ use crate::play::quorum::servers_where;
 use crate::play::world::World;
 use crate::records::story::event::{Content, Entry, Subject};
 use crate::server::state::Server;
-use raft::internal::persistent;
+use raft::simulation::persistent;
 use raft::{Index, NodeSet, Payload};
 
 /// An entry of a log as the story knows it.

@@ -5,7 +5,7 @@ use crate::network::flight::MessageKind;
 use crate::records::exchange::{Ballot, Check, Denial, Exchanges, Repair, RepairStage};
 use crate::records::record::Record;
 use crate::server::state::peers;
-use raft::internal::is_probing;
+use raft::simulation::is_probing;
 use raft::{Body, Fired, Message, Node, Rule};
 
 /// Adds what a server has done with the record's message.

@@ -10,7 +10,7 @@ use crate::records::story::event::{Content, Entry, Loss, Overwrite, Step, Subjec
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use alloc::vec::Vec;
-use raft::internal::proposal_at;
+use raft::simulation::proposal_at;
 use raft::{Fired, Index, Log, LogPosition, NodeId, NodeSet, Payload, RequestId};
 
 /// Reports the changes since `previous`, and makes them in its log too.

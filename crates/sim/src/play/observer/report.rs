@@ -14,7 +14,7 @@ use crate::records::story::rows::Story;
 use crate::server::fault::ServerFault;
 use crate::server::state::peers;
 use alloc::sync::Arc;
-use raft::internal::back_off;
+use raft::simulation::back_off;
 use raft::{Body, Configuration, Fired, NodeId, Rule, Term};
 
 /// The rules that have a row of their own.

@@ -186,13 +186,19 @@ impl Timeline {
         self.branch_to(self.script_so_far())
     }
 
-    pub(crate) fn script_so_far(&self) -> Script {
+    /// The script of the current branch without the actions after this moment.
+    #[must_use]
+    pub fn script_so_far(&self) -> Script {
         let mut script = self.branch().script.clone();
         script.acts.truncate(self.run.acts_done());
         script
     }
 
-    pub(crate) fn branch_to(&mut self, script: Script) -> Result<(), NotActed> {
+    /// Switches to a new branch with this script, which must continue [`Self::script_so_far`].
+    ///
+    /// # Errors
+    /// There are too many branches; then nothing has changed.
+    pub fn branch_to(&mut self, script: Script) -> Result<(), NotActed> {
         self.current = self.add(self.branch_from_here(script))?;
         Ok(())
     }

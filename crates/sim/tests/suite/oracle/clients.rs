@@ -80,7 +80,7 @@ impl Clients {
     fn has_lost_write(&self, world: &World, histories: &Histories) -> bool {
         let mut kept = Vec::new();
         for server in world.servers() {
-            for state in [raft::internal::persistent(server.node()), server.disk().durable()] {
+            for state in [raft::simulation::persistent(server.node()), server.disk().durable()] {
                 kept.extend(kept_entries(histories, server.node().id(), state));
             }
         }

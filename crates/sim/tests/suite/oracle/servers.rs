@@ -17,8 +17,7 @@ impl Servers {
     /// The properties that the last record has violated.
     pub(super) fn observe(&mut self, world: &World) -> Vec<Property> {
         let mut violated = Vec::new();
-        let is_edit =
-            sim::internal::edits(world).last().is_some_and(|it| it.record == world.record().number);
+        let is_edit = world.edits().last().is_some_and(|it| it.record == world.record().number);
         let previous = std::mem::take(&mut self.previous);
 
         for node in world.servers().iter().filter(|it| it.running().is_some()).map(|it| it.node()) {

@@ -8,7 +8,7 @@ use crate::drawing::shape::Shape;
 use core::cmp::Ordering;
 use raft::{Index, LogPosition};
 use scenario::{Language, say};
-use sim::internal::lanes::{Ballot, Check, CheckResult, Denial};
+use sim::lanes::{Ballot, Check, CheckResult, Denial};
 
 /// The state of a comparison.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, Point, path};
 use raft::{Index, Sum};
 use scenario::{Language, say};
-use sim::internal::lanes::Copies;
+use sim::lanes::Copies;
 
 /// The distance between two ticks of a count.
 const TICK_STEP: f64 = 12.0;

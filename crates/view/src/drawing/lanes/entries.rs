@@ -9,7 +9,7 @@ use crate::panel::overwritten::DeletedEntry;
 use core::ops::Range;
 use raft::Index;
 use scenario::say;
-use sim::internal::lanes::Arriving;
+use sim::lanes::Arriving;
 
 /// The width of the triangle of `nextIndex`, with its margins.
 const TRIANGLE: f64 = 14.0;

@@ -8,8 +8,7 @@ use crate::geometry::{Anchor, Point, Rect, Stand, text_width};
 use crate::panel::roles::RolesPanel;
 use raft::{NodeId, Term};
 use scenario::{Language, say};
-use sim::RoleKind;
-use sim::internal::diagram_role;
+use sim::{RoleKind, diagram_role};
 
 const CAPTION_HEIGHT: f64 = 13.0;
 

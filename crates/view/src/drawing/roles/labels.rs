@@ -3,10 +3,9 @@
 use crate::drawing::paint::Font;
 use crate::geometry::diagram::{LabelArea, RolePair};
 use crate::panel::roles::RolesPanel;
-use scenario::internal::typography::{comma, join};
+use scenario::typography::{comma, join};
 use scenario::{Language, say};
-use sim::RoleKind;
-use sim::internal::{Transition, TransitionCount, Trigger};
+use sim::{RoleKind, Transition, TransitionCount, Trigger};
 
 /// The sign at which a language allows a line break.
 const BREAK: char = '¶';

@@ -6,7 +6,7 @@ use crate::drawing::paint::{Colour, Font};
 use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, LINE, Point};
 use crate::state::choice::Composed;
-use playback::internal::ServerState;
+use playback::ServerState;
 use scenario::say;
 use sim::RoleKind;
 

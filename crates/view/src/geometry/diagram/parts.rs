@@ -2,8 +2,7 @@
 
 use crate::geometry::curve::Curve;
 use crate::geometry::{Anchor, Point, Rect};
-use sim::internal::Transition;
-use sim::{Edge, RoleKind};
+use sim::{Edge, RoleKind, Transition};
 
 /// From one line of a label to the next.
 pub const LINE: f64 = 14.0;

@@ -3,9 +3,9 @@
 use super::state::{Replayed, Subject};
 use crate::panel::explanation::{is_idle_timer, step_records};
 use crate::state::store::Store;
-use listing::internal::{Handler, Listing};
+use listing::{Handler, Listing};
 use raft::NodeId;
-use sim::internal::replay::{run_before, step_run, step_world};
+use sim::replay::{run_before, step_run, step_world};
 use sim::{Act, Action, MessageAct, MessageId, Time, Timeline, World};
 use std::rc::Rc;
 

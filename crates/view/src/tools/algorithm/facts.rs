@@ -1,7 +1,7 @@
 //! The head and the foot of a listing: its event, its input and its changes.
 
 use crate::panel::listing::{Fact, FactPart};
-use listing::internal::{Handler, Listing, Value};
+use listing::{Handler, Listing, Value};
 use raft::{Index, Log, Term};
 use scenario::{Language, key, say};
 

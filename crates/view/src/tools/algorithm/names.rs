@@ -1,8 +1,7 @@
 //! The names of lines, as users type them.
 
-use listing::internal::LineId;
-use scenario::internal::distance;
-use scenario::{Language, say};
+use listing::LineId;
+use scenario::{Language, distance, say};
 
 const MAX_SUGGESTIONS: usize = 3;
 const MAX_QUOTED: usize = 60;

@@ -1,6 +1,6 @@
 //! The state of the algorithm in Why.
 
-use listing::internal::{LineId, Listing};
+use listing::{LineId, Listing};
 use raft::{NodeId, Rule};
 use sim::{BranchId, MessageId, Record, Run, Time};
 use std::cell::RefCell;

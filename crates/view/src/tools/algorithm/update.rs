@@ -4,7 +4,7 @@ use super::names::parse_line;
 use super::state::{AlgorithmMsg, Subject};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use listing::internal::Handler;
+use listing::Handler;
 use playback::Destination;
 use raft::Rule;
 use sim::{Act, Amount, Record};
@@ -86,6 +86,6 @@ impl Store {
     fn switching(&self, rule: Rule) -> Option<Act> {
         let off = self.timeline().world().settings().raft.off;
         let rules = if off.contains(rule) { off.without(rule) } else { off.with(rule) };
-        sim::internal::set("rules off", Amount::Rules(rules))
+        sim::set("rules off", Amount::Rules(rules))
     }
 }

@@ -4,11 +4,11 @@ use super::facts;
 use super::state::{Replayed, Subject};
 use crate::geometry::diagram::RolePair;
 use crate::panel::Reason;
-use crate::panel::listing::{LineView, ListingView};
+use crate::panel::listing::{ListingLine, ListingView};
 use crate::state::store::Store;
-use listing::internal::{Handler, LineId, Listing, Row, State};
+use listing::{Handler, LineId, Listing, Row, State};
 use playback::clock;
-use playback::internal::headline;
+use playback::messages::headline;
 use raft::{Fired, Rule};
 use scenario::{Language, say};
 use sim::Record;
@@ -313,7 +313,7 @@ fn lines(
     rows: &[Row],
     chosen: Option<LineId>,
     language: Language,
-) -> Vec<LineView> {
+) -> Vec<ListingLine> {
     let mut lines = Vec::new();
     for row in rows {
         let id = LineId { handler, id: row.line.id };
@@ -328,7 +328,7 @@ fn lines(
             verdict += ", ";
         }
 
-        lines.push(LineView {
+        lines.push(ListingLine {
             id,
             line: row.line,
             state: row.state,

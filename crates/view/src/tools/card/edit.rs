@@ -2,12 +2,10 @@
 
 use crate::state::selection::{CardEdit, Selection};
 use crate::state::store::Store;
-use playback::internal::ServerState;
-use scenario::internal::did_in;
-use scenario::internal::typography::join;
-use scenario::{Language, by_weight, explain_violation, say, why_not};
-use sim::internal::{EditTarget, Field, edits_of};
-use sim::{Act, MessageAct, World};
+use playback::ServerState;
+use scenario::typography::join;
+use scenario::{Language, by_weight, did_in, explain_violation, say, why_not};
+use sim::{Act, EditTarget, Field, MessageAct, World};
 
 /// A field that a click edits.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -105,7 +103,7 @@ fn present(world: &World, target: EditTarget, field: Field) -> Option<Editable> 
         (_, _) => field.show(number),
     };
 
-    let last_edit = edits_of(world, target).filter(|past| past.edit.field == field).last();
+    let last_edit = world.edits_of(target).filter(|past| past.edit.field == field).last();
     let old = last_edit.filter(|past| past.edit.value == number).map(|past| field.show(past.old));
     Some(Editable { field, value, old })
 }

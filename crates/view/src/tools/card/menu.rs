@@ -10,13 +10,13 @@ use crate::state::store::Store;
 use crate::state::user_code::lacks;
 use crate::text::fields::message_field_list;
 use crate::tools::settings::state::SettingsMsg;
-use playback::internal::{ServerState, removed_servers};
+use playback::{ServerState, removed_servers};
 use raft::{Index, NodeId, Role, Timer};
 use scenario::{say, say_amount};
-use sim::internal::{Recovery, RecoveryStyle};
 use sim::{
     Act, Amount, Clock, ClockAct, DiskAct, DiskState, InFlight, LinkAct, LinkSelector, MemberAct,
-    MessageAct, MessageKind, RoleKind, ServerAct, Setting, Several, Span, SpanRange,
+    MessageAct, MessageKind, Recovery, RecoveryStyle, RoleKind, ServerAct, Setting, Several, Span,
+    SpanRange,
 };
 
 impl MenuView {

@@ -3,11 +3,9 @@
 use crate::panel::menu_items::{Item, MenuView, Row, Section};
 use crate::state::msg::Msg;
 use raft::NodeId;
-use scenario::internal::explain_cost;
-use scenario::internal::typography::join;
-use scenario::{Language, say};
-use sim::internal::{CostError, Recovery, RecoveryStyle};
-use sim::{Act, ServerAct, World};
+use scenario::typography::join;
+use scenario::{Language, explain_cost, say};
+use sim::{Act, CostError, Recovery, RecoveryStyle, ServerAct, World};
 
 /// The maximum number of writes in one list.
 const MAX_WRITES: usize = 6;

@@ -5,8 +5,7 @@ use crate::state::choice::Tool;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use scenario::say;
-use sim::Site;
-use sim::internal::{ServerVerb, SiteAct, SiteLinks};
+use sim::{ServerVerb, Site, SiteAct, SiteLinks};
 
 pub(super) fn sites(store: &Store) -> Vec<Site> {
     let world = store.timeline().world();

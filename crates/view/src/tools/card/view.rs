@@ -14,10 +14,9 @@ use crate::state::selection::{CardSection, Selection};
 use crate::state::store::Store;
 use crate::state::writes::NextWrite;
 use raft::{NodeId, Term};
-use scenario::internal::typography::colon;
+use scenario::typography::colon;
 use scenario::{Language, say, say_amount};
-use sim::internal::Field;
-use sim::{Act, Amount, ClockAct, Fate, InFlight, LinkAct, MessageKind, RoleKind, Server};
+use sim::{Act, Amount, ClockAct, Fate, Field, InFlight, LinkAct, MessageKind, RoleKind, Server};
 
 /// The subject of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

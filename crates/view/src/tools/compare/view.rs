@@ -5,12 +5,11 @@ use crate::panel::clock;
 use crate::panel::pair::{Names, not_done, renumbered, runs, skipped};
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::internal::{change_names, run_names};
+use playback::messages::{change_names, run_names};
 use playback::{Pair, Playback};
 use raft::{Fired, Rule};
 use scenario::{Change, Profile, by_weight, explain_difference, say, say_amount};
-use sim::internal::Disruptions;
-use sim::{Amount, Bounds, Difference, Figures, Section, Setting, Settings, Span};
+use sim::{Amount, Bounds, Difference, Disruptions, Figures, Section, Setting, Settings, Span};
 
 /// The compare tool.
 #[derive(Clone, Debug, PartialEq)]

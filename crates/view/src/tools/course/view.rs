@@ -1,8 +1,7 @@
 //! The list of lessons, as a course.
 
 use crate::state::store::Store;
-use scenario::internal::heading;
-use scenario::lessons::Lesson;
+use scenario::lessons::{Lesson, heading_of};
 use scenario::{lessons, say};
 
 /// The list of lessons.
@@ -79,7 +78,7 @@ impl Course {
                 minutes: scenario.teaching.minutes,
                 is_done: learned.has_finished(lesson.name),
             };
-            (heading(lesson, language), scenario.notes.len(), row)
+            (heading_of(lesson, language), scenario.notes.len(), row)
         };
         let rows: Vec<_> = lessons::ALL.iter().zip(1..).map(row).collect();
         let is_begun = |name: &str| learned.reading.as_ref().filter(|(begun, _)| begun == name);

@@ -104,7 +104,7 @@ impl Finder {
 
 /// The run up to its current moment, as the text of a scenario.
 pub(crate) fn text_so_far(timeline: &Timeline) -> String {
-    let script = sim::internal::script_so_far(timeline);
+    let script = timeline.script_so_far();
     scenario::print(&Scenario { script, end: timeline.now(), ..Scenario::default() })
 }
 

@@ -3,7 +3,7 @@
 
 use explore::{Effect, effects};
 use raft::{Rule, RuleSet};
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{Claim, Language, Moment, Scenario, Text, say};
 use sim::{Act, Action, Amount, Property, Run, SettingAct, Time};
 
@@ -117,9 +117,8 @@ impl Sentences {
             }
             let mut broken = record.followed.violations.iter();
             let broken = broken.find(|it| Some(it.property) == property && record.time == until);
-            let broken = broken.map(|it| {
-                scenario::internal::explain_violation_in(world, record.number, it, language)
-            });
+            let broken =
+                broken.map(|it| scenario::explain_violation_in(world, record.number, it, language));
             sentences.broken = sentences.broken.or(broken);
         }
         sentences

@@ -1,6 +1,6 @@
 //! The forecast that was computed last, and the one that is being computed.
 
-use playback::internal::{Forecast, Health, Origin, Sliced};
+use playback::{Forecast, Health, Origin, Sliced};
 use std::cell::OnceCell;
 use std::rc::Rc;
 

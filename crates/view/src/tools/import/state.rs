@@ -1,8 +1,7 @@
 //! Log files that the browser has read.
 
-use playback::internal::{Chunk, Reading};
-use trace::internal::Note;
-use trace::{DateOrder, Unit};
+use playback::{Chunk, Reading};
+use trace::{DateOrder, Note, Unit};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ImportState {

@@ -4,11 +4,9 @@ use crate::state::choice::Tool;
 use crate::state::notice::Notice;
 use crate::state::store::{Effect, Store};
 use crate::tools::import::state::Load;
-use playback::OpenLog;
-use playback::internal::{Chunk, Position, Reading};
+use playback::{Chunk, OpenLog, Position, Reading};
 use sim::{Span, Time};
-use trace::internal::{Limit, Note, Options};
-use trace::{DateOrder, Unit};
+use trace::{DateOrder, Limit, Note, Options, Unit};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
 pub(super) fn open_file(store: &mut Store, name: String, bytes: Vec<u8>) {
@@ -140,7 +138,6 @@ mod tests {
     use crate::state::msg::Msg;
     use crate::text::words::Language;
     use sim::ServerAct;
-    use trace::internal::Details;
 
     const LOG: &str = "{'t':100,'node':1,'role':'leader','term':1}\n\
         {'t':300,'node':2,'role':'leader','term':2}\n\
@@ -207,7 +204,7 @@ mod tests {
         ];
         store.dispatch(Msg::Import(ImportMsg::Load(Load::Open(files, Vec::new(), None))));
         let view = ImportView::of(&store);
-        let of = |row: &crate::panel::ClusterRow| (row.is_shown, row.broken.is_some());
+        let of = |row: &crate::tools::ClusterRow| (row.is_shown, row.broken.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
@@ -331,7 +328,7 @@ mod tests {
                 "S1 became leader in term 1\n{cause}S2 became candidate in term 2\nS2 became leader in term 2\n"
             );
             let trace = trace::Trace::read(log, &[], None);
-            playback::internal::lesson(&trace, &trace.outages()[0])
+            playback::messages::lesson(&trace, &trace.outages()[0])
         };
         assert_eq!(lesson(""), None);
         assert_eq!(lesson("S1 crashed\n"), Some("leader-crashes"));

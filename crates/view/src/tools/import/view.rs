@@ -1,11 +1,9 @@
 //! The drawer of a log: what was understood of its file, and what was left out.
 
 use crate::state::store::Store;
-use playback::internal::{Claim, Diagnosis, LeaderRow, checked, warnings};
-use playback::messages::{LogFile, count_broken};
+use playback::messages::{Claim, Diagnosis, LeaderRow, LogFile, checked, count_broken, warnings};
 use scenario::say;
 use std::rc::Rc;
-use trace::internal::Details;
 
 /// The least that a line says.
 const EXAMPLE: &str = r#"{"t":711,"node":3,"role":"leader","term":2}"#;

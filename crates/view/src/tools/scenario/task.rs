@@ -2,8 +2,7 @@
 
 use crate::state::embed::Embed;
 use crate::state::store::{Store, Toolbox};
-use scenario::internal::{CHECKED_MOVES, Proof, Solutions};
-use scenario::{Failure, Language, say};
+use scenario::{CHECKED_MOVES, Failure, Language, Proof, Solutions, say};
 
 /// The result of a task's check.
 #[derive(Clone, Debug)]

@@ -7,8 +7,7 @@ use crate::state::staging::Screen;
 use crate::state::store::{Effect, Store};
 use crate::text::file_name;
 use playback::Opening;
-use scenario::internal::{all_warnings, outline};
-use scenario::{Scenario, Verdict, say};
+use scenario::{Scenario, Verdict, all_warnings, outline, say};
 use sim::Time;
 
 pub(super) fn write(store: &mut Store, text: String) {

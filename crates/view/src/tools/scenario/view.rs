@@ -2,7 +2,7 @@
 
 use crate::state::store::Store;
 use crate::text::words::Language;
-use scenario::internal::typography::join;
+use scenario::typography::join;
 use scenario::{ParseError, Verdict, say};
 use sim::Time;
 

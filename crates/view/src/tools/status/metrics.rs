@@ -4,7 +4,7 @@ use crate::geometry::shapes::TERM_COLOURS;
 use crate::panel::clock::{moment_of, span};
 use crate::state::store::Store;
 use crate::text::words::Language;
-use playback::internal::failover::percentile_rank;
+use playback::failover::percentile_rank;
 use raft::Term;
 use scenario::say;
 use sim::{Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Span, Time};

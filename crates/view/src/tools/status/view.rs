@@ -5,15 +5,14 @@ use crate::panel::servers::waiting_for;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::tools::status::metrics::MetricsView;
-use playback::internal::{ServerState, fault_label, network_labels};
-use playback::messages::entry;
+use playback::ServerState;
+use playback::messages::{entry, fault_label, network_labels};
 use raft::{NodeId, NodeSet, Role, Rule, Term};
-use scenario::internal::counts::share;
-use scenario::internal::typography::{comma, parenthesized};
+use scenario::counts::share;
+use scenario::typography::{comma, parenthesized};
 use scenario::{Language, Metric, cost_of_one, described, say};
-use sim::internal::ServerFault;
-use sim::internal::quorum::{Count, reached_by, runs, servers_where};
-use sim::{Edge, MessageKind, RoleKind, Server, Time, World};
+use sim::quorum::{Count, reached_by, runs, servers_where};
+use sim::{Edge, MessageKind, RoleKind, Server, ServerFault, Time, World};
 
 /// The status of one server.
 #[derive(Clone, Debug, PartialEq)]

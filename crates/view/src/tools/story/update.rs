@@ -5,7 +5,7 @@ use crate::state::notice::Notice;
 use crate::state::store::{Effect, Store};
 use crate::tools::story::state::{Moment, PAGE_ROWS, StoryMsg};
 use playback::Destination;
-use playback::internal::Narrator;
+use playback::messages::Narrator;
 
 impl Store {
     pub(crate) fn handle_story_msg(&mut self, msg: StoryMsg) -> Option<Effect> {
@@ -40,7 +40,7 @@ impl Store {
     /// The narrator of the listed rows.
     pub(super) fn narrator(&self) -> Narrator<'_> {
         let mut narrator = Narrator::of(&self.play, self.language);
-        narrator.story = sim::internal::story(self.play.history(), self.listed_until().record);
+        narrator.story = self.play.history().story(self.listed_until().record);
         narrator
     }
 

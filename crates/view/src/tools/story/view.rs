@@ -3,10 +3,10 @@
 use crate::state::store::Store;
 use crate::tools::story::state::PAGE_ROWS;
 use playback::clock;
-use playback::internal::{Narrator, RowReason};
+use playback::messages::{Narrator, RowReason};
 use raft::Term;
 use scenario::say;
-use sim::internal::story::{EventKind, Row, Step};
+use sim::story::{EventKind, Row, Step};
 
 /// The story up to the current moment, or up to the one from which the user went back.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -121,7 +121,7 @@ impl StoryRow {
             None
         };
         let is_harmful = match &event.kind {
-            EventKind::Action(action) => playback::internal::is_harmful(&action.act),
+            EventKind::Action(action) => playback::is_harmful(&action.act),
             EventKind::Server(_, _, step) => matches!(step, Step::Stopped(_)),
             EventKind::Violation(..) => true,
             EventKind::Refused(..) => false,

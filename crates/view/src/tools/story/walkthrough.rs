@@ -9,8 +9,9 @@ use crate::state::choice::{Place, Tab, Tool};
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
 use crate::state::store::{Effect, Store};
-use playback::internal::{Health, Narrator, StoryStep};
-use scenario::internal::typography::reading_length;
+use playback::Health;
+use playback::messages::{Narrator, StoryStep};
+use scenario::typography::reading_length;
 use scenario::{Marked, StageDetail};
 use sim::Time;
 

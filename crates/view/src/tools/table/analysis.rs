@@ -3,8 +3,9 @@
 use super::state::{Analysis, Editor, RowAnswers};
 use crate::state::store::Store;
 use crate::tools::find::question::model::Answers;
-use explore::internal::{Occurrence, Question};
-use playback::internal::table::{self, FailedElection};
+use explore::{Occurrence, Question};
+use playback::messages::table;
+use playback::messages::table::FailedElection;
 use raft::NodeSet;
 use scenario::{Language, say};
 use sim::Timeline;

@@ -3,10 +3,8 @@
 use crate::tools::find::question::model::Answers;
 use playback::Playback;
 use raft::{NodeId, NodeSet};
-use scenario::internal::{Pasted, TableReading};
-use scenario::{Language, Scenario};
-use sim::internal::InitialRow;
-use sim::{InitialLogs, Time};
+use scenario::{Language, Pasted, Scenario, TableReading};
+use sim::{InitialLogs, InitialRow, Time};
 
 /// A message to the log editor, or a question about an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,14 +3,12 @@
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::table::state::{Claim, Edit, Editor, InputError, PRESETS, note_of};
-use explore::internal::{Fate, Occurrence, Question};
+use explore::{Fate, Occurrence, Question};
 use playback::Opening;
-use playback::internal::table;
+use playback::messages::table;
 use raft::NodeId;
-use scenario::internal::{Pasted, read_table};
-use scenario::{Scenario, say};
-use sim::internal::InitialRow;
-use sim::{InitialLogs, Timeline};
+use scenario::{Pasted, Scenario, read_table, say};
+use sim::{InitialLogs, InitialRow, Timeline};
 
 pub(super) fn edit(store: &mut Store, edit: Edit) {
     if let Edit::Show(claim) = edit {

@@ -3,11 +3,10 @@
 use crate::state::store::Store;
 use crate::tools::find::question::model::Answers;
 use crate::tools::table::state::{Analysis, Editor, RowAnswers};
-use playback::internal::paste;
+use playback::messages::paste;
 use raft::{NodeId, NodeSet};
-use scenario::internal::{Pasted, TableReading};
-use sim::InitialLogs;
-use sim::internal::InitialRow;
+use scenario::{Pasted, TableReading};
+use sim::{InitialLogs, InitialRow};
 
 /// The log editor.
 #[derive(Clone, Debug, PartialEq, Eq)]

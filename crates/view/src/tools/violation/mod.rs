@@ -9,8 +9,7 @@ use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::store::{Effect, Handler, Store};
 use crate::state::tool_id::ToolId;
-use playback::internal::Correction;
-use playback::{Destination, Remark};
+use playback::{Correction, Destination, Remark};
 use raft::{Rule, RuleSet};
 use scenario::{explain_difference, say};
 use state::ViolationMsg;
@@ -101,7 +100,7 @@ fn rules_to_enable(store: &Store) -> (Correction, String) {
 /// Replaces the run by a corrected one at the same moment. The lesson view shows a violation at its note, without an
 /// explanation or branches.
 fn replay_moment(store: &mut Store) {
-    let is_edited = !sim::internal::edits(store.timeline().world()).is_empty();
+    let is_edited = !store.timeline().world().edits().is_empty();
     let disabled = store.timeline().branch().script().disabled_rules(None);
     let correction = if is_edited { Correction::Edits } else { Correction::Rules(disabled) };
     let mut play = store.play.corrected(correction);

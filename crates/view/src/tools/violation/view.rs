@@ -2,7 +2,7 @@
 
 use crate::panel::{BrokenView, StepView};
 use crate::state::store::Store;
-use playback::internal::causes;
+use playback::messages::causes;
 use scenario::say;
 
 /// A violation as a short story.

@@ -2,7 +2,7 @@
 
 use super::*;
 use std::rc::Rc;
-use view::internal::{ScenarioMsg, ShareMsg};
+use view::tools::{ScenarioMsg, ShareMsg};
 
 #[test]
 #[ignore = "slow"]

@@ -1,7 +1,8 @@
 //! Links, addresses and reloads.
 
 use super::*;
-use view::internal::{HistoryStep, ShareView};
+use view::HistoryStep;
+use view::tools::ShareView;
 
 #[test]
 fn a_link_opens_at_the_same_moment_of_the_same_run() {

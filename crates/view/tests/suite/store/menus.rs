@@ -1,7 +1,7 @@
 //! The actions that are offered, composed and refused.
 
 use super::*;
-use view::internal::SettingsMsg;
+use view::tools::SettingsMsg;
 
 #[test]
 fn a_command_that_cannot_be_read_is_said_and_not_sent() {

@@ -14,10 +14,11 @@ use sim::{
 };
 use view::choice::{Composed, Jump, MenuOf, Opening, Theme, Tool};
 use view::embed::Embed;
-use view::internal::{Effect, Page, ScenarioMsg};
 use view::msg::Msg;
 use view::panel::{Content, Dialog, Item, MenuView, Motion, RequestState, StepKind};
 use view::store::Store;
+use view::tools::ScenarioMsg;
+use view::{Effect, Page};
 
 const ADDRESS: &str = "https://example.org/raft/";
 

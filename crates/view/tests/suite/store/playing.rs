@@ -1,7 +1,7 @@
 //! Playing, stepping, and what the panels then show.
 
 use super::*;
-use view::internal::RolePair;
+use view::geometry::RolePair;
 
 #[test]
 fn a_fresh_page_plays_and_its_cluster_is_electing() {

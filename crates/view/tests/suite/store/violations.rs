@@ -1,7 +1,7 @@
 //! Violations, and the rules that were disabled.
 
 use super::*;
-use view::internal::{SettingsMsg, ViolationMsg};
+use view::tools::{SettingsMsg, ViolationMsg};
 
 #[test]
 fn an_entry_that_a_snapshot_has_the_place_of_is_not_said_to_be_missing() {

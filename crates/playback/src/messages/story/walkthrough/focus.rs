@@ -4,7 +4,7 @@ use super::priority::Ranked;
 use crate::messages::story::narrator::Narrator;
 use raft::{Index, NodeId, NodeSet, RequestId};
 use sim::Value;
-use sim::internal::story::{Entry, Event, EventKind, Row, Step, Subject};
+use sim::story::{Entry, Event, EventKind, Row, Step, Subject};
 
 /// The things that the picture of a step marks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

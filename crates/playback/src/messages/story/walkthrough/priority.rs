@@ -2,7 +2,7 @@
 
 use crate::messages::story::narrator::Narrator;
 use raft::Rule;
-use sim::internal::story::{Event, EventKind, Row, SplitVote, Step};
+use sim::story::{Event, EventKind, Row, SplitVote, Step};
 use sim::{Outcome, Time};
 
 /// The maximum number of steps between the introduction and the outcome.

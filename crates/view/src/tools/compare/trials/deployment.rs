@@ -2,7 +2,7 @@
 
 use crate::panel::header::other_settings;
 use raft::{NodeId, NodeSet};
-use scenario::internal::typography::{colon, comma};
+use scenario::typography::{colon, comma};
 use scenario::{Language, say};
 use sim::{Settings, Sites};
 

@@ -2,9 +2,9 @@
 
 use super::worker::TrialBatch;
 use playback::Visit;
-use playback::internal::failover::{Bracket, Example, Measure, Obstacle, Report, Study};
-use scenario::Language;
-use scenario::internal::UnrealProfile;
+use playback::failover::{Bracket, Measure, Obstacle, Study};
+use playback::messages::failover::{Example, Report};
+use scenario::{Language, UnrealProfile};
 use sim::{BranchId, Script, Time, Timeline};
 use std::rc::Rc;
 

@@ -6,9 +6,9 @@ use crate::state::choice::Tool;
 use crate::state::notice::Notice;
 use crate::state::store::{Effect, Store};
 use crate::state::tool_id::ToolId;
-use playback::internal::failover::{Options, Report, Study};
-use scenario::Language;
-use scenario::internal::UnrealProfile;
+use playback::failover::{Options, Study};
+use playback::messages::failover::Report;
+use scenario::{Language, UnrealProfile};
 use std::rc::Rc;
 
 /// Updates the results, and starts or stops the workers. They run only while their results are shown.

@@ -5,11 +5,11 @@ use crate::state::choice::{Place, Tool};
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
 use crate::state::store::{Effect, Store};
-use playback::internal::failover::{Example, Measure, Options, Outage, Study, csv_header, csv_row};
+use playback::failover::{Measure, Options, Outage, Study};
+use playback::messages::failover::{Example, csv_header, csv_row};
 use playback::{Opening, Playback};
-use scenario::internal::UnrealProfile;
 use scenario::link::LinkError;
-use scenario::{Change, Run, link};
+use scenario::{Change, Run, UnrealProfile, link};
 use sim::Time;
 
 pub(in crate::tools::compare) fn handle(store: &mut Store, msg: TrialsMsg) -> Option<Effect> {

@@ -5,9 +5,8 @@ use super::state::{Refusal, TrialsMsg, Work};
 use crate::drawing::PlotPoint;
 use crate::state::choice::Theme;
 use crate::state::store::Store;
-use playback::internal::failover::{
-    Example, Measure, Options, Report, Study, exact_time, grouped, obstacle_reason,
-};
+use playback::failover::{Measure, Options, Study};
+use playback::messages::failover::{Example, Report, exact_time, grouped, obstacle_reason};
 use scenario::{Language, link, say};
 use std::rc::Rc;
 

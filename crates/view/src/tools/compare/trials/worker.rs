@@ -1,6 +1,6 @@
 //! The work of one thread, and the messages between it and the page.
 
-use playback::internal::failover::{Options, Study, Trial};
+use playback::failover::{Options, Study, Trial};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 

@@ -2,9 +2,8 @@
 
 use crate::state::store::Store;
 use crate::tools::find::question::model::{Answers, SearchView};
-use explore::internal::{Fate, Goal, Question, Unsupported, is_safely_committed};
-use playback::internal::{search, table};
-use playback::messages::entry;
+use explore::{Fate, Goal, Question, Unsupported, is_safely_committed};
+use playback::messages::{entry, search, table};
 use raft::{Index, LogPosition, NodeId};
 use scenario::{Language, key, say};
 use sim::Timeline;

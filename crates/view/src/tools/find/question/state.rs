@@ -2,7 +2,7 @@
 
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::worker::SearchProgress;
-use explore::internal::{Goal, Report};
+use explore::{Goal, Report};
 use sim::BranchId;
 
 /// A message about a question.

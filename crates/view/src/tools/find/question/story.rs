@@ -1,10 +1,8 @@
 //! A run that a search has found, with the few steps that matter.
 
-use playback::internal::table::narrated;
+use playback::messages::table::narrated;
 use raft::{Fired, NodeId, Rule};
-use scenario::internal::{Circumstances, did_in};
-use scenario::{Claim, Expect, Language, Scenario, SourceLine};
-use sim::internal::{acts_done, switches_manual};
+use scenario::{Circumstances, Claim, Expect, Language, Scenario, SourceLine, did_in};
 use sim::{Act, Action, Record, Run, Script, Time, Timeline, Violation};
 
 /// A run that continues a moment.
@@ -50,7 +48,7 @@ impl Turn {
         let Action::Act(act) = &record.action else { return None };
         let is_fault =
             matches!(act, Act::Disk(_) | Act::Link(_) | Act::Server(sim::ServerAct::Crash(_)));
-        ((is_fault || !is_manual) && switches_manual(act).is_none())
+        ((is_fault || !is_manual) && act.switches_manual().is_none())
             .then(|| Self::Act(Box::new(record.clone())))
     }
 
@@ -65,7 +63,7 @@ impl Turn {
 impl Story {
     /// The story of a script that continues the current moment of a run.
     pub(crate) fn of(script: Script, end: Time, timeline: &Timeline) -> Self {
-        let known = acts_done(timeline);
+        let known = timeline.acts_done();
         let begins = timeline.now();
         let record = timeline.record();
         let mut run = Run::new(&script);
@@ -82,7 +80,7 @@ impl Story {
                 );
             }
         }
-        let steps = script.acts.iter().skip(known).filter(|it| switches_manual(&it.act).is_none());
+        let steps = script.acts.iter().skip(known).filter(|it| it.act.switches_manual().is_none());
         let circumstances = Circumstances::of(timeline.world(), u64::MAX);
         Self { steps: steps.count(), script, begins, end, turns, violation, circumstances }
     }

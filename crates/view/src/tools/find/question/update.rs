@@ -9,7 +9,7 @@ use crate::tools::find::question::state::{FIGURE_8, Search, SearchMsg};
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::view::{figure_8_title, texts};
 use crate::tools::find::question::worker::{SearchProgress, SearchTask};
-use explore::internal::{Answer, Goal, Report, refusal};
+use explore::{Answer, Goal, Report, refusal};
 use playback::Opening;
 use raft::NodeId;
 use scenario::{Scenario, Text, lessons};

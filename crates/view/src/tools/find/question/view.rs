@@ -3,9 +3,9 @@
 use crate::state::store::Store;
 use crate::tools::find::question::model::{Offer, SearchView};
 use crate::tools::find::question::story::Story;
-use explore::internal::{Answer, Goal, Obstacle, Report, obstacle, refusal};
-use playback::internal::{search, table};
-use scenario::internal::typography::join;
+use explore::{Answer, Goal, Obstacle, Report, obstacle, refusal};
+use playback::messages::{search, table};
+use scenario::typography::join;
 use scenario::{Language, Scenario, key, say};
 use sim::Timeline;
 
@@ -163,7 +163,7 @@ impl SearchView {
             // Larger bounds or a random run may still say Yes.
             Answer::NoneWithin(..) | Answer::NotFinished if is_running => view.details.clear(),
             // The searches tried only empty logs in their place.
-            Answer::NoneWithin(..) if sim::internal::has_unknown_logs(timeline.world()) => {
+            Answer::NoneWithin(..) if timeline.world().has_unknown_logs() => {
                 view.verdict = Some((
                     say!(language, "search-not-known").to_owned(),
                     say!(language, "search-none-unknown").to_owned(),

@@ -1,7 +1,7 @@
 //! The work of the thread that searches, and the messages between it and the page.
 
 use crate::tools::find::finder::text_so_far;
-use explore::internal::{Answer, Bounds, Combined, Goal, Halt, Report};
+use explore::{Answer, Bounds, Combined, Goal, Halt, Report};
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! Items for the other crates of this workspace. They may change in any release.
+//! The address of a published folder.
 
 /// The URL of a published folder, with one final slash.
 ///

@@ -1,4 +1,5 @@
-//! Items for the other crates of this workspace. They may change in any release.
+//! The simulator's hooks, which read and bend a server's state. They are unsafe for a real cluster, and may change in
+//! any release.
 
 pub use crate::node::back_off::{BackOff, MAX_BACK_OFF};
 pub use crate::node::inspect::Inspect;
