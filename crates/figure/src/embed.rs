@@ -27,7 +27,7 @@ pub struct Source<'a> {
 
 /// A function from the `src` of a scenario file to its name and its bytes, or to the reason why it is missing. It returns
 /// `None` if it cannot know where the file is.
-pub type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<(String, Vec<u8>)>, String>;
+pub(crate) type ReadFile<'a> = &'a dyn Fn(&str) -> Result<Option<(String, Vec<u8>)>, String>;
 
 /// The page around a figure.
 #[derive(Clone, Copy)]
@@ -106,7 +106,7 @@ impl Figure {
 
         let mut figure = Self {
             src: options.get("src").unwrap_or_default().to_owned(),
-            autoplays: view::autoplays(&embed),
+            autoplays: embed.autoplays(),
             options,
             title: String::new(),
             link: None,
@@ -243,7 +243,7 @@ impl Figure {
 
     /// The attributes of the element, with this `src` first. A flag has an empty value.
     #[must_use]
-    pub fn attributes<'a>(&'a self, src: &'a str) -> Vec<(&'a str, &'a str)> {
+    pub(crate) fn attributes<'a>(&'a self, src: &'a str) -> Vec<(&'a str, &'a str)> {
         let mut attributes = vec![("src", src)];
         for (name, value) in &self.options.0 {
             if name != "src" && name != MOVING {

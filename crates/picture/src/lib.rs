@@ -45,11 +45,11 @@ pub use moving::{NoMotion, Passage};
 pub use palette::Palette;
 pub use plot::{bare_plot, plot_description, plot_file};
 #[cfg(feature = "png")]
-pub use png::png;
+pub(crate) use png::png;
 #[cfg(feature = "png")]
 pub use png::{Fonts, png_with_fonts};
 pub use puzzle::responsive_puzzle;
-pub use responsive::{FIGURE_CLASS, Responsive, drawable, responsive};
+pub use responsive::{FIGURE_CLASS, Responsive, responsive};
 
 use pen::Pen;
 use stage::Staged;
@@ -108,7 +108,7 @@ impl Default for Picture {
 
 impl Picture {
     /// The narrowest that there is.
-    pub const NARROWEST: f64 = 320.0;
+    pub(crate) const NARROWEST: f64 = 320.0;
     /// The widest that there is.
     pub const WIDEST: f64 = 1_600.0;
     /// The distance between the edges and the drawing.
@@ -119,7 +119,7 @@ impl Picture {
     ///
     /// # Errors
     /// The first that cannot.
-    pub fn check(&self) -> Result<(), NoPicture> {
+    pub(crate) fn check(&self) -> Result<(), NoPicture> {
         let is_drawn = |panel: &Panel| {
             matches!(
                 panel.place(),
@@ -425,7 +425,7 @@ pub fn open(
 ///
 /// # Errors
 /// What the page would say of it.
-pub fn show(
+pub(crate) fn show(
     opened: scenario::OpenedRun,
     at: Option<sim::Time>,
     language: Language,

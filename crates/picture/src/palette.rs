@@ -23,11 +23,11 @@ pub struct Palette {
     /// The colour of broken, cut and lost things.
     pub danger: &'static str,
     /// A soft ground for it.
-    pub danger_tint: &'static str,
+    pub(crate) danger_tint: &'static str,
     /// The colour of things that differ from the default.
     pub warning: &'static str,
     /// Text on a term's full colour.
-    pub on_solid: &'static str,
+    pub(crate) on_solid: &'static str,
     /// The colour of what the text refers to.
     pub(crate) accent: &'static str,
     /// The colour of a right answer.
@@ -37,7 +37,7 @@ pub struct Palette {
 
 /// The colours of a term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Colours {
+pub(crate) struct Colours {
     /// Lines.
     pub line: &'static str,
     /// A fill under text.
@@ -121,7 +121,7 @@ impl Palette {
 
     /// The colours of a term: ten cycle, term 0 has its own.
     #[must_use]
-    pub fn term(self, term: Term) -> Colours {
+    pub(crate) fn term(self, term: Term) -> Colours {
         let place = if term.0 == 0 { 0 } else { (term.0 - 1) % view::shapes::TERM_COLOURS + 1 };
         self.terms[place as usize]
     }

@@ -24,7 +24,7 @@ const MAX: f32 = 8_192.0;
 ///
 /// # Errors
 /// That it would be too large, that this machine lacks the fonts, or that it is no picture of ours.
-pub fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
+pub(crate) fn png(svg: &str, scale: f32) -> Result<Vec<u8>, String> {
     let mut options = Options::default();
     let fonts = Arc::make_mut(&mut options.fontdb);
     fonts.load_system_fonts();

@@ -40,7 +40,7 @@ pub(crate) const FOOTER_RESERVE: f64 = 200.0;
 
 /// The panels that a picture can draw, with the last event where the player shows it.
 #[must_use]
-pub fn drawable(panels: &[Panel], has_stage: bool) -> Vec<Panel> {
+pub(crate) fn drawable(panels: &[Panel], has_stage: bool) -> Vec<Panel> {
     let is_drawn = |it: &Panel| Picture { panels: vec![*it], ..Picture::default() }.check().is_ok();
     let mut drawn: Vec<Panel> = panels.iter().copied().filter(is_drawn).collect();
     if drawn.is_empty() {

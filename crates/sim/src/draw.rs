@@ -70,12 +70,6 @@ impl Draws {
         Self { seed, of_purpose }
     }
 
-    /// The seed.
-    #[must_use]
-    pub const fn seed(&self) -> u64 {
-        self.seed
-    }
-
     /// The `count`-th draw for `purpose` and `who`, uniformly distributed.
     #[must_use]
     pub const fn word(&self, purpose: Purpose, who: u64, count: u64) -> u64 {
@@ -86,7 +80,13 @@ impl Draws {
 
     /// A length of time within `range`.
     #[must_use]
-    pub const fn within(&self, purpose: Purpose, who: u64, count: u64, range: SpanRange) -> Span {
+    pub(crate) const fn within(
+        &self,
+        purpose: Purpose,
+        who: u64,
+        count: u64,
+        range: SpanRange,
+    ) -> Span {
         let width = range.most.0.saturating_sub(range.least.0).saturating_add(1);
         Span(range.least.0 + share(self.word(purpose, who, count), width))
     }

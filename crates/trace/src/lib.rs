@@ -15,8 +15,8 @@
 //! text, and [`Trace::left_out`] lists the others with a reason. Its other two arguments are [`Pattern`]s for
 //! free-form lines and the [`Unit`] of numeric timestamps; the example lets it guess both.
 //!
-//! [`Trace::leaders`] says who led when. The diagnosis of an outage, which `raft-lab show` prints, and the
-//! incremental reader `Log` are exported only through `internal`.
+//! [`Trace::leaders`] says who led when. [`diagnosis`] explains an outage, as `raft-lab show` prints it, and
+//! [`Log`] reads files as they grow.
 //!
 //! # Layout
 //!

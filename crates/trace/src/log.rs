@@ -471,7 +471,7 @@ impl Trace {
 
     /// The position of the most notable cluster: one with a violation, then with a leader, then the longest.
     #[must_use]
-    pub fn most(all: &[Self]) -> usize {
+    pub(crate) fn most(all: &[Self]) -> usize {
         most(all.iter())
     }
 }

@@ -1,12 +1,12 @@
 //! The page's state and behaviour, without a browser.
 //!
-//! A `Msg` changes the [`store::Store`]. A `Page` says what there is to show, and a
-//! [`frame::Motion`] what moves between two records. `drawing` lays the panels out as shapes, which
+//! A [`msg::Msg`] changes the [`store::Store`]. A [`Page`] says what there is to show, and a
+//! [`panel::Motion`] what moves between two records. `drawing` lays the panels out as shapes, which
 //! the page translates to Yew, and `picture` to SVG.
 //!
 //! # Layout
 //!
-//! From the top layer down: `page`, `run`, `host`, `update`, `drawing`, `panel`, `frame`,
+//! From the top layer down: `page`, `run`, `host`, `update`, `drawing`, `panel`,
 //! `state`, `geometry`, `text`. Each of them may use the types in `tools`. `stage` is the simplified
 //! view of a lesson; `start` and `puzzle` are screens with their own state and messages.
 //!
@@ -17,9 +17,7 @@
 //!
 //! A value belongs to the panel that draws it. `Page` has a type for each panel, those of a run in
 //! its `RunView`. Most are in `panel`, such as `LogsPanel`, and `Chrome` for the header and an
-//! embed's frame. A value of a drawer's tool goes in that tool's field of `DrawerPanel`.
-//!
-//! A panel's type holds a struct of `frame`, such as `Cluster`, as its `view`.
+//! embed's frame. A value of a drawer's tool goes in that tool's variant of `Content`.
 //!
 //! # Invariants
 //!
@@ -27,7 +25,9 @@
 //!   `SavedView`. All three restore a `Visit`;
 //!   `update/history.rs` compares the state before and after each message,
 //!   so handlers record nothing (`tests/suite/history.rs`).
-//! - A page is a pure function of the state (`tests/suite/store`).
+//! - A page is a pure function of the state (`tests/suite/store`), and computing it changes nothing
+//!   (`tests/suite/deferred.rs`). It may only fill two caches: the algorithm's listing, and the forecast of a store
+//!   that defers no work.
 //! - Every address produces a page (`no_address_and_no_query_breaks_the_page`).
 //! - Each sentence on the first screen is derived from the cluster's state
 //!   (`every_sentence_about_a_random_run_is_true`), and each guided question is a scenario in the
@@ -62,36 +62,33 @@ pub mod tools;
 mod update;
 
 pub use geometry::shapes;
-pub use host::{events, queries};
-pub use panel::keys;
-/// A run with everything that belongs to it, as a browser keeps it.
-pub mod visit {
-    pub use playback::Visit;
-}
-pub use state::{choice, console, embed, learned, msg, store, user_code};
-pub use text::decimal::decimal;
-pub use tools::find::{finder, found};
-pub use tools::share::animation;
-/// Languages, and helpers for their texts.
-pub mod words {
-    pub use crate::text::words::{Language, of_codes, parts, refusal};
-}
-
 pub use host::task::{ButtonView, TaskView};
+pub use host::{events, queries};
 pub use listing::{Handler, State};
 pub use page::Page;
+pub use panel::keys;
+pub use playback::Visit;
 pub use playback::messages::{RowReason, RowStep};
 pub use route::{Location, Route, puzzle_fragment};
 pub use run::RunView;
 pub use site::{PUZZLES, Section};
-pub use state::embed::autoplays;
+pub use state::effect::Effect;
 pub use state::figure::FigureMsg;
 pub use state::past::HistoryStep;
 pub use state::selection::{CardEdit, CardSection};
-pub use state::store::{Effect, Toolbox};
+pub use state::store::Toolbox;
 pub use state::tool_id::ToolGroup;
 pub use state::writes::NextWrite;
+pub use state::{choice, console, embed, learned, msg, store, user_code};
 pub use task::TaskPlayer;
+pub use text::decimal::decimal;
 pub use text::{file_name, sources};
+pub use tools::find::{finder, found};
+pub use tools::share::animation;
 pub use trace::{DateOrder, Limit, Note, Skipped, Unit, is_log};
 pub use update::recent::{RecentRun, RunKeeper};
+
+/// Languages, and helpers for their texts.
+pub mod words {
+    pub use crate::text::words::{Language, of_codes, parts};
+}

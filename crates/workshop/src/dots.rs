@@ -23,9 +23,9 @@ impl Dots {
     /// The number of rows.
     pub const HEIGHT: usize = 80;
     /// The number of clusters after which a search ends.
-    pub const ALL: usize = Self::WIDTH * Self::HEIGHT;
+    pub(crate) const ALL: usize = Self::WIDTH * Self::HEIGHT;
     /// The number of clusters after which the next exercise is offered.
-    pub const ENOUGH: usize = 1_000;
+    pub(crate) const ENOUGH: usize = 1_000;
 
     /// Adds the dot of a cluster that has passed, unless the grid is full.
     pub(crate) fn add(&mut self, elections: u8, run: String) {

@@ -10,7 +10,7 @@ use scenario::{Language, key, say};
 pub const API: &str = include_str!("api.txt");
 
 /// A line, as pieces with their classes. The editor highlights by itself, so there is one plain piece.
-pub type Line = Vec<(&'static str, String)>;
+pub(crate) type Line = Vec<(&'static str, String)>;
 
 /// A cell of the editor.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -35,7 +35,7 @@ mod view_model;
 pub use dots::Dots;
 pub use editing::{WHOLE_FILE, archive, earlier, follow, set_saved};
 pub use editor::{API, cells, console, marks};
-pub use editor::{CellView, Line, Mark, Tone};
+pub use editor::{CellView, Mark, Tone};
 pub use exercise::EXERCISES;
 pub use exercise::Exercise;
 pub use job::{Job, News, Work};

@@ -8,8 +8,7 @@ use gloo_timers::callback::Timeout;
 use view::choice::Place;
 use view::msg::Msg;
 use view::stage::Screen;
-use view::visit::Visit;
-use view::{Effect, HistoryStep};
+use view::{Effect, HistoryStep, Visit};
 use yew::prelude::*;
 
 /// The delay before the address is updated, in milliseconds. Browsers limit how often it may change.

@@ -6,8 +6,7 @@ use view::embed::Embed;
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::ImportMsg;
-use view::visit::Visit;
-use view::{PUZZLES, Route, Toolbox, puzzle_fragment};
+use view::{PUZZLES, Route, Toolbox, Visit, puzzle_fragment};
 
 /// The saved visit that belongs to this address: a recent run, or the one in this entry of the browser's
 /// history. An entry's visit is ignored if it was saved under another address.

@@ -2,7 +2,7 @@
 
 use super::document::{document, find, window};
 use js_sys::Reflect;
-use view::visit::Visit;
+use view::Visit;
 use view::words::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{History, HtmlElement, Url};

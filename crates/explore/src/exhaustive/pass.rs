@@ -44,7 +44,7 @@ impl Pass {
 
     /// An estimate of the memory in bytes.
     #[must_use]
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         self.store.bytes() + self.model.tables.bytes() + self.anonymous.allocation_size()
     }
 

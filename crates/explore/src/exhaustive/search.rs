@@ -243,7 +243,7 @@ impl Exhaustive {
     }
 
     /// Skips the bounds that an earlier search of the same moment has finished.
-    pub fn skip(&mut self, finished: &[Bounds]) {
+    pub(crate) fn skip(&mut self, finished: &[Bounds]) {
         if !finished.is_empty() && !self.report.is_final() {
             self.report.finished = finished.to_vec();
             self.next_pass();

@@ -17,14 +17,10 @@ pub struct Trail {
 }
 
 impl Trail {
-    /// Replays a script with a marker before each statement, and watches a field during this record.
-    /// Returns `None` if the markers change the run.
-    #[must_use]
-    pub fn of(code: &str, script: &Script, record: u64, field: &str) -> Option<Self> {
-        Self::with_exception(code, script, record, field).map(|(trail, _)| trail)
-    }
-
-    /// Like `of`, but also returns the line of that record's exception, or 0. QuickJS records positions mostly at
+    /// Replays a script with a marker before each statement, and watches a field during this record. Returns `None`
+    /// if the markers change the run.
+    ///
+    /// The number is the line of that record's exception, or 0. QuickJS records positions mostly at
     /// calls, so the marks make its stack traces exact.
     pub(crate) fn with_exception(
         code: &str,

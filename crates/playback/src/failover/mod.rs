@@ -38,8 +38,9 @@ mod trial;
 
 pub use limit::{Check, Failure};
 pub use options::{Measure, Options};
-pub use outages::CLIENT_TIMEOUT;
+pub(crate) use outages::CLIENT_TIMEOUT;
 pub use plan::{Obstacle, Plan, SiteCrash};
-pub use study::{IdleLine, Series, Study};
+pub(crate) use study::IdleLine;
+pub use study::{Series, Study};
 pub use summary::{Distribution, percentile_rank};
 pub use trial::{Bracket, BracketKind, Outage, Outcome, Period, Skip, Trial};

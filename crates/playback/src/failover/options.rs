@@ -69,11 +69,11 @@ impl Options {
     /// The maximum number of variants besides the original.
     pub const MAX_CHANGES: usize = 4;
     /// The maximum number of seeds in an address. The page keeps a link for each trial.
-    pub const MAX_SEEDS_IN_PAGE: u32 = 10_000;
+    pub(crate) const MAX_SEEDS_IN_PAGE: u32 = 10_000;
 
     /// True if all differences are about the same setting, or are all profiles.
     #[must_use]
-    pub fn has_one_subject(&self) -> bool {
+    pub(crate) fn has_one_subject(&self) -> bool {
         self.changes.windows(2).all(|pair| pair[0].setting() == pair[1].setting())
     }
 

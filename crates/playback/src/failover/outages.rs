@@ -5,7 +5,7 @@ use super::trial::Period;
 use sim::{Span, Time};
 
 /// The time within which a write must be acknowledged, or else has failed.
-pub const CLIENT_TIMEOUT: Span = Span::ms(500);
+pub(crate) const CLIENT_TIMEOUT: Span = Span::ms(500);
 
 /// The time from a write to the first acknowledgement of that write or a later one.
 #[derive(Clone, Copy, Debug)]

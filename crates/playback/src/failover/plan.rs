@@ -27,12 +27,12 @@ pub struct Plan {
     /// The time of the last step that is more than a setting or a timeout.
     pub last_step: Time,
     /// True if the user's script had no such step, so that a crash of the leader was added.
-    pub adds_fault: bool,
+    pub(crate) adds_fault: bool,
     /// The crash that replaces the user's actions.
     pub crash: Option<SiteCrash>,
     /// The server that is made to win the first election, unless the script sees to that. Otherwise a fault that
     /// names the leader by its number would hit a follower with most seeds.
-    pub first_leader: Option<NodeId>,
+    pub(crate) first_leader: Option<NodeId>,
     pub(super) end: Time,
 }
 
@@ -141,7 +141,7 @@ impl Plan {
 
     /// The time after that at which a trial with an open outage is stuck.
     #[must_use]
-    pub fn longest_wait(&self) -> Span {
+    pub(crate) fn longest_wait(&self) -> Span {
         let back_off = if self.settings().raft.variants.back_off { MAX_BACK_OFF.0 } else { 0 };
         Span(TIMEOUTS_TO_WAIT * self.timeout().0 + back_off)
     }

@@ -78,7 +78,7 @@ impl Plan {
 
     /// True if the script changes the settings of a link after its start, which the sites' plans leave out.
     #[must_use]
-    pub fn sets_links_later(&self) -> bool {
+    pub(crate) fn sets_links_later(&self) -> bool {
         self.script.acts.iter().any(|timed| timed.at > Time::ZERO && sets_link(timed))
     }
 

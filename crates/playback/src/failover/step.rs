@@ -32,7 +32,7 @@ impl Plan {
 
     /// The lines that had no effect in a trial, in order, each with its time.
     #[must_use]
-    pub fn lines_without_effect(&self, trial: &Trial) -> Vec<(Time, String)> {
+    pub(crate) fn lines_without_effect(&self, trial: &Trial) -> Vec<(Time, String)> {
         let mut times: Vec<Time> =
             trial.without_effect.iter().map(|position| self.script.acts[*position].at).collect();
         sim::ascend(&mut times, |time| *time);

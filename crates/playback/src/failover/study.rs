@@ -33,13 +33,13 @@ pub struct Series {
 
 /// A line of a scenario that had no effect in some trials.
 #[derive(Clone, Debug)]
-pub struct IdleLine {
+pub(crate) struct IdleLine {
     /// The time of its step.
     pub time: Time,
     /// The line, without that time.
     pub text: String,
     /// The position of the first of those trials.
-    pub first_trial: usize,
+    pub(crate) first_trial: usize,
     /// Their number.
     pub count: usize,
 }
@@ -142,7 +142,7 @@ impl Series {
 
     /// The position of the site whose crash replaces the user's actions.
     #[must_use]
-    pub fn site(&self) -> Option<usize> {
+    pub(crate) fn site(&self) -> Option<usize> {
         self.plan.crash.map(|crash| crash.site.position())
     }
 
@@ -154,7 +154,7 @@ impl Series {
 
     /// The lines that had no effect in measured trials, by their time.
     #[must_use]
-    pub fn idle_lines(&self) -> Vec<IdleLine> {
+    pub(crate) fn idle_lines(&self) -> Vec<IdleLine> {
         let mut lines: Vec<IdleLine> = Vec::new();
         for (position, trial) in self.trials.iter().enumerate().filter(|it| !it.1.is_skipped()) {
             let mut own = self.plan.lines_without_effect(trial);

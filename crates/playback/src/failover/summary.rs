@@ -49,7 +49,7 @@ impl Distribution {
 
     /// The position of the trial that has this value.
     #[must_use]
-    pub fn trial_at(&self, percent: usize) -> Option<usize> {
+    pub(crate) fn trial_at(&self, percent: usize) -> Option<usize> {
         let (_, position) = self.points.get(percentile_rank(self.total, percent))?;
         Some(*position)
     }

@@ -18,23 +18,23 @@ pub struct Trial {
     /// The longest time from any write until that write or a later one was acknowledged.
     pub slowest_write: Period,
     /// The last acknowledged routine write before the wait.
-    pub write_before: Option<Period>,
+    pub(crate) write_before: Option<Period>,
     /// The first one after it.
-    pub write_after: Option<Period>,
+    pub(crate) write_after: Option<Period>,
     /// The number of the server that ended the wait.
     pub leader: Option<u8>,
     /// The positions of the plan's actions that had no effect.
-    pub without_effect: Vec<usize>,
+    pub(crate) without_effect: Vec<usize>,
     /// True if a leader without a quorum kept a majority from an election until it stepped down.
-    pub has_waited_for_step_down: bool,
+    pub(crate) has_waited_for_step_down: bool,
     /// True if a leader acknowledged a write while its own disk took none.
-    pub has_bypassed_disk: bool,
+    pub(crate) has_bypassed_disk: bool,
     /// True if that disk was full.
-    pub has_bypassed_full_disk: bool,
+    pub(crate) has_bypassed_full_disk: bool,
     /// The number of a member that was started or added, and has not caught up.
     pub behind: Option<u8>,
     /// The number of times that a working leader was deposed.
-    pub needless_elections: u32,
+    pub(crate) needless_elections: u32,
     /// The first of those times.
     pub first_needless_election: Option<u64>,
     /// The time of the first violation, and the position of its property in `Property::ALL`.
@@ -125,7 +125,7 @@ impl Period {
 impl Trial {
     /// True if the trial measures no outage.
     #[must_use]
-    pub const fn is_skipped(&self) -> bool {
+    pub(crate) const fn is_skipped(&self) -> bool {
         matches!(self.outcome, Outcome::Skipped(_))
     }
 

@@ -53,7 +53,7 @@ impl ServerState {
 
     /// The name in `raft-lab run`, and in the keys of its texts.
     #[must_use]
-    pub const fn id(self) -> &'static str {
+    pub(crate) const fn id(self) -> &'static str {
         match self {
             Self::Role(role) => role.id(),
             Self::Joining => "joining",

@@ -13,7 +13,7 @@ use trace::{Evidence, Fact, Field, Moment, Trace};
 
 /// The explanation of the violation at the log's current position.
 #[must_use]
-pub fn account(log: &OpenLog, language: Language) -> Option<BrokenView> {
+pub(crate) fn account(log: &OpenLog, language: Language) -> Option<BrokenView> {
     let broken = log.account()?;
     let id = broken.violation.property.id();
     let name = language.part("property", id, 0);

@@ -37,8 +37,8 @@ pub use file::{LeftOutView, LogFile, broken_pattern, count_broken, is_usual, sum
 pub use findings::sentence;
 pub use health::with_and;
 pub use leaders::LeaderRow;
-pub use lines::{account as explained, says};
-pub use quote::{Quoted, named, noun, place, when, with_member_names};
+pub use lines::says;
+pub use quote::{Quoted, named, place};
 pub use record::headline;
 pub use report::StateReport;
 pub use status::cause;

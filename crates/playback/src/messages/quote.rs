@@ -40,7 +40,7 @@ pub(super) fn name(trace: &Trace, server: NodeId) -> String {
 
 /// A name as the subject of a sentence. A plain number would read as a count.
 #[must_use]
-pub fn noun(name: &str, language: Language) -> String {
+pub(crate) fn noun(name: &str, language: Language) -> String {
     let is_number = name.bytes().all(|it| it.is_ascii_digit());
     if is_number { say!(language, "finding-node", name = name) } else { name.to_owned() }
 }
@@ -53,7 +53,7 @@ pub fn named(trace: &Trace, server: NodeId, language: Language) -> String {
 
 /// A sentence with each long hexadecimal ID replaced by the name that the log gives to that member alone.
 #[must_use]
-pub fn with_member_names(trace: &Trace, sentence: &str) -> String {
+pub(crate) fn with_member_names(trace: &Trace, sentence: &str) -> String {
     let mut sentence = sentence.to_owned();
     for (id, name) in trace::diagnosis::member_names(trace) {
         sentence = sentence.replace(id, name);
@@ -72,7 +72,7 @@ pub fn place(trace: &Trace, line: u32, language: Language) -> String {
 
 /// The timestamp of a line as it is written, or its location if it has none.
 #[must_use]
-pub fn when(trace: &Trace, line: u32, language: Language) -> String {
+pub(crate) fn when(trace: &Trace, line: u32, language: Language) -> String {
     trace.timestamp(line).map_or_else(|| place(trace, line, language), str::to_owned)
 }
 

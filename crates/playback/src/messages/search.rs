@@ -17,7 +17,7 @@ pub fn grouped(count: usize) -> String {
 
 /// `2 more terms, 1 crash, no commands, …`.
 #[must_use]
-pub fn bounds(bounds: Bounds, language: Language) -> String {
+pub(crate) fn bounds(bounds: Bounds, language: Language) -> String {
     let name = |bound: Bound| {
         let text = language.part("bound", bound.id(), bounds[bound].min(2).into());
         scenario::fill(text, &[("count", &bounds[bound])])

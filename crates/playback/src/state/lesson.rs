@@ -178,7 +178,7 @@ impl Lesson {
 
     /// The text of its scenario without the actions, for a link, which has those already.
     #[must_use]
-    pub fn words(&self) -> String {
+    pub(crate) fn words(&self) -> String {
         // The texts may name servers that join by an action.
         let Script { settings: Settings { servers, .. }, acts, .. } = &self.scenario.script;
         let joined = acts.iter().filter_map(|timed| timed.act.joins()).map(|id| id.number()).max();

@@ -34,16 +34,6 @@ pub struct OpenLog {
 }
 
 impl OpenLog {
-    /// Reads a file, and shows the cluster with the most to see.
-    #[must_use]
-    pub fn read(name: String, text: String, patterns: &[Pattern], unit: Option<Unit>) -> Self {
-        let mut log =
-            Log::new(&[&name], Options { patterns: patterns.into(), unit, ..Options::default() });
-        log.push(0, &text);
-        drop(text);
-        Self::of_log(name, &mut log)
-    }
-
     /// Shows the most notable cluster of a log.
     pub(crate) fn of_log(name: String, log: &mut Log) -> Self {
         let Options { unit, date_order, assumed, .. } = log.options().clone();
@@ -140,7 +130,7 @@ impl OpenLog {
     }
 
     /// Goes to this record, and explains the property that broke there.
-    pub fn seek_record(&mut self, record: u64) {
+    pub(crate) fn seek_record(&mut self, record: u64) {
         self.record = record.min(self.trace.records());
         self.now = self.trace.moment(self.record).map_or(Time::ZERO, |moment| moment.time);
         self.explained = self.trace.broken().iter().position(|it| record_of(it) == self.record);

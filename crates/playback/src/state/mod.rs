@@ -1,7 +1,6 @@
 //! The parts of a playback, as plain values.
 
 pub(crate) mod explanation;
-pub(crate) mod files;
 pub(crate) mod lesson;
 pub(crate) mod log;
 pub(crate) mod pair;

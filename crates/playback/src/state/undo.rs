@@ -6,7 +6,7 @@ use sim::{Act, BranchId, Time, Timeline};
 
 /// The actions that the user can undo.
 #[derive(Clone, Debug, Default)]
-pub struct Deeds {
+pub(crate) struct Deeds {
     count: usize,
     /// The actions that were done together, each with its record.
     together: Vec<Vec<(u64, Act)>>,

@@ -129,7 +129,7 @@ impl Playback {
     }
 
     /// The reader goes elsewhere while a passage is being played.
-    pub fn leave_passage(&mut self) {
+    pub(crate) fn leave_passage(&mut self) {
         if let Some(lesson) = &mut self.lesson {
             lesson.passage = None;
         }

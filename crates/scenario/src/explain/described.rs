@@ -86,7 +86,7 @@ pub fn record(record: &Record, language: Language) -> RunRecord {
 
 /// A broken property.
 #[must_use]
-pub fn broken(violation: &Violation, language: Language) -> Broken {
+pub(crate) fn broken(violation: &Violation, language: Language) -> Broken {
     let sentence = explain_violation(violation, language);
     Broken { property: violation.property.id(), sentence }
 }
@@ -98,7 +98,7 @@ fn broken_in(world: &World, record: u64, violation: &Violation, language: Langua
 
 /// The name of a server's role. A server that was removed has none.
 #[must_use]
-pub fn standing(server: &Server) -> &'static str {
+pub(crate) fn standing(server: &Server) -> &'static str {
     let members = server.node().configuration().0.members();
     let is_out = !members.is_empty() && !members.contains(server.node().id());
     let role = server.standing();
@@ -286,7 +286,7 @@ const fn carried(event: &Event) -> Option<MessageId> {
 
 /// The name of an outcome: `acknowledged`, `read`, `failed`, `refused`, `unknown` or `closed`.
 #[must_use]
-pub const fn ended(outcome: &Outcome) -> &'static str {
+pub(crate) const fn ended(outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome::Acknowledged { response: Response::NoSession | Response::TooLong, .. } => "failed",
         Outcome::Acknowledged { .. } => "acknowledged",

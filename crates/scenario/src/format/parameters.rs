@@ -29,7 +29,7 @@ pub struct Fresh {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParameterError {
     /// The parameter, as far as it goes: `servers=many`.
-    pub parameter: String,
+    pub(crate) parameter: String,
     mismatch: Box<Mismatch>,
 }
 

@@ -30,7 +30,7 @@ use raft::NodeSet;
 use sim::{Setting, Settings, Time};
 
 /// The version of the text format, in its first line.
-pub const TEXT_VERSION: u32 = 1;
+pub(crate) const TEXT_VERSION: u32 = 1;
 
 /// The line after which everything is the program of the servers.
 pub(crate) const PROGRAM_KEYWORD: &str = "program";

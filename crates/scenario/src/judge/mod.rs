@@ -5,7 +5,6 @@ pub(crate) mod blind_spots;
 pub(crate) mod check;
 mod detail;
 mod facts;
-pub(crate) mod idle;
 pub(crate) mod progress;
 pub(crate) mod puzzle;
 pub(crate) mod solutions;

@@ -190,3 +190,21 @@ pub(super) fn punctuation(text: &str, language: Language) -> Option<String> {
         .or(unseen.map(|it| format!("U+{:04X}", u32::from(it))))?;
     Some(say!(language, "warn-punctuation", text = text, sign = sign))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn acts_that_do_nothing_are_named_with_the_reason_and_what_helps() {
+        let text = "raft-scenario 1\nservers 3\nseed 7\nat 500ms wipe S1\nat 600ms restart S2\n\
+            at 700ms crash S3\nat 750ms wipe S3\nat 800ms restart S3\nat 1s remove S3\nat 1.5s add S3\n";
+        let scenario = crate::parse(text).expect("a scenario");
+        let mut idle = warnings(&scenario, Language::ENGLISH);
+        idle.retain(|warning| warning.is_idle);
+        let acts: Vec<String> = idle.iter().map(|idle| crate::written(&idle.act)).collect();
+        assert_eq!(acts, ["wipe S1", "restart S2", "add S3"]);
+        assert!(idle.iter().all(|idle| !idle.why.is_empty()));
+        assert!(idle[2].why.contains("add S4"), "{}", idle[2].why);
+    }
+}

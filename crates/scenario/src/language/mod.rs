@@ -101,7 +101,7 @@ impl Language {
         Self::ALL.iter().copied().find(|language| language.code() == code)
     }
 
-    /// The language that `word` names at the start of a scenario's text, before `rest`. Scenario text 1 was released
+    /// The language that `word` names at the start of a scenario's text, before `rest`. Stored scenarios were written
     /// with English and Korean, and any other code was a word of an English text. So another code needs a colon, or
     /// Chinese or Japanese characters after it.
     pub(crate) fn from_prefix(word: &str, rest: &str) -> Option<Self> {

@@ -31,13 +31,9 @@ pub enum Chapter {
 }
 
 impl Chapter {
-    /// All chapters, in the order of the course.
-    pub const ALL: [Self; 5] =
-        [Self::Electing, Self::Log, Self::Safety, Self::Running, Self::Practice];
-
     /// The title.
     #[must_use]
-    pub fn title(self, language: Language) -> &'static str {
+    pub(crate) fn title(self, language: Language) -> &'static str {
         match self {
             Self::Electing => crate::say!(language, "course-electing"),
             Self::Log => crate::say!(language, "course-log"),

@@ -72,7 +72,7 @@ impl Variable {
 
     /// The variable of this name, in any case.
     #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
+    pub(crate) fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|it| it.name().eq_ignore_ascii_case(name))
     }
 }

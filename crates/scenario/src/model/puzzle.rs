@@ -89,7 +89,7 @@ impl MoveKind {
 
     /// The word in scenarios and links.
     #[must_use]
-    pub const fn id(self) -> &'static str {
+    pub(crate) const fn id(self) -> &'static str {
         Self::NAMED[self as usize].0
     }
 

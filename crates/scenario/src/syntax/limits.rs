@@ -5,17 +5,17 @@ use sim::Time;
 /// The longest scenario, in bytes of text.
 pub const MAX_BYTES: usize = 1 << 20;
 /// The most lines of a scenario.
-pub const MAX_LINES: u32 = 20_000;
+pub(crate) const MAX_LINES: u32 = 20_000;
 /// The most actions of a scenario or a link.
 pub const MAX_ACTS: usize = 10_000;
 /// The most notes of a scenario.
 pub const MAX_NOTES: usize = 1_000;
 /// The most answers to a question, and the most facts of a goal.
-pub const MAX_ANSWERS: usize = 25;
+pub(crate) const MAX_ANSWERS: usize = 25;
 /// The most minutes that a lesson says it takes.
-pub const MAX_MINUTES: u32 = 600;
+pub(crate) const MAX_MINUTES: u32 = 600;
 /// The most expectations of a scenario.
-pub const MAX_EXPECTS: usize = 1_000;
+pub(crate) const MAX_EXPECTS: usize = 1_000;
 /// The longest title or note in one language, in bytes.
 pub const LONGEST_TEXT: usize = 2_000;
 /// The latest moment that a scenario or a link may name: a day.
@@ -23,7 +23,7 @@ pub const LATEST: Time = Time(86_400_000_000);
 /// The longest link, in characters.
 pub const LONGEST_LINK: usize = 1 << 16;
 /// The most bytes that the keys and values of a link have together, each new one counted once.
-pub const MAX_LETTERS: usize = 1 << 16;
+pub(crate) const MAX_LETTERS: usize = 1 << 16;
 /// The most records of one run: a script of few lines can ask for more than anyone waits for.
 pub const MAX_RECORDS: u64 = 2_000_000;
 

@@ -158,7 +158,7 @@ impl Profile {
 
     /// All settings that any profile names. Those that this one does not name have their default, except for
     /// `raft parallel-disk`, which a user's cluster keeps.
-    pub fn in_full(&self) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
+    pub(crate) fn in_full(&self) -> impl Iterator<Item = (&'static Setting, Amount)> + use<> {
         self.with_defaults(false)
     }
 

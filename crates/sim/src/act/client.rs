@@ -119,7 +119,7 @@ impl ClientAct {
 
     /// The server that the client addresses.
     #[must_use]
-    pub const fn target(&self) -> Target {
+    pub(crate) const fn target(&self) -> Target {
         match self {
             Self::CompareAndSet(_, _, _, target)
             | Self::Put(_, _, target)

@@ -261,7 +261,7 @@ pub enum Leaves {
 
 impl Prior {
     /// Of a verb that no link knew when the weights were settled.
-    pub const LATER: Self = Self::weighing(1);
+    pub(crate) const LATER: Self = Self::weighing(1);
 
     /// As likely as this, whatever came before, and it changes nothing.
     #[must_use]
@@ -278,13 +278,13 @@ impl Prior {
 
     /// The same, with another weight while a server is down.
     #[must_use]
-    pub const fn while_down(self, weight: u32) -> Self {
+    pub(crate) const fn while_down(self, weight: u32) -> Self {
         Self { while_down: Some(weight), ..self }
     }
 
     /// The same, with another weight while the network is divided.
     #[must_use]
-    pub const fn while_divided(self, weight: u32) -> Self {
+    pub(crate) const fn while_divided(self, weight: u32) -> Self {
         Self { while_divided: Some(weight), ..self }
     }
 }

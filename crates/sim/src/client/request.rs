@@ -65,7 +65,7 @@ impl ReadBy {
     /// All of them.
     pub const ALL: [Self; 3] = [Self::ReadIndex, Self::Lease, Self::Local];
     /// The names, in the same order.
-    pub const IDS: &'static [&'static str] = &["read-index", "lease", "local"];
+    pub(crate) const IDS: &'static [&'static str] = &["read-index", "lease", "local"];
 
     /// The name in scenarios.
     #[must_use]

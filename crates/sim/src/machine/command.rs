@@ -25,7 +25,7 @@ impl<'a> Keys<'a> {
 
     /// True if `key` is one of them.
     #[must_use]
-    pub fn has(self, key: &str) -> bool {
+    pub(crate) fn has(self, key: &str) -> bool {
         match self {
             Self::One(one) => key == one,
             Self::Beginning(prefix) => key.starts_with(prefix),

@@ -25,7 +25,7 @@ pub enum Asked {
 impl Asked {
     /// As the bytes that go through the log.
     #[must_use]
-    pub fn encode(&self) -> Arc<[u8]> {
+    pub(crate) fn encode(&self) -> Arc<[u8]> {
         let mut bytes = Vec::new();
         match self {
             Self::Command(command) => return command.encode(),

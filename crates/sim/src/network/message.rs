@@ -94,7 +94,7 @@ impl InFlight {
     /// The time at which it leaves the network. A message that waits for a frozen server has left
     /// it.
     #[must_use]
-    pub const fn ends_at(&self) -> Time {
+    pub(crate) const fn ends_at(&self) -> Time {
         match self.fate {
             Fate::Arrives | Fate::Waits => self.arrives_at,
             Fate::LostHalfway => Time(self.sent_at.0 + self.arrives_at.since(self.sent_at).0 / 2),

@@ -378,7 +378,7 @@ impl CausalChain {
     /// first, and then the earliest, but no essential one.
     pub const MAX_STEPS: usize = 12;
     /// The maximum number of records before the break that are searched.
-    pub const MAX_RECORDS: u64 = 200_000;
+    pub(crate) const MAX_RECORDS: u64 = 200_000;
 
     /// The servers whose entries matter: those that the violation names, and for a property about
     /// majorities those that acknowledged the entry.

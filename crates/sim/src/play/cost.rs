@@ -127,7 +127,7 @@ impl Trail {
 
 impl Timeline {
     /// The maximum number of records that are replayed to count a cost.
-    pub const MAX_COUNTED: usize = 20_000;
+    pub(crate) const MAX_COUNTED: usize = 20_000;
 
     /// The cost of an ended request. None if it left no trail, or took more than
     /// [`Timeline::MAX_COUNTED`] records.

@@ -47,7 +47,7 @@ impl<'a> PastDepartures<'a> {
     }
 
     /// All of them. That of the start comes last, because finding it takes a search.
-    pub fn all(self) -> impl Iterator<Item = PastDeparture> {
+    pub(crate) fn all(self) -> impl Iterator<Item = PastDeparture> {
         self.since_start().chain(core::iter::once_with(move || self.of_start()).flatten())
     }
 

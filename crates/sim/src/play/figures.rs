@@ -47,12 +47,6 @@ impl Baseline {
         let (messages, bytes) = sent(world);
         Self { time: world.now(), messages, bytes, ended: world.ended() }
     }
-
-    /// The moment.
-    #[must_use]
-    pub const fn time(&self) -> Time {
-        self.time
-    }
 }
 
 fn sent(world: &World) -> (u64, u64) {

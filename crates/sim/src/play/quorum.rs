@@ -76,7 +76,7 @@ impl Count {
 
     /// The number that it lacks for a majority.
     #[must_use]
-    pub const fn missing(self) -> usize {
+    pub(crate) const fn missing(self) -> usize {
         self.needed().saturating_sub(self.have)
     }
 

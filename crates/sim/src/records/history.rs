@@ -83,9 +83,9 @@ pub struct History {
 impl History {
     /// The maximum number of remembered messages and syncs; the oldest are dropped. Messages take
     /// the most memory: five servers send ten thousand in a minute.
-    pub const MAX_FLIGHTS: usize = 100_000;
+    pub(crate) const MAX_FLIGHTS: usize = 100_000;
     /// The most changes of role and the most markers that are remembered.
-    pub const MAX_CHANGES: usize = 100_000;
+    pub(crate) const MAX_CHANGES: usize = 100_000;
 
     /// The history of another cluster, whose changes, marks and messages are known, in order.
     #[must_use]

@@ -28,7 +28,7 @@ impl Clock {
     /// The rate of a clock that goes with the world's.
     pub const USUAL: u32 = 1_000_000;
     /// The slowest, and the fastest.
-    pub const RATES: (u32, u32) = (Self::USUAL / 10, Self::USUAL * 10);
+    pub(crate) const RATES: (u32, u32) = (Self::USUAL / 10, Self::USUAL * 10);
 
     /// The rate, in parts per million of the world's clock.
     #[must_use]

@@ -46,7 +46,7 @@ impl DiskState {
     /// All of them.
     pub const ALL: [Self; 4] = [Self::Fine, Self::Slow, Self::Stalled, Self::Full];
     /// The names, in the same order.
-    pub const IDS: &'static [&'static str] = &["fine", "slow", "stalled", "full"];
+    pub(crate) const IDS: &'static [&'static str] = &["fine", "slow", "stalled", "full"];
     /// The factor by which a slow disk takes longer.
     pub const SLOWER: u64 = 20;
 
@@ -218,7 +218,7 @@ impl Disk {
 
     /// The number of writes that the current sync makes durable; 0 without one.
     #[must_use]
-    pub const fn syncing(&self) -> usize {
+    pub(crate) const fn syncing(&self) -> usize {
         self.syncing
     }
 

@@ -106,12 +106,6 @@ impl Running {
         }
     }
 
-    /// The memory of another program, if one runs this server.
-    #[must_use]
-    pub const fn memory(&self) -> &Memory {
-        &self.memory
-    }
-
     /// Since when it is frozen, if it is.
     #[must_use]
     pub const fn frozen(&self) -> Option<&Frozen> {

@@ -145,7 +145,7 @@ impl InitialLogs {
 
     /// The `currentTerm` that was given for a server.
     #[must_use]
-    pub fn term(&self, id: NodeId) -> Option<u8> {
+    pub(crate) fn term(&self, id: NodeId) -> Option<u8> {
         *self.terms.get(row(id))?
     }
 

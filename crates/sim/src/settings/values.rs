@@ -212,7 +212,7 @@ impl Settings {
 
     /// The settings of each server.
     #[must_use]
-    pub fn config(&self) -> Config {
+    pub(crate) fn config(&self) -> Config {
         let election_timeout = LocalSpan(self.election_timeout.least.0);
         let variants = Variants {
             // Hardly any time passes in manual mode.

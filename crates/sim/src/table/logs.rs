@@ -9,7 +9,7 @@ use raft::{NodeId, NodeSet};
 pub struct Logs(pub Vec<Vec<u64>>);
 
 /// The last term and the length: the greater log is more up to date (§5.4.1).
-pub type Key = (u64, usize);
+pub(crate) type Key = (u64, usize);
 
 /// The key of a log.
 #[must_use]

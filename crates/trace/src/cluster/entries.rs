@@ -14,7 +14,7 @@ pub struct Place(u32);
 
 impl Place {
     /// The log without an entry.
-    pub const EMPTY: Self = Self(0);
+    pub(crate) const EMPTY: Self = Self(0);
 }
 
 /// An entry that some server had.

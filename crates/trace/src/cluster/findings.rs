@@ -142,7 +142,7 @@ impl Finding {
 
     /// True if the symptom may have held at this time: no line has to repeat it, or one did shortly before.
     #[must_use]
-    pub fn may_last_until(&self, time: Time) -> bool {
+    pub(crate) fn may_last_until(&self, time: Time) -> bool {
         self.is_lasting || time.0 <= self.last.time.0 + LOOKBACK
     }
 

@@ -6,7 +6,7 @@ use crate::cluster::findings::Finding;
 use crate::cluster::leaders::Leadership;
 use crate::cluster::outage::Outage;
 use crate::cluster::state::{Moment, Stated};
-use crate::file::{File, LeftOut, Limit};
+use crate::file::{File, LeftOut};
 use crate::format::pattern::Pattern;
 use crate::format::suggest::{role, suggest};
 use crate::line::values::MAX_DEPTH;
@@ -158,9 +158,6 @@ impl Trace {
     pub fn has_terms(&self) -> bool {
         self.file.has_terms
     }
-
-    /// The longest text that a caller should give, in bytes: about five times as much memory is needed.
-    pub const MAX_BYTES: usize = Limit::Bytes.most();
 
     /// The number of records. A record is a parsed line, and records are numbered in the order of time.
     #[must_use]

@@ -129,7 +129,7 @@ pub enum NoPattern {
 
 impl Pattern {
     /// The fields that a pattern can name.
-    pub const FIELDS: [Field; 7] = [
+    pub(crate) const FIELDS: [Field; 7] = [
         Field::Time,
         Field::Server,
         Field::Role,

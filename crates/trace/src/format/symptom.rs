@@ -139,7 +139,7 @@ impl Symptom {
 
     /// True if the server's request for a vote was denied.
     #[must_use]
-    pub const fn is_denial(self) -> bool {
+    pub(crate) const fn is_denial(self) -> bool {
         matches!(self, Self::DeniedLeader | Self::DeniedLog | Self::Denied)
     }
 
@@ -194,7 +194,7 @@ impl Symptom {
 
     /// True if the server refused to vote for the peer.
     #[must_use]
-    pub const fn is_rejection(self) -> bool {
+    pub(crate) const fn is_rejection(self) -> bool {
         matches!(
             self,
             Self::RejectedLog
@@ -207,7 +207,7 @@ impl Symptom {
 
     /// True if the peer answered the server's request for a vote.
     #[must_use]
-    pub const fn is_answer(self) -> bool {
+    pub(crate) const fn is_answer(self) -> bool {
         self.is_denial() || matches!(self, Self::Answered)
     }
 

@@ -131,7 +131,7 @@ impl Field {
 
     /// The name in a pattern: `{term}`.
     #[must_use]
-    pub const fn id(self) -> &'static str {
+    pub(crate) const fn id(self) -> &'static str {
         match self {
             Self::Time => "time",
             Self::Server => "server",

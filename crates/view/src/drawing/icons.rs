@@ -123,7 +123,7 @@ fn link(data: &str) -> Shape {
 }
 
 /// A role before a server's name: a shape, so that colour is never alone.
-pub fn role(role: RoleKind, term: Term) -> Shape {
+pub(crate) fn role(role: RoleKind, term: Term) -> Shape {
     let colour = Colour::Term(term);
     match role {
         RoleKind::Leader => Shape::path(CROWN).fill(colour).scaled(0.8),
@@ -136,6 +136,6 @@ pub fn role(role: RoleKind, term: Term) -> Shape {
 }
 
 /// The ring around the selected step towards a violation.
-pub fn step(radius: f64) -> Shape {
+pub(crate) fn step(radius: f64) -> Shape {
     Shape::circle(radius).stroke(Colour::Danger, 2.0).marked(Mark::Concern)
 }

@@ -8,9 +8,9 @@
 //! | Panel | Layout in `view/src` | Values | Page, in `web/src` | Picture, in `picture/src` |
 //! | --- | --- | --- | --- | --- |
 //! | ring, role diagram, timeline | `drawing` | a tree of `Shape`s, with colours by their meaning | `panel/shape.rs` | `shape.rs` |
-//! | log table | `frame/table.rs`, `geometry/folds.rs`, `drawing/logs.rs` | the indexes of each column, and the `CellMark`s of each cell | `panel/logs/table.rs` | `logs` |
-//! | its lanes | `frame/lanes.rs`, `drawing/lanes` | a line of `Shape`s below each row | `panel/shape.rs` | `shape.rs` |
-//! | algorithm | `frame/listing.rs`, `drawing/listing.rs` | its lines and values, and for pictures their `Shape`s | `tools/algorithm` | `shape.rs` |
+//! | log table | `panel/table.rs`, `geometry/folds.rs`, `drawing/logs.rs` | the indexes of each column, and the `CellMark`s of each cell | `panel/logs/table.rs` | `logs` |
+//! | its lanes | `panel/lanes.rs`, `drawing/lanes` | a line of `Shape`s below each row | `panel/shape.rs` | `shape.rs` |
+//! | algorithm | `panel/listing.rs`, `drawing/listing.rs` | its lines and values, and for pictures their `Shape`s | `tools/algorithm` | `shape.rs` |
 //! | stage | `stage/drawing.rs` | closed lists of marks | `scene.rs` | `stage` |
 //!
 //! Invariant: the page and its picture paint the same shapes (`web/tests/pictures.test.mjs`).

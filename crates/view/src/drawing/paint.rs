@@ -72,7 +72,7 @@ impl Font {
     /// The font of names and sentences.
     pub const TEXT: Self = Self::new(14.0);
     /// The font of headings.
-    pub const HEADING: Self = Self::new(16.0);
+    pub(crate) const HEADING: Self = Self::new(16.0);
 
     /// A regular, centred font.
     #[must_use]

@@ -43,7 +43,7 @@ pub struct Transform {
 
 impl Transform {
     /// The transform that changes nothing.
-    pub const NONE: Self = Self { origin: Point::new(0.0, 0.0), rotation: 0.0, scale: 1.0 };
+    pub(crate) const NONE: Self = Self { origin: Point::new(0.0, 0.0), rotation: 0.0, scale: 1.0 };
 
     /// The value of SVG's `transform` attribute.
     #[must_use]
@@ -77,7 +77,7 @@ pub struct Shape {
 
 impl Shape {
     /// A shape without paint.
-    pub fn new(form: Form) -> Self {
+    pub(crate) fn new(form: Form) -> Self {
         Self {
             form,
             paint: Paint::default(),
@@ -98,7 +98,7 @@ impl Shape {
     }
 
     /// The same around the origin.
-    pub fn centred_rect(width: f64, height: f64, corner: f64) -> Self {
+    pub(crate) fn centred_rect(width: f64, height: f64, corner: f64) -> Self {
         Self::rect(Rect { x: -width / 2.0, y: -height / 2.0, width, height }, corner)
     }
 
@@ -136,7 +136,7 @@ impl Shape {
     }
 
     /// Rounds the ends and the corners of the outline.
-    pub const fn round(mut self) -> Self {
+    pub(crate) const fn round(mut self) -> Self {
         self.paint.is_round = true;
         self
     }

@@ -67,33 +67,14 @@ impl Tracks {
     pub const MARKS: f64 = 15.0;
     /// Room for the axis, below them.
     pub const AXIS: f64 = 15.0;
-    /// Between the bands of two runs.
-    const BETWEEN: f64 = 8.0;
     /// Bands farther apart than this say no more.
     const WIDEST: f64 = 17.0;
 
-    /// The bands of this many servers in an area of this height.
-    #[must_use]
-    pub fn of(count: usize, height: f64) -> Self {
-        Self::within(count, Self::MARKS, (height - Self::MARKS - Self::AXIS).max(1.0), height)
-    }
-
-    /// The same in the middle of the part of that area that starts at `top`, and is `room` high.
+    /// The bands of this many servers, in the middle of the part of an area that starts at `top`, and is `room` high.
     pub(crate) fn within(count: usize, top: f64, room: f64, height: f64) -> Self {
         let step = (room / count.max(1) as f64).min(Self::WIDEST);
         let used = step * count.max(1) as f64;
         Self { top: top + step / 2.0 + (room - used) / 2.0, step, count, height }
-    }
-
-    /// The bands of two runs, one above the other, as far apart as in one.
-    #[must_use]
-    pub fn pair(counts: [usize; 2], height: f64) -> [Self; 2] {
-        let room = (height - Self::MARKS - Self::AXIS - Self::BETWEEN).max(1.0);
-        let [upper, lower] = counts.map(|count| count.max(1) as f64);
-        let step = (room / (upper + lower)).min(Self::WIDEST);
-        let top = Self::MARKS + (room - step * (upper + lower)) / 2.0 + step / 2.0;
-        let tops = [top, top + step * upper + Self::BETWEEN];
-        [0, 1].map(|run| Self { top: tops[run], step, count: counts[run], height })
     }
 
     /// The area of these bands: its upper edge and its height.
@@ -104,7 +85,7 @@ impl Tracks {
 
     /// The position of the band with this number.
     #[must_use]
-    pub fn y(&self, place: usize) -> f64 {
+    pub(crate) fn y(&self, place: usize) -> f64 {
         self.top + self.step * place as f64
     }
 
@@ -122,13 +103,13 @@ impl Tracks {
 
     /// The thickness of a leader's band.
     #[must_use]
-    pub fn thick(&self) -> f64 {
+    pub(crate) fn thick(&self) -> f64 {
         (0.46 * self.step).min(7.0)
     }
 
     /// The thickness of a band for this role; a leader's is the thickest.
     #[must_use]
-    pub fn thickness(&self, role: RoleKind) -> f64 {
+    pub(crate) fn thickness(&self, role: RoleKind) -> f64 {
         let thick = self.thick();
         match role {
             RoleKind::Leader => thick,
@@ -142,7 +123,7 @@ impl Tracks {
     /// band and the next, because on a band it would point to another server. A message sent before
     /// the window starts at its edge, to leave the names free.
     #[must_use]
-    pub fn flight(
+    pub(crate) fn flight(
         &self,
         scale: Scale,
         (from, to): (usize, usize),
@@ -161,14 +142,14 @@ impl Tracks {
 
     /// The interval of named bands: 1 if every band has room for its name, 2 for every second, …
     #[must_use]
-    pub fn named_every(&self) -> usize {
+    pub(crate) fn named_every(&self) -> usize {
         (11.0 / self.step.max(0.1)).ceil().max(1.0) as usize
     }
 }
 
 /// At most `at_most` round times between `from` and `to`.
 #[must_use]
-pub fn ticks(from: Time, to: Time, at_most: usize) -> Vec<Time> {
+pub(crate) fn ticks(from: Time, to: Time, at_most: usize) -> Vec<Time> {
     let length = to.since(from).0;
     let mut step = 1_u64;
     'search: loop {
@@ -189,7 +170,7 @@ pub fn ticks(from: Time, to: Time, at_most: usize) -> Vec<Time> {
 /// Decides which labels can be shown without covering another label or mark. Each has the position
 /// of its mark, its width and its importance; more important ones are placed first.
 #[must_use]
-pub fn place_labels(labels: &[(f64, f64, u8)], right: f64) -> Vec<bool> {
+pub(crate) fn place_labels(labels: &[(f64, f64, u8)], right: f64) -> Vec<bool> {
     let mut order: Vec<usize> = (0..labels.len()).collect();
     sim::ascend(&mut order, |&place| std::cmp::Reverse(labels[place].2));
     let mut shown = vec![false; labels.len()];
@@ -226,18 +207,6 @@ mod tests {
     }
 
     #[test]
-    fn the_bands_of_two_runs_lie_one_above_the_other_and_within_the_plot() {
-        for counts in [[5, 5], [5, 3], [25, 25], [1, 7]] {
-            for height in [90.0, 150.0, 300.0] {
-                let runs = Tracks::pair(counts, height);
-                let [(upper, tall), (lower, deep)] = runs.map(|run| run.area());
-                assert!(runs[0].above() <= upper + 0.01 && upper + tall < lower, "{runs:?}");
-                assert!(lower + deep <= runs[1].below() + 0.01, "{runs:?}");
-            }
-        }
-    }
-
-    #[test]
     fn ticks_are_round_and_no_more_than_asked_for() {
         let list = ticks(Time::ZERO, Time::ms(2_400), 13);
         assert_eq!(list.len(), 13);
@@ -262,17 +231,21 @@ mod tests {
         assert_eq!(place_labels(&labels, 200.0), [false, true]);
     }
 
+    fn tracks_in(count: usize, height: f64) -> Tracks {
+        Tracks::within(count, Tracks::MARKS, height - Tracks::MARKS - Tracks::AXIS, height)
+    }
+
     #[test]
     fn the_bands_of_many_servers_still_fit() {
         for height in [76.0, 106.0, 182.0] {
             for count in [1, 3, 5, 9, 25] {
-                let tracks = Tracks::of(count, height);
+                let tracks = tracks_in(count, height);
                 assert!(tracks.above() <= tracks.y(0) - tracks.step / 2.0 + 0.001);
                 assert!(tracks.y(count - 1) + tracks.step / 2.0 <= tracks.below() + 0.001);
                 assert!(tracks.thick() < tracks.step);
                 assert!(10.5 <= tracks.step * tracks.named_every() as f64);
             }
         }
-        assert_eq!(Tracks::of(5, 106.0).named_every(), 1);
+        assert_eq!(tracks_in(5, 106.0).named_every(), 1);
     }
 }

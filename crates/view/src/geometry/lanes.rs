@@ -23,12 +23,6 @@ impl Lanes {
         Self { count: count.max(1), to, size }
     }
 
-    /// The width of the area.
-    #[must_use]
-    pub const fn width(&self) -> f64 {
-        self.size.width
-    }
-
     /// The length of the run in microseconds.
     #[must_use]
     pub fn length(&self) -> f64 {
@@ -49,7 +43,7 @@ impl Lanes {
 
     /// True if there is room for names, or for an axis.
     #[must_use]
-    pub fn has_axis(&self) -> bool {
+    pub(crate) fn has_axis(&self) -> bool {
         Self::TALL <= self.size.height
     }
 

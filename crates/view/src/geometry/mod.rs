@@ -16,10 +16,13 @@ pub mod shapes;
 pub(crate) mod sites;
 pub(crate) mod strip;
 
-pub use axis::{Scale, Tracks, place_labels, ticks};
-pub use diagram::{LINE, Occurs, Stand};
+pub use axis::{Scale, Tracks};
+pub(crate) use axis::{place_labels, ticks};
+pub use diagram::Occurs;
+pub(crate) use diagram::{LINE, Stand};
 pub use lanes::Lanes;
-pub use ring::{Border, Ring, Spot, along};
+pub(crate) use ring::Border;
+pub use ring::{Ring, Spot, along};
 pub use rounded::{Round, Rounded};
 
 use std::fmt::Write as _;
@@ -81,7 +84,7 @@ impl Point {
 
     /// The point at this share of the way to `other`.
     #[must_use]
-    pub fn toward(self, other: Self, share: f64) -> Self {
+    pub(crate) fn toward(self, other: Self, share: f64) -> Self {
         Self::new(self.x + (other.x - self.x) * share, self.y + (other.y - self.y) * share)
     }
 }

@@ -35,7 +35,7 @@ pub struct Spot {
 
 /// The border of a partition.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Border {
+pub(crate) struct Border {
     /// The lines.
     pub lines: Vec<Vec<Point>>,
 }
@@ -75,7 +75,7 @@ impl Ring {
 
     /// The servers in the boxes of their sites, as large as they fit. Without sites, it is [`Ring::of`].
     #[must_use]
-    pub fn with_sites(servers: NodeSet, sites: &Sites, size: Size) -> Self {
+    pub(crate) fn with_sites(servers: NodeSet, sites: &Sites, size: Size) -> Self {
         const RADII: core::ops::RangeInclusive<u8> = 5..=36;
         let mut ring = Self::of(servers, size);
         if sites.is_empty() {
@@ -179,7 +179,7 @@ impl Ring {
 
     /// The position of a server's label relative to `place`, outside the ring.
     #[must_use]
-    pub fn label(&self, place: Point) -> (Point, Anchor) {
+    pub(crate) fn label(&self, place: Point) -> (Point, Anchor) {
         if !self.boxes.is_empty() {
             return (Point::new(0.0, self.radius + 15.0), Anchor::Middle);
         }
@@ -208,7 +208,7 @@ impl Ring {
     /// The border between `groups`. None if a group is scattered over the ring, because servers
     /// keep their places, or if they stand in sites.
     #[must_use]
-    pub fn border(&self, groups: &[NodeSet]) -> Option<Border> {
+    pub(crate) fn border(&self, groups: &[NodeSet]) -> Option<Border> {
         let group = |place: usize| {
             let (id, _) = self.places.get(place % self.places.len().max(1))?;
             groups.iter().position(|group| group.contains(*id))

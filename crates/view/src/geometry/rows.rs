@@ -31,7 +31,7 @@ impl RowSize {
 
     /// The size in a table that takes its height from its rows, as in an embed, a puzzle or a picture.
     #[must_use]
-    pub const fn natural(servers: usize) -> Self {
+    pub(crate) const fn natural(servers: usize) -> Self {
         if servers <= 9 { Self::Small } else { Self::SharedLane }
     }
 

@@ -54,7 +54,7 @@ pub struct ClusterPanel {
     /// The servers whose links are all cut, in both directions.
     pub isolated: NodeSet,
     /// The group of a partition that has a majority of the voters, if one has.
-    pub majority_group: Option<NodeSet>,
+    pub(crate) majority_group: Option<NodeSet>,
     /// The most important fault that all links share, and each such fault in words.
     pub network: Option<(Mark, Vec<String>)>,
 }
@@ -129,7 +129,7 @@ impl ClusterPanel {
 
     /// The state of a server, which for an imported log is its role.
     #[must_use]
-    pub fn state(&self, server: &ServerView) -> ServerState {
+    pub(crate) fn state(&self, server: &ServerView) -> ServerState {
         let state = self.states.iter().find(|(id, _)| *id == server.id);
         state.map_or(ServerState::Role(server.standing), |(_, state)| *state)
     }

@@ -57,7 +57,7 @@ impl Composer {
 
     /// The message for this key.
     #[must_use]
-    pub fn pressed(&self, key: &str) -> Option<Msg> {
+    pub(crate) fn pressed(&self, key: &str) -> Option<Msg> {
         let item = self.makes.iter().find(|item| item.key == key)?;
         item.refusal.is_none().then(|| item.message.clone())
     }

@@ -436,7 +436,7 @@ const TOGETHER_MS: f64 = 900.0;
 
 /// The lines of the help dialog.
 #[must_use]
-pub fn help(language: Language) -> Vec<(&'static str, String)> {
+pub(crate) fn help(language: Language) -> Vec<(&'static str, String)> {
     TABLE.iter().map(|row| (row.shown, language.say(row.means).to_owned())).collect()
 }
 

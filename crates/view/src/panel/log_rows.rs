@@ -64,7 +64,7 @@ pub struct Cell {
     /// overwritten.
     pub conflicts: bool,
     /// True if the entry on disk is corrupt.
-    pub is_corrupt: bool,
+    pub(crate) is_corrupt: bool,
 }
 
 /// The number of journal lines that are written out, from the newest back.

@@ -59,7 +59,7 @@ pub struct Item {
 impl MenuView {
     /// The message for this key.
     #[must_use]
-    pub fn pressed(&self, key: &str) -> Option<Msg> {
+    pub(crate) fn pressed(&self, key: &str) -> Option<Msg> {
         let rows = self.sections.iter().flat_map(|section| &section.rows);
         let mut items = rows.flat_map(|row| &row.items);
         items.find(|item| !key.is_empty() && item.key == key).map(|item| item.message.clone())

@@ -76,9 +76,9 @@ pub use overview::{Lane, Overview};
 pub use pair::Names;
 pub use pending::{Pending, PendingMessage};
 pub use pins::{Pinned, PinnedCard, PinnedVariable};
-pub use playback::messages::{
-    BrokenView, Concern, LeftOutView, LineView, LogFile, StepKind, StepView,
-};
+pub(crate) use playback::messages::BrokenView;
+pub use playback::messages::{LeftOutView, LineView, LogFile, StepKind, StepView};
+
 pub use question::{AimView, AnswerView, GoalView, QuestionView};
 pub use requests::{RequestState, RequestView};
 pub use roles::RolesPanel;

@@ -52,7 +52,7 @@ impl Motion {
 
     /// The same for a run without a page.
     #[must_use]
-    pub fn of_run(world: &World) -> Self {
+    pub(crate) fn of_run(world: &World) -> Self {
         let now = world.now();
         if let Some(since) = world.manual_since() {
             return of_manual(world, since);

@@ -52,7 +52,7 @@ const NONE: &str = "–";
 impl Pinned {
     /// The pinned values; none without pins.
     #[must_use]
-    pub fn of(store: &Store) -> Option<Self> {
+    pub(crate) fn of(store: &Store) -> Option<Self> {
         let pins = match store.figure_note() {
             Some((lesson, note)) => {
                 lesson.scenario.teaching.pins_at(note.moment).unwrap_or_default().1

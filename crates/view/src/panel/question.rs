@@ -94,7 +94,7 @@ impl QuestionView {
 
     /// The answer that a key with this number gives: the server, or the place in the list.
     #[must_use]
-    pub fn pressed(&self, number: u8) -> Option<usize> {
+    pub(crate) fn pressed(&self, number: u8) -> Option<usize> {
         if !self.is_open {
             return None;
         }
@@ -108,7 +108,7 @@ impl QuestionView {
 
     /// The place of this server among the answers, while they wait.
     #[must_use]
-    pub fn of_server(&self, id: NodeId) -> Option<usize> {
+    pub(crate) fn of_server(&self, id: NodeId) -> Option<usize> {
         let place = self.answers.iter().position(|answer| answer.server == Some(id));
         if self.is_open { place } else { None }
     }

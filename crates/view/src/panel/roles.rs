@@ -27,7 +27,7 @@ pub struct RolesPanel {
     /// `majority: 3 of 5`; empty for an imported log, which may lack some of its cluster's servers.
     pub majority: String,
     /// The arrow that the server of the algorithm's line takes.
-    pub pointed_arrow: Option<RolePair>,
+    pub(crate) pointed_arrow: Option<RolePair>,
 }
 
 impl RolesPanel {

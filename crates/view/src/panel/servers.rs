@@ -32,7 +32,7 @@ pub struct ServerView {
     /// True if the server is a member. One that is not has no vote and receives nothing.
     pub is_member: bool,
     /// While two configurations decide together: does it vote in the old one, and in the new one?
-    pub in_joint: Option<(bool, bool)>,
+    pub(crate) in_joint: Option<(bool, bool)>,
     /// True if the server believes that it leads, but the network keeps it from a majority.
     pub cut_off: bool,
     /// A candidate's votes so far.

@@ -15,7 +15,7 @@ pub struct SiteDetails {
     /// Those whose servers are all down, or all frozen.
     pub failed: Vec<(Site, ServerFault)>,
     /// The pairs of positions between which no message passes, the lower first.
-    pub separated: Vec<(usize, usize)>,
+    pub(crate) separated: Vec<(usize, usize)>,
     /// The position of the one with a majority of the voters, if any are separated.
     pub majority: Option<usize>,
     /// The position of the selected one.

@@ -75,7 +75,7 @@ pub struct LeaderBand {
     /// Those of the compared run.
     pub compared: Vec<Leadership>,
     /// True if the gaps give their length. The steps of manual mode take no time.
-    pub has_lengths: bool,
+    pub(crate) has_lengths: bool,
 }
 
 impl TimelinePanel {

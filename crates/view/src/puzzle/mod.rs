@@ -19,6 +19,7 @@ pub use buttons::MoveButton;
 pub use figure::FigureLayout;
 pub use history::{MoveRow, history, violation};
 pub use rescue::Rescue;
-pub use scenario::{BuiltIn, LEVELS};
+pub(crate) use scenario::BuiltIn;
+pub use scenario::LEVELS;
 pub use session::{PuzzleMsg, Session};
 pub use view::{Phase, PuzzleView};

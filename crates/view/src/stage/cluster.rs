@@ -77,7 +77,7 @@ impl Stage {
 
     /// The same on a stage of at least this size.
     #[must_use]
-    pub fn planned(play: &Playback, plan: Plan) -> Self {
+    pub(crate) fn planned(play: &Playback, plan: Plan) -> Self {
         Self::ordered(play, plan, Order::ByNumber)
     }
 

@@ -18,9 +18,9 @@ pub const BRACKETS_HEIGHT: f32 = 2.3;
 pub const LEGEND_HEIGHT: f32 = 1.3;
 
 /// The width of a command in em above which it is set tighter, and smaller if it must be.
-pub const LONG_COMMAND: f64 = 4.0;
+pub(crate) const LONG_COMMAND: f64 = 4.0;
 /// The width of a command in em above which the entries take their whole columns.
-pub const WIDE_COMMAND: f64 = 9.0;
+pub(crate) const WIDE_COMMAND: f64 = 9.0;
 
 /// The place of the crown on a leader. A server is drawn in a square of 100 around its centre.
 pub const CROWN_TRANSFORM: &str = "translate(0 -24) scale(1.45)";

@@ -42,7 +42,7 @@ pub use links::{LinkLine, Links};
 pub use logs::{EntryView, has, saved};
 pub use members::Members;
 pub(crate) use narration::wanted_write;
-pub use narration::{Narration, caption, captioned};
+pub use narration::{Narration, captioned};
 pub use panel::StagePanel;
 pub use runs::RunTab;
 pub use scene::{Button, Kind, Place, Scene};

@@ -253,7 +253,7 @@ pub(crate) fn wanted_write(play: &Playback) -> Option<(String, String)> {
 /// One sentence about this moment: that of the last note while nothing has changed since, or else the
 /// health of the cluster. The note after a question begins with its answer, which says nothing by itself.
 #[must_use]
-pub fn caption(play: &Playback, language: Language) -> String {
+pub(crate) fn caption(play: &Playback, language: Language) -> String {
     let noted = current_note(play).map(|(_, note)| whole_sentence(note.text.read(language)));
     noted.filter(|it| !it.is_empty()).map(str::to_owned).unwrap_or_else(|| {
         StateReport::of_facts(&Health::of(play.timeline().world()), language).sentence

@@ -59,7 +59,7 @@ pub struct Scene {
     /// The former members.
     pub removed: NodeSet,
     /// The servers that the step of a walkthrough is about.
-    pub involved: NodeSet,
+    pub(crate) involved: NodeSet,
     /// The requests of this step, if the lesson has a row for them.
     pub clients: Option<Clients>,
     /// The two runs of a lesson with a comparison.
@@ -108,7 +108,7 @@ pub enum Place {
 impl Scene {
     /// A stage on which nothing can be clicked.
     #[must_use]
-    pub fn plain(stage: Stage, language: Language) -> Self {
+    pub(crate) fn plain(stage: Stage, language: Language) -> Self {
         Self {
             language,
             stage,

@@ -34,7 +34,7 @@ pub enum Panel {
 
 impl Panel {
     /// The two that never leave, then the tabs, those of figures, and the tools.
-    pub fn all() -> impl Iterator<Item = Self> {
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
         let tabs = Tab::ALL.iter().copied().map(Self::Tab);
         let tools = Tool::ALL.iter().copied().map(Self::Tool);
         [Self::Cluster, Self::Timeline]
@@ -121,7 +121,7 @@ pub enum Jump {
 impl Jump {
     /// The name in the language files.
     #[must_use]
-    pub const fn id(self) -> &'static str {
+    pub(crate) const fn id(self) -> &'static str {
         match self {
             Self::Election => "election",
             Self::Commit => "commit",

@@ -5,7 +5,7 @@ use sim::{Act, CallerAct, ClientAct, ClientId, Kind, ReadBy, Refusal, Target, Va
 
 /// The mistake in a typed command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ConsoleError {
+pub(crate) enum ConsoleError {
     /// The text starts with no client's verb.
     NoSuchCommand,
     /// The text does not continue as the verb requires.
@@ -48,7 +48,7 @@ impl Console {
 
 /// True if the command is a read, which can be answered in several ways.
 #[must_use]
-pub fn is_get(text: &str) -> bool {
+pub(crate) fn is_get(text: &str) -> bool {
     text.split_whitespace().next() == Some("get")
 }
 
@@ -57,7 +57,7 @@ pub fn is_get(text: &str) -> bool {
 ///
 /// # Errors
 /// Says what is wrong.
-pub fn parse(text: &str, target: Target, by: Option<ReadBy>) -> Result<Act, ConsoleError> {
+pub(crate) fn parse(text: &str, target: Target, by: Option<ReadBy>) -> Result<Act, ConsoleError> {
     let plain = |text: &str| read(&mut text.split_whitespace(), target);
     // `x = 5` and `put x = 5` mean `put x 5`.
     let act = plain(text).or_else(|error| {
@@ -156,7 +156,7 @@ fn verbs() -> impl Iterator<Item = &'static Verb> {
 }
 
 /// The commands that can be typed: `put KEY VALUE` and so on.
-pub fn usages() -> impl Iterator<Item = String> {
+pub(crate) fn usages() -> impl Iterator<Item = String> {
     verbs().map(usage)
 }
 

@@ -211,12 +211,6 @@ impl Embed {
         "lang", "line",
     ];
 
-    /// The panels, in their order.
-    #[must_use]
-    pub fn panels(&self) -> &[Panel] {
-        &self.panels
-    }
-
     /// True if the stage is shown in the place of the cluster.
     #[must_use]
     pub fn has_stage(&self) -> bool {
@@ -233,9 +227,15 @@ impl Embed {
         self.panels.contains(&Panel::Tab(Tab::Why)) || self.has_algorithm()
     }
 
+    /// True if it plays by itself.
+    #[must_use]
+    pub const fn autoplays(&self) -> bool {
+        self.autoplay
+    }
+
     /// The start, if it differs from the link's moment.
     #[must_use]
-    pub fn start(&self) -> Option<Time> {
+    pub(crate) fn start(&self) -> Option<Time> {
         self.start.map(|start| start.time)
     }
 
@@ -316,12 +316,6 @@ impl Embed {
         let has_panel = !class.is_lab_only && (has_console || !matches!(msg, Msg::FocusConsole));
         has_panel && !(self.is_readonly && (class.changes_run() || class.prepares_action))
     }
-}
-
-/// True if the embed plays by itself.
-#[must_use]
-pub const fn autoplays(embed: &Embed) -> bool {
-    embed.autoplay
 }
 
 /// The value of `start` with which an embed shows its outcome.

@@ -5,7 +5,7 @@ pub mod console;
 pub(crate) mod details;
 pub(crate) mod dialogs;
 pub(crate) mod drawer;
-mod effect;
+pub(crate) mod effect;
 pub mod embed;
 pub(crate) mod figure;
 pub(crate) mod groups;

@@ -44,12 +44,6 @@ impl Plan {
     pub fn of(scenario: &Scenario) -> Option<Self> {
         Outlook::of(scenario, &scenario.script).map(|outlook| outlook.plan)
     }
-
-    /// The stage for this lesson; none if it is about something that only the lab shows.
-    #[must_use]
-    pub fn of_lesson(lesson: &Scenario) -> Option<Self> {
-        Outlook::of_lesson(lesson).map(|outlook| outlook.plan)
-    }
 }
 
 /// The needs of a run, found by playing it ahead.

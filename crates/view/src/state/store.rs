@@ -7,6 +7,7 @@ use crate::state::choice::{Tab, Theme};
 use crate::state::console::Console;
 use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
+use crate::state::effect::Effect;
 use crate::state::embed::Embedded;
 use crate::state::groups::Composing;
 use crate::state::headline::HeldHealth;
@@ -44,8 +45,6 @@ use sim::table::{impossible_start, needs_unknown_logs};
 use sim::{Act, BranchId, MessageId, Script, Settings, Sites, Span, Time, Timeline};
 use std::fmt::Debug;
 use std::rc::Rc;
-
-pub use crate::state::effect::Effect;
 
 /// The page's state.
 #[derive(Clone, Debug)]
@@ -289,13 +288,13 @@ impl Store {
 
     /// The log of another cluster, if one is shown.
     #[must_use]
-    pub fn open_trace(&self) -> Option<&trace::Trace> {
+    pub(crate) fn open_trace(&self) -> Option<&trace::Trace> {
         self.play.log().map(|log| &*log.trace)
     }
 
     /// True if its files are to be read again whenever they grow.
     #[must_use]
-    pub fn follows_log(&self) -> bool {
+    pub(crate) fn follows_log(&self) -> bool {
         self.import.follows == Some(true)
     }
 

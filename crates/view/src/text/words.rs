@@ -1,6 +1,6 @@
 //! The texts of the page: lines of the language files, which scenarios share.
 
-pub use playback::messages::refusal;
+pub(crate) use playback::messages::refusal;
 pub use scenario::Language;
 
 /// The first of these codes (BCP 47) that the page speaks, whatever region follows it.

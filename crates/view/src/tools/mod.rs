@@ -1,13 +1,13 @@
 //! The tools: everything that the first frame of a link, a lesson or an embed does not need.
 //!
-//! Each has a folder with its state, its update and its view model. The player may use a tool's `state.rs` and its
+//! Each has a folder with its state, its messages, its update and its view model. The player may use a tool's `state.rs` and its
 //! types; it reaches the rest only through the tool's `Handler` and its function `add_view`.
 //!
 //! The constructors of `Store` install all tools. The page starts with none: a message for an absent tool
 //! waits, `Store::missing_tools` names the download, and `Store::install` returns the waiting messages.
 //!
 //! After `Store::defer_work`, a view model leaves out the forecast and the log editor's answers until
-//! `Store::resume_work` has computed them.
+//! `Store::resume_work` has computed them. `Handler::has_work` tells from the state whether any are missing.
 //!
 //! Invariant: deferred work ends in the same page (`view/tests/suite/deferred.rs`).
 //! Invariant: a tool that arrives late gives the same page, and one that never arrives loses no work

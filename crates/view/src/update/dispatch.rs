@@ -1,12 +1,13 @@
 //! The one path by which the page's state changes: guard, handler, follow-up.
 
 use crate::state::choice::{MenuOf, Opening, Place, Tab, Tool};
+use crate::state::effect::Effect;
 use crate::state::kind::{Class, Kind};
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
 use crate::state::request::Opened;
 use crate::state::selection::Selection;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::course::state::CourseMsg;
 use crate::tools::settings::state::SettingsMsg;

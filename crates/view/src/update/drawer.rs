@@ -1,7 +1,8 @@
 //! Opening and closing the drawer, and the texts that it copies.
 
 use crate::state::choice::{Place, Tool};
-use crate::state::store::{Effect, Store};
+use crate::state::effect::Effect;
+use crate::state::store::Store;
 use scenario::Scenario;
 
 impl Store {

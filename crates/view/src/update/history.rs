@@ -4,12 +4,13 @@
 //! the view that was opened last, and a reload changes nothing.
 
 use crate::state::choice::{Opening, Tab, Tool};
+use crate::state::effect::Effect;
 use crate::state::kind::Kind;
 use crate::state::msg::Msg;
 use crate::state::past::{Change, HistoryStep, Label, View};
 use crate::state::selection::Selection;
 use crate::state::staging::Screen;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::state::window::Window;
 use crate::tools::scenario::state::{Draft, ScenarioMsg};
 use crate::tools::story::state::Moment;

@@ -2,11 +2,12 @@
 
 use crate::stage::wanted_write;
 use crate::state::choice::{Place, Tab, Tool};
+use crate::state::effect::Effect;
 use crate::state::msg::{Msg, Press};
 use crate::state::notice::Notice;
 use crate::state::plan::{Outlook, Plan, shows};
 use crate::state::staging::Screen;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use playback::Lesson;
 use raft::NodeId;
 use scenario::{Choice, Note, Word};

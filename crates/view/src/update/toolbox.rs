@@ -1,8 +1,9 @@
 //! The player's side of the interface to the tools, which the page installs one download at a time.
 
 use crate::state::choice::{Opening, Tool};
+use crate::state::effect::Effect;
 use crate::state::msg::Msg;
-use crate::state::store::{Effect, Store, Toolbox};
+use crate::state::store::{Store, Toolbox};
 use crate::state::tool_id::{ToolGroup, ToolId};
 use crate::tools::find::question::state::SearchMsg;
 

@@ -1,8 +1,9 @@
 //! The player's side of Watch what happened: when it is offered, and which messages it takes.
 
+use crate::state::effect::Effect;
 use crate::state::kind::Kind;
 use crate::state::msg::Msg;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use crate::tools::story::state::{Moment, StoryMsg};
 use sim::{BranchId, MarkKind};

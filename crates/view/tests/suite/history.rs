@@ -9,8 +9,7 @@ use view::choice::{Opening, Tool};
 use view::msg::Msg;
 use view::store::Store;
 use view::tools::{AlgorithmMsg, CompareMsg, Edit, ScenarioMsg, SearchMsg};
-use view::visit::Visit;
-use view::{Effect, HistoryStep, Page};
+use view::{Effect, HistoryStep, Page, Visit};
 
 /// A browser's tab: the page and its history.
 #[derive(Clone)]

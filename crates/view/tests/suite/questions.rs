@@ -435,7 +435,7 @@ fn q_asks_about_a_server_whose_log_is_empty() {
     let mut store = open("raft-scenario 1\nservers 5\nlog S1 1\nlog S2 1\n");
     store.dispatch(Msg::Select(server(3)));
     let effects = crate::support::press(&mut store, "q");
-    assert!(effects.contains(&view::store::Effect::Focus(view::choice::Place::Drawer)));
+    assert!(effects.contains(&view::Effect::Focus(view::choice::Place::Drawer)));
     let answers =
         Page::of(&mut store, false).drawer.and_then(crate::support::answers).expect("the tool");
     assert!(answers.election.as_ref().is_some_and(|it| it.0.starts_with("S3 can be elected")));

@@ -100,10 +100,4 @@ impl Forecast {
             events: experiments.events,
         })
     }
-
-    /// The state of writes.
-    #[must_use]
-    pub const fn outcome(&self) -> Outcome {
-        self.seen.outcome
-    }
 }

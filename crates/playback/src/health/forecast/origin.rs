@@ -20,7 +20,7 @@ impl Origin {
     /// The origin of the timeline's moment. None in manual mode, where the user decides the future, and
     /// for user servers, which are slow and have side effects.
     #[must_use]
-    pub fn of(timeline: &Timeline) -> Option<Self> {
+    pub(crate) fn of(timeline: &Timeline) -> Option<Self> {
         let settings = timeline.world().settings();
         if settings.manual || settings.own.is_some() {
             return None;

@@ -11,7 +11,7 @@ use sim::{Property, Violation};
 impl Narrator<'_> {
     /// The history of one entry in one sentence: how far it got, and when and why that was undone.
     #[must_use]
-    pub fn write(&self, write: &WriteHistory<'_>) -> String {
+    pub(crate) fn write(&self, write: &WriteHistory<'_>) -> String {
         let language = self.language;
         match write.state() {
             WriteState::Lost(loss) => {

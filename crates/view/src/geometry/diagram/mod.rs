@@ -6,4 +6,5 @@ mod parts;
 
 pub(crate) use boxes::{RoleLayout, view_box};
 pub(crate) use parts::LabelArea;
-pub use parts::{LINE, Occurs, RolePair, Stand};
+pub(crate) use parts::{LINE, Stand};
+pub use parts::{Occurs, RolePair};

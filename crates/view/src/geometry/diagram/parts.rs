@@ -5,7 +5,7 @@ use crate::geometry::{Anchor, Point, Rect};
 use sim::{Edge, RoleKind, Transition};
 
 /// From one line of a label to the next.
-pub const LINE: f64 = 14.0;
+pub(crate) const LINE: f64 = 14.0;
 
 /// The roles that can occur besides those of the paper.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub struct Occurs {
 
 /// A box for the servers of one role.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Stand {
+pub(crate) struct Stand {
     /// For which role.
     pub standing: RoleKind,
     /// The place.

@@ -9,8 +9,9 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
+use crate::state::effect::Effect;
 use crate::state::msg::Msg;
-use crate::state::store::{Effect, Handler, Store};
+use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use std::rc::Rc;
 use view::AlgorithmView;

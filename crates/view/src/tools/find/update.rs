@@ -1,7 +1,8 @@
 //! Searching for a run that breaks.
 
 use crate::state::choice::Tool;
-use crate::state::store::{Effect, Store};
+use crate::state::effect::Effect;
+use crate::state::store::Store;
 use crate::tools::find::finder::{News, SearchOptions, text_so_far};
 use crate::tools::find::found::{broken, with_notes};
 use crate::tools::find::state::RandomSearch;

@@ -2,8 +2,9 @@
 
 pub(crate) mod state;
 
+use crate::state::effect::Effect;
 use crate::state::msg::Msg;
-use crate::state::store::{Effect, Handler, Store};
+use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use core::task::Poll;
 use playback::messages::StateReport;

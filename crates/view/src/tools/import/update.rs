@@ -1,8 +1,9 @@
 //! Reading the log of another cluster.
 
 use crate::state::choice::Tool;
+use crate::state::effect::Effect;
 use crate::state::notice::Notice;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::tools::import::state::Load;
 use playback::{Chunk, OpenLog, Position, Reading};
 use sim::{Span, Time};

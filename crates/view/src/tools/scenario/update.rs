@@ -2,9 +2,10 @@
 
 use super::state::{Draft, Judged};
 use crate::state::choice::Tool;
+use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::staging::Screen;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::text::file_name;
 use playback::Opening;
 use scenario::{Scenario, Verdict, all_warnings, outline, say};

@@ -32,7 +32,7 @@ impl AnimationOptions {
 
     /// The moments before this one, or the first of the run.
     #[must_use]
-    pub fn before(now: Time) -> Self {
+    pub(crate) fn before(now: Time) -> Self {
         // Later than now, so that the last event is in it.
         let until = Time(now.0.next_multiple_of(Self::STEP));
         let from = Time(until.0.saturating_sub(Self::LENGTH.0));

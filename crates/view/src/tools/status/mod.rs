@@ -6,8 +6,9 @@ pub(crate) mod view;
 use super::views::Views;
 use crate::panel::Content;
 use crate::state::choice::Tool;
+use crate::state::effect::Effect;
 use crate::state::msg::Msg;
-use crate::state::store::{Effect, Handler, Store};
+use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use view::StatusView;
 

@@ -1,8 +1,9 @@
 //! Reading the story.
 
 use crate::state::choice::Tab;
+use crate::state::effect::Effect;
 use crate::state::notice::Notice;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::tools::story::state::{Moment, PAGE_ROWS, StoryMsg};
 use playback::Destination;
 use playback::messages::Narrator;

@@ -6,9 +6,10 @@
 
 use super::state::{Moment, Pace};
 use crate::state::choice::{Place, Tab, Tool};
+use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::staging::Screen;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use playback::Health;
 use playback::messages::{Narrator, StoryStep};
 use scenario::typography::reading_length;

@@ -7,8 +7,9 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::state::choice::{Place, Tool};
+use crate::state::effect::Effect;
 use crate::state::msg::Msg;
-use crate::state::store::{Effect, Handler, Store};
+use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use state::Analysis;
 use std::rc::Rc;

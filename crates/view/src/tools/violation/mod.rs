@@ -5,9 +5,10 @@ pub(crate) mod view;
 
 use super::views::Views;
 use crate::state::choice::Tab;
+use crate::state::effect::Effect;
 use crate::state::msg::Msg;
 use crate::state::notice::Notice;
-use crate::state::store::{Effect, Handler, Store};
+use crate::state::store::{Handler, Store};
 use crate::state::tool_id::ToolId;
 use playback::{Correction, Destination, Remark};
 use raft::{Rule, RuleSet};

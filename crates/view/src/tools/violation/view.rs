@@ -27,7 +27,7 @@ pub struct ViolationView {
 impl ViolationView {
     /// The explanation, while it is open.
     #[must_use]
-    pub fn of(store: &Store) -> Option<Self> {
+    pub(crate) fn of(store: &Store) -> Option<Self> {
         let language = store.language;
         let violation = BrokenView::of(&store.play, language)?;
         let is_log = store.play.log().is_some();

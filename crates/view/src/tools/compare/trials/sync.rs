@@ -3,8 +3,9 @@
 use super::state::{Refusal, Results, TrialsState, Work};
 use super::worker::{TrialBatch, TrialTask};
 use crate::state::choice::Tool;
+use crate::state::effect::Effect;
 use crate::state::notice::Notice;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
 use playback::failover::{Options, Study};
 use playback::messages::failover::Report;

@@ -2,9 +2,10 @@
 
 use super::state::{TrialsMsg, Work};
 use crate::state::choice::{Place, Tool};
+use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::selection::Selection;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use playback::failover::{Measure, Options, Outage, Study};
 use playback::messages::failover::{Example, csv_header, csv_row};
 use playback::{Opening, Playback};

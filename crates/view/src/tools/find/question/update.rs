@@ -1,9 +1,10 @@
 //! Starting, stopping and playing the searches about a moment.
 
 use crate::state::choice::{Place, Tool};
+use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::staging::Screen;
-use crate::state::store::{Effect, Store};
+use crate::state::store::Store;
 use crate::tools::find::question::model::Answers;
 use crate::tools::find::question::state::{FIGURE_8, Search, SearchMsg};
 use crate::tools::find::question::story::Story;
