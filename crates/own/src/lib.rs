@@ -36,13 +36,11 @@ mod prepared;
 mod refused;
 pub mod tokens;
 
-pub use exercises::Exercise;
-pub use exercises::{COURSE, standalone_server};
+pub use exercises::{COURSE, Exercise, standalone_server};
 pub use host::difference::{Difference, Part};
 pub use host::program::OwnServer;
 pub use host::session::Session;
-pub use js::engine::Definition;
-pub use js::engine::SERVER;
+pub use js::engine::{Definition, SERVER};
 pub use js::mistake::Mistake;
 pub use js::source::normalized;
 pub use judge::blame::{Blame, trail};

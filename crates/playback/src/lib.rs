@@ -15,7 +15,7 @@
 //!
 //! - Panels read `Observed`, which both runs and imported logs provide. Data that only the
 //!   simulator has is an `Option`, so the compiler enforces this.
-//! - A run's visit, link and text all open the same run (`crates/view/tests/suite/store.rs`).
+//! - A run's visit, link and text all open the same run (`crates/view/tests/suite/store`).
 //! - Nothing here depends on a page, a browser or a clock.
 
 pub mod clock;
@@ -35,19 +35,15 @@ pub use health::{
 };
 pub use playback::Playback;
 pub use remark::{Remark, refusal};
-pub use shown::Gaps;
-pub use shown::{Observed, Seen};
+pub use shown::{Gaps, Observed, Seen};
 pub use state::explanation::Explanation;
 pub use state::lesson::{Answered, Lesson, Passage};
-pub use state::log::Position;
-pub use state::log::{OpenLog, record_of};
+pub use state::log::{OpenLog, Position, record_of};
 pub use state::pair::Pair;
 pub use state::reading::{Chunk, Reading, is_tar};
 pub use update::actions::Done;
-pub use update::lesson::Next;
-pub use update::lesson::is_harmful;
+pub use update::lesson::{Next, is_harmful};
 pub use update::open::{GREETING_SEED, Opened, Opening};
 pub use update::replay::Correction;
 pub use update::seek::Destination;
-pub use update::visit::SavedView;
-pub use update::visit::Visit;
+pub use update::visit::{SavedView, Visit};

@@ -55,30 +55,25 @@ mod syntax;
 mod view_option;
 
 pub use explain::cause::{Circumstances, explain_violation_in, modifications};
-pub use explain::counts;
 pub use explain::departure::{Departure, departures, setting};
-pub use explain::described;
 pub use explain::difference::explain_difference;
 pub use explain::edit::{edit_label, explain_edit};
 pub use explain::recovery::explain_cost;
 pub use explain::rejection::rejection_in;
-pub use explain::rules::did_in;
-pub use explain::rules::{Explained, did, explain, explain_in};
-pub use explain::sentences::explain_named;
+pub use explain::rules::{Explained, did, did_in, explain, explain_in};
 pub use explain::sentences::{
-    bounds, by_weight, explain_link_error, explain_violation, headline, headline_of_program, mark,
-    shown, verb, why_not,
+    bounds, by_weight, explain_link_error, explain_named, explain_violation, headline,
+    headline_of_program, mark, shown, verb, why_not,
 };
 pub use explain::sites::{describe_site_act, site_mark};
+pub use explain::{counts, described};
 pub use format::comments::with_comments;
 pub use format::complete::{Completion, complete};
 pub use format::default_end::default_end;
 pub use format::outline::Outline;
 pub use format::parameters::{Fresh, ParameterError, fresh, moment, parameters};
-pub use format::parse::{Mistakes, parse, parse_all};
-pub use format::parse::{outline, parse_built_in, requirements};
-pub use format::print::print;
-pub use format::print::written_among;
+pub use format::parse::{Mistakes, outline, parse, parse_all, parse_built_in, requirements};
+pub use format::print::{print, written_among};
 pub use format::tidy::tidy;
 pub use format::unreal_profile::UnrealProfile;
 pub use judge::attempt::{Attempt, Obstacle};
@@ -92,14 +87,11 @@ pub use judge::solutions::{Flaw, Solutions};
 pub use judge::text_warnings::{
     LineWarning, all_warnings, graded_warnings, line_warnings, static_warnings,
 };
-pub use judge::trace::response_text;
-pub use judge::trace::trace;
-pub use judge::warnings::stays_silent;
-pub use judge::warnings::{Warning, warnings};
+pub use judge::trace::{response_text, trace};
+pub use judge::warnings::{Warning, stays_silent, warnings};
 pub use language::glossary::Word;
 pub use language::text::Text;
-pub use language::{Language, Line, fill, line};
-pub use language::{exercise_text, missing_text, row_text, typography};
+pub use language::{Language, Line, exercise_text, fill, line, missing_text, row_text, typography};
 #[cfg(feature = "fetched-texts")]
 pub use language::{install_language, is_installed};
 pub use library::corpus;
@@ -121,17 +113,14 @@ pub use model::puzzle::{MAX_MOVES, Move, MoveKind, PuzzleLines};
 pub use model::require::{HANDLERS, Requirement};
 pub use model::scenario::{Note, Scenario};
 pub use model::teaching::{Answer, Choice, Condition, Goal, Question, Teaching};
-pub use open::{OpenError, OpenedRun, Run, open};
-pub use open::{ends_address, is_task, open_built_in, puzzle_in};
+pub use open::{OpenError, OpenedRun, Run, ends_address, is_task, open, open_built_in, puzzle_in};
 pub use paste::{Doubt, NoTable, Pasted, TableReading, read as read_table};
 pub use syntax::encoding::decode;
-pub use syntax::error::Severity;
-pub use syntax::error::{Correction, ParseError};
+pub use syntax::error::{Correction, ParseError, Severity};
 pub use syntax::group::acts;
 pub use syntax::limits;
 pub use syntax::percent::{decoded, unescaped};
-pub use syntax::profile::etcd_differences;
-pub use syntax::profile::{Figure, Profile};
+pub use syntax::profile::{Figure, Profile, etcd_differences};
 pub use syntax::setting::{read as amount, say as say_amount};
 pub use syntax::value::span;
 pub use syntax::verb::{act, written};

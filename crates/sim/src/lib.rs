@@ -52,7 +52,7 @@
 //!   `play/recovery_cost.rs` predicts (`tests/suite/recovery.rs`), and the same as real etcd
 //!   (`crates/lab/tests/real.rs`).
 //! - A link that omits a setting always gets the same value, even if the engine's default changes
-//!   (`what_is_not_said_is_as_it_always_was`).
+//!   (`crates/scenario/tests/links.txt`).
 //! - A debug build asserts `cluster/invariants.rs` after every step, so that the random tests find
 //!   our own mistakes.
 //! - A violation is a value in the record, never a panic.
@@ -101,8 +101,7 @@ pub use cluster::edit::{Edit, EditTarget, Field, PastEdit};
 pub use cluster::faults::{Faults, RandomFaults};
 pub use cluster::manual::STEP;
 pub use cluster::recovery::{PastRecovery, Recovery, RecoveryStyle};
-pub use cluster::refusal::EditRefusal;
-pub use cluster::refusal::Refusal;
+pub use cluster::refusal::{EditRefusal, Refusal};
 pub use draw::{Draws, Purpose};
 pub use machine::command::{Command, Keys};
 pub use machine::journal::Journal;
@@ -121,8 +120,7 @@ pub use play::cost::RequestCost;
 pub use play::departures::{HARMFUL_VARIANTS, PastDeparture, PastDepartures};
 pub use play::divergence::{Difference, DivergenceSearch};
 pub use play::faults::NetworkFault;
-pub use play::figures::{Baseline, Figures};
-pub use play::figures::{Disruptions, LeaderlessPeriod, leaderless};
+pub use play::figures::{Baseline, Disruptions, Figures, LeaderlessPeriod, leaderless};
 pub use play::recovery_cost::{AffectedWrite, CostError, RecoveryCost};
 pub use play::role::{FOLLOWER, LEADER, roles};
 pub use play::run::{Run, Script, TimedAction};
@@ -134,21 +132,17 @@ pub use play::world::{Firing, World};
 pub use program::{Deviation, Fault, Memory, Note, Own, Program, ProgramOut};
 pub use records::digest::Digest;
 pub use records::history::{History, Lead, LeftOut};
-pub use records::mark::is_routine;
-pub use records::mark::{Mark, MarkKind, Marker};
+pub use records::mark::{Mark, MarkKind, Marker, is_routine};
 pub use records::record::Record;
 pub use records::transition::{Transition, TransitionCount, Transitions, Trigger, diagram_role};
 pub use server::clock::Clock;
 pub use server::disk::{Disk, DiskState};
 pub use server::fault::ServerFault;
 pub use server::role_kind::{Edge, RoleChange, RoleKind};
-pub use server::state::Summary;
-pub use server::state::{Frozen, Running, Server, Status};
+pub use server::state::{Frozen, Running, Server, Status, Summary};
 pub use server::tally::Tally;
-pub use settings::initial::InitialLogs;
-pub use settings::initial::InitialRow;
-pub use settings::link::ALL_LOST_PPM;
-pub use settings::link::{Link, LinkSelector};
+pub use settings::initial::{InitialLogs, InitialRow};
+pub use settings::link::{ALL_LOST_PPM, Link, LinkSelector};
 pub use settings::setting::{Amount, Bounds, Mutability, OutOfBounds, Section, Setting};
 pub use settings::sites::{Site, Sites};
 pub use settings::values::{ClientSettings, Settings};

@@ -34,10 +34,8 @@ mod view_model;
 
 pub use dots::Dots;
 pub use editing::{WHOLE_FILE, archive, earlier, follow, set_saved};
-pub use editor::{API, cells, console, marks};
-pub use editor::{CellView, Mark, Tone};
-pub use exercise::EXERCISES;
-pub use exercise::Exercise;
+pub use editor::{API, CellView, Mark, Tone, cells, console, marks};
+pub use exercise::{EXERCISES, Exercise};
 pub use job::{Job, News, Work};
 pub use proof::Proof;
 pub use state::{Kept, Msg, Request, Workshop};

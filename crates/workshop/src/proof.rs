@@ -90,7 +90,7 @@ fn faults(
 }
 
 fn rule_heading(rule: Rule, language: Language) -> String {
-    let section = rule.section().replace("thesis", say!(language, "thesis"));
+    let section = view::sources::cited(rule.section(), language);
     format!("{} {} ({section})", say!(language, "exercise.rule"), rule.id())
 }
 

@@ -140,7 +140,7 @@ impl PendingList {
                     <svg class={term_class(message.term)} viewBox="-13 -10 26 20" aria-hidden="true">
                         <use href={format!("#{}", shape_id(message.kind))} />
                     </svg>
-                    <b translate="no">{ id.to_string().replace("->", " → ") }</b>
+                    <b translate="no">{ id.with_arrow(" → ").to_string() }</b>
                     <span>
                         { language.part("message", message.kind.id(), 1) }
                         { entries(&message.entries) }

@@ -3,8 +3,8 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::Rule;
-use scenario::say;
 use view::msg::Msg;
+use view::sources::cited;
 use view::tools::SettingsMsg;
 use view::words::Language;
 use yew::prelude::*;
@@ -29,9 +29,4 @@ pub(crate) fn paragraph(
             }
         </p>
     }
-}
-
-/// A section with the name of its source in this language.
-pub(crate) fn cited(section: &str, language: Language) -> String {
-    section.replace("thesis", say!(language, "thesis"))
 }

@@ -3,7 +3,7 @@
 use super::button::{choice, on_click};
 use super::drawing::Drawing;
 use super::pair::{label, run_label};
-use super::reason::{cited, paragraph};
+use super::reason::paragraph;
 use super::term_class;
 use crate::dispatch::Dispatch;
 use crate::tools::tool::{Slot, Tools};
@@ -12,6 +12,7 @@ use std::rc::Rc;
 use view::Page;
 use view::msg::Msg;
 use view::panel::{Names, Reason};
+use view::sources::cited;
 use view::tools::{AlgorithmView, StoryMsg, StoryView};
 use view::words::Language;
 use yew::prelude::*;

@@ -105,7 +105,8 @@ pub fn occurrence(question: &Question<'_>, answer: &Occurrence, language: Langua
 }
 
 fn names(servers: NodeSet) -> String {
-    servers.to_string().replace(' ', ", ")
+    let names: Vec<String> = servers.iter().map(|id| id.to_string()).collect();
+    names.join(", ")
 }
 
 /// The followers whose logs can occur beside the leader's, and those whose logs cannot, if the whole table cannot.

@@ -113,7 +113,15 @@ impl Pin {
     /// The pin as a view option of an address: `votedFor`, `S2-S1.3`, `S2-S1.copy1`, `reply.2`.
     #[must_use]
     pub fn option(self) -> String {
-        format!("{self}").replace("->", "-").replace('#', "").replace(' ', ".")
+        match self {
+            Self::Message(id @ MessageId { from, to, number }) => match id.as_copy() {
+                Some(copy) => format!("{from}-{to}.copy{copy}"),
+                None if number == MessageId::UNNUMBERED => format!("{from}-{to}"),
+                None => format!("{from}-{to}.{number}"),
+            },
+            Self::Reply(Some(number)) => format!("reply.{number}"),
+            Self::Variable(_) | Self::Reply(None) => format!("{self}"),
+        }
     }
 
     /// Reads what [`Pin::option`] writes.

@@ -22,7 +22,7 @@ impl MessageId {
     /// message's number.
     const COPIES: u32 = 1 << 31;
     /// The number in an identifier that names only a link, and so means its oldest message.
-    pub(crate) const UNNUMBERED: u32 = 0;
+    pub const UNNUMBERED: u32 = 0;
 
     /// The identifier of the n-th copy on this link, counted from 1.
     #[must_use]
@@ -38,14 +38,22 @@ impl MessageId {
 }
 
 /// `S1->S2 #12`, or of a copy `S1->S2 copy#3`. The number 0, for the oldest message, is not written.
+impl MessageId {
+    /// The name with this arrow between its servers: `S1 → S2 #3`.
+    #[must_use]
+    pub fn with_arrow(self, arrow: &str) -> impl fmt::Display {
+        let Self { from, to, number } = self;
+        fmt::from_fn(move |f| match self.as_copy() {
+            Some(copy) => write!(f, "{from}{arrow}{to} copy#{copy}"),
+            None if number == Self::UNNUMBERED => write!(f, "{from}{arrow}{to}"),
+            None => write!(f, "{from}{arrow}{to} #{number}"),
+        })
+    }
+}
+
 impl fmt::Display for MessageId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { from, to, number } = self;
-        match self.as_copy() {
-            Some(copy) => write!(f, "{from}->{to} copy#{copy}"),
-            None if *number == Self::UNNUMBERED => write!(f, "{from}->{to}"),
-            None => write!(f, "{from}->{to} #{number}"),
-        }
+        self.with_arrow("->").fmt(f)
     }
 }
 

@@ -34,8 +34,8 @@ pub struct Settings {
     pub batch_wait: Span,
     /// The behaviour of clients.
     pub clients: ClientSettings,
-    /// The settings of each server. Voters and minimum election timeout follow from the fields
-    /// above ([`Settings::config`]) and are ignored here.
+    /// The settings of each server. Its voters, its minimum election timeout, and the variants `transfer_delay` and
+    /// `orders_votes` follow from other fields ([`Settings::config`]), and are ignored here.
     pub raft: Config,
     /// True if a leader sends entries again that a follower acknowledged and then lost.
     pub repairs_losses: bool,
@@ -169,8 +169,10 @@ impl Settings {
             heartbeat,
             link,
             disk_tail_ppm,
-            // These are in the longest timeout and the step-down timeout.
-            // A blocked server restarts the time limits, and a back-off restarts its follower's.
+            // Its variants are in the longest timeout and the step-down timeout, and a back-off restarts its
+            // follower's time limits.
+            raft: _,
+            // A blocked server restarts the time limits.
             disk_blocking: _,
             // These delay an election or a transfer by less than the time limits allow.
             slow_start: _,
@@ -184,7 +186,6 @@ impl Settings {
             disk_tail: _,
             batch_wait: _,
             clients: _,
-            raft: _,
             strict_reconfig: _,
             repairs_losses: _,
             revision: _,

@@ -1,6 +1,9 @@
 //! The parts of the page around its panels: the header, the notice, and the frame of an embed.
 
-use crate::panel::{EmbedView, Header, Motion, NoticeView};
+use super::embed::EmbedView;
+use super::header::Header;
+use super::motion::Motion;
+use super::notice::NoticeView;
 use crate::state::choice::{Tab, Theme};
 use crate::state::staging::Screen;
 use crate::state::store::Store;

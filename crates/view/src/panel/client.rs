@@ -1,9 +1,9 @@
 //! The panel with the client's console.
 
+use super::headline::Headline;
+use super::overwritten::overwritten_requests;
 use super::requests;
-use crate::panel::headline::Headline;
-use crate::panel::overwritten::overwritten_requests;
-use crate::panel::{RequestState, RequestView};
+use super::requests::{RequestState, RequestView};
 use crate::state::console::{ConsoleError, is_get, suggestion, usages};
 use crate::state::store::Store;
 use crate::text::words;

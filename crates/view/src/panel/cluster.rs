@@ -1,15 +1,13 @@
 //! The panel with the ring of servers.
 
 use super::composer::Composer;
-use super::marks::LinkView;
+use super::marks::{LinkView, Mark, isolated, network_faults};
 use super::names::ServerNames;
+use super::question::QuestionView;
+use super::servers::{Joint, ServerView};
+use super::sites::SiteDetails;
 use super::{marks, servers};
 use crate::geometry::{Ring, Size};
-use crate::panel::ServerView;
-use crate::panel::marks::{Mark, isolated, network_faults};
-use crate::panel::question::QuestionView;
-use crate::panel::servers::Joint;
-use crate::panel::sites::SiteDetails;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use playback::{Gaps, Observed, ServerState, clusters, deciding_configuration};

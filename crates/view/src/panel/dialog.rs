@@ -1,6 +1,6 @@
 //! Dialogs in front of the page.
 
-use crate::panel::keys;
+use super::keys;
 use crate::state::choice::Opening;
 use crate::state::store::Store;
 use crate::tools::course::view::Course;

@@ -1,6 +1,6 @@
 //! The drawer, with one tool.
 
-use crate::panel::content::Content;
+use super::content::Content;
 use crate::state::choice::Tool;
 use crate::state::store::Store;
 use crate::state::user_code;

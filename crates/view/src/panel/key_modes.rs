@@ -2,9 +2,9 @@
 //!
 //! Each function belongs to one row of the table in `keys.rs`, and gets only that row's keys.
 
+use super::lesson::LessonPanel;
 use super::menu_items::MenuView;
 use super::pending::{Pending, filtered, oldest_first};
-use crate::panel::lesson::LessonPanel;
 use crate::state::choice::{MenuOf, Opening};
 use crate::state::msg::Msg;
 use crate::state::selection::Selection;

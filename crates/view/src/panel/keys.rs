@@ -1,8 +1,9 @@
 //! The keyboard shortcuts: one table, which also provides the help.
 
 use self::Meaning::{InMode, Usual};
+use super::composer::Composer;
 use super::key_modes::{self, Keystroke};
-use crate::panel::{Composer, QuestionView};
+use super::question::QuestionView;
 use crate::state::choice::{Composed, Jump, MenuOf, Opening, Tool};
 use crate::state::msg::Msg;
 use crate::state::store::Store;

@@ -1,8 +1,8 @@
 //! The panel with the log table.
 
+use super::badges::PropertyBadges;
 use super::names::ServerNames;
-use crate::panel::PropertyBadges;
-use crate::panel::table::Table;
+use super::table::Table;
 use crate::state::store::Store;
 use crate::state::writes::NextWrite;
 use playback::messages::Narrator;

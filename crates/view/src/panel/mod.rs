@@ -78,7 +78,6 @@ pub use pending::{Pending, PendingMessage};
 pub use pins::{Pinned, PinnedCard, PinnedVariable};
 pub(crate) use playback::messages::BrokenView;
 pub use playback::messages::{LeftOutView, LineView, LogFile, StepKind, StepView};
-
 pub use question::{AimView, AnswerView, GoalView, QuestionView};
 pub use requests::{RequestState, RequestView};
 pub use roles::RolesPanel;

@@ -1,9 +1,8 @@
 //! The traces of overwritten entries, in the log table and at their requests.
 
 use super::conflicts::term_at;
-use super::requests::RequestState;
+use super::requests::{RequestState, RequestView};
 use crate::geometry::folds::LogColumn;
-use crate::panel::requests::RequestView;
 use crate::state::store::Store;
 use playback::Seen;
 use playback::messages::Narrator;

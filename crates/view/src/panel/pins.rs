@@ -127,7 +127,7 @@ fn message(store: &Store, id: MessageId) -> PinnedCard {
     let message = flying.or_else(|| timeline.sent_message(flight?.record, id));
     PinnedCard {
         pin: Pin::Message(id),
-        ends: id.to_string().replace("->", " → "),
+        ends: id.with_arrow(" → ").to_string(),
         text: message.map_or(String::new(), |it| format!("{} {}", it.body.name(), fields(&it))),
         state: state.to_owned(),
         request: None,

@@ -2,12 +2,12 @@
 
 use super::branches::BranchView;
 use super::clock::ticks;
+use super::leadership::Leadership;
 use super::names::ServerNames;
 use super::overview::Overview;
-use super::tracks::{Band, Past, band, flights, markers, step_ticks};
-use crate::panel::leadership::Leadership;
-use crate::panel::tracks::{BesideView, FlightView};
-use crate::panel::{MarkerKind, MarkerView};
+use super::tracks::{
+    Band, BesideView, FlightView, MarkerKind, MarkerView, Past, band, flights, markers, step_ticks,
+};
 use crate::state::player::Player;
 use crate::state::store::Store;
 use playback::failover::Period;

@@ -1,11 +1,12 @@
 //! The panel that explains the run.
 
-use crate::panel::{BrokenView, Why};
+use super::explanation::Why;
 use crate::state::store::Store;
 use crate::tools::algorithm::view::AlgorithmView;
 use crate::tools::story::view::StoryView;
 use crate::tools::views::Views;
 use crate::tools::violation::view::ViolationView;
+use playback::messages::BrokenView;
 use scenario::say;
 use std::rc::Rc;
 

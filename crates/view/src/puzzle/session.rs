@@ -129,7 +129,7 @@ impl Session {
 
     /// Handles an input. One that does not apply now is ignored.
     pub fn update(&mut self, msg: PuzzleMsg) {
-        self.store.keep_log_columns();
+        self.store.keep_log_columns(matches!(msg, PuzzleMsg::Tick(_)));
         match msg {
             PuzzleMsg::Play(next) => self.play(next),
             PuzzleMsg::Undo => self.undo(),

@@ -63,6 +63,8 @@ pub struct Store {
     pub(crate) writes: Writes,
     /// The columns that the log table of each shown branch had before the last message.
     pub(crate) log_columns: Vec<(BranchId, Vec<LogColumn>)>,
+    /// The record at which they were kept, while only time has passed since.
+    pub(crate) log_columns_record: Option<u64>,
     pub(crate) forecasts: Forecasts,
     /// The answers of the log editor that were computed last.
     pub(crate) table_answers: Option<Rc<Analysis>>,
@@ -212,6 +214,7 @@ impl Store {
             writes,
             step_focuses: Vec::new(),
             log_columns: Vec::new(),
+            log_columns_record: None,
             opened: None,
             layout: Layout::default(),
             story: StoryState::default(),

@@ -1,4 +1,4 @@
-//! The sources in a lesson's `see` line.
+//! The sources that lessons and rules cite.
 
 use scenario::{Language, say};
 
@@ -17,6 +17,12 @@ pub fn name(source: &str, language: Language) -> String {
     } else {
         source.to_owned()
     }
+}
+
+/// The section of a rule or a property, with the name of its source in this language.
+#[must_use]
+pub fn cited(section: &str, language: Language) -> String {
+    section.replace("thesis", say!(language, "thesis"))
 }
 
 /// `Further reading: the Raft paper, §8; Ongaro's thesis, §6.4`.

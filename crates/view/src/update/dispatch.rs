@@ -138,7 +138,7 @@ impl Store {
         let old_script = self.script_version();
         let elapsed = if let Msg::Tick(ms) = msg { ms } else { 0.0 };
 
-        self.keep_log_columns();
+        self.keep_log_columns(matches!(msg, Msg::Tick(_)));
 
         let mut effects = Vec::new();
         // Any message from the user ends a hold, and cancels a long seek.

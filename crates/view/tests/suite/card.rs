@@ -1,4 +1,4 @@
-//! The card offers every action of the released menus.
+//! The card offers every action of the menus.
 
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 

@@ -83,7 +83,7 @@ fn the_legend_of_the_links_moves_below_a_stage_with_a_leader_on_each_side() {
 }
 
 #[test]
-fn the_released_constructor_keeps_each_server_in_the_column_of_its_number() {
+fn the_first_screens_stage_keeps_each_server_in_the_column_of_its_number() {
     let store = at_end("at 0us partition S1 S5 | S2 S3 S4; end 2ms");
     assert_eq!(drawn(&Stage::of(store.playback())), "S1 S2 S3 S4 S5");
 }

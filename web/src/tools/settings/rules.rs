@@ -4,13 +4,13 @@
 use super::switch::switch;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{choice, on_click};
-use crate::panel::reason::cited;
 use crate::panel::term_class;
 use crate::tools::compare::panel::{choosing, differ};
 use scenario::say;
 use scenario::typography::colon;
 use view::choice::Listed;
 use view::msg::Msg;
+use view::sources::cited;
 use view::tools::{ChapterView, FindMsg, RuleRow, RulesView, Runs, SettingsMsg};
 use view::words::Language;
 use web_sys::HtmlInputElement;

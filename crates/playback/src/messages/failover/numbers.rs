@@ -11,11 +11,17 @@ const SECOND: u64 = 1_000_000;
 /// Microseconds to two or three digits: `2.9 ms`, `742 ms`, `1.33 s`.
 #[must_use]
 pub fn rounded_time(microseconds: u64) -> String {
+    let (number, unit) = rounded(microseconds);
+    format!("{number} {unit}")
+}
+
+/// The number and the unit of [`rounded_time`].
+pub(super) fn rounded(microseconds: u64) -> (String, &'static str) {
     match microseconds {
-        0..9_950 => decimal(microseconds, MILLISECOND, 1) + " ms",
-        9_950..999_500 => decimal(microseconds, MILLISECOND, 0) + " ms",
-        999_500..9_995_000 => decimal(microseconds, SECOND, 2) + " s",
-        _ => decimal(microseconds, SECOND, 1) + " s",
+        0..9_950 => (decimal(microseconds, MILLISECOND, 1), "ms"),
+        9_950..999_500 => (decimal(microseconds, MILLISECOND, 0), "ms"),
+        999_500..9_995_000 => (decimal(microseconds, SECOND, 2), "s"),
+        _ => (decimal(microseconds, SECOND, 1), "s"),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::limits::limits;
 use super::notes::{Example, Note, Subject};
-use super::numbers::{grouped, rounded_bound, rounded_time};
+use super::numbers::{grouped, rounded, rounded_bound, rounded_time};
 use super::steps::StepRow;
 use super::{conditions, notes, sentence, steps};
 use crate::failover::{Distribution, Measure, Outcome, Series, Study};
@@ -247,8 +247,10 @@ fn latencies(series: &Series) -> String {
         return NONE.to_owned();
     }
 
+    if let [Some((before, "ms")), Some((after, "ms"))] = medians.map(|time| time.map(rounded)) {
+        return format!("{before} → {after} ms");
+    }
     let [before, after] = medians.map(|time| time.map_or_else(|| NONE.to_owned(), rounded_time));
-    let before = if after.ends_with(" ms") { before.trim_end_matches(" ms") } else { &before };
     format!("{before} → {after}")
 }
 
