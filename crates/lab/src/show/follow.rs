@@ -5,7 +5,7 @@ use super::tail::Tail;
 use super::text;
 use crate::arguments::Show;
 use crate::{Result, interrupt, print};
-use playback::messages::{Diagnosis, guesses, place, sentence, skipped_files};
+use playback::messages::{Diagnosis, Nouns, guesses, place, sentence, skipped_files};
 use playback::{OpenLog, Reading, is_tar};
 use scenario::{Language, say};
 use std::collections::HashSet;
@@ -199,7 +199,10 @@ impl Reported {
             let key = (finding.symptom, &finding.reporter, &finding.peer);
             if self.keys.insert(format!("{} {key:?}", outage.start.line)) {
                 let location = place(trace, finding.quote.line, language);
-                lines.push(format!("  {} ({location})", sentence(finding, language)));
+                lines.push(format!(
+                    "  {} ({location})",
+                    sentence(finding, &Nouns::as_logged(language))
+                ));
             }
         }
         lines

@@ -3,8 +3,8 @@
 use crate::Result;
 use playback::OpenLog;
 use playback::messages::{
-    Diagnosis, PROPERTIES, file_notes, guesses, lesson, named, sentence, skipped_id, violation,
-    warnings,
+    Diagnosis, Nouns, PROPERTIES, file_notes, guesses, lesson, named, sentence, skipped_id,
+    violation, warnings,
 };
 use scenario::Language;
 use serde::Serialize;
@@ -314,7 +314,7 @@ fn cause<'a>(trace: &'a Trace, cause: OutageCause<'a>, language: Language) -> Ca
         event,
         server: cause.finding.reporter.as_deref(),
         voters,
-        sentence: playback::messages::cause(&cause, language),
+        sentence: playback::messages::cause(&cause, &Nouns::as_logged(language)),
         line: line(trace, cause.finding.quote),
         peers: cause.peers,
     }
@@ -341,7 +341,7 @@ fn finding<'a>(trace: &'a Trace, finding: &'a trace::Finding, language: Language
         peer: finding.peer.as_deref(),
         leader: finding.leader.as_deref(),
         count: finding.count,
-        sentence: sentence(finding, language),
+        sentence: sentence(finding, &Nouns::as_logged(language)),
         line: line(trace, finding.quote),
         last: line(trace, finding.last),
     }

@@ -1,7 +1,7 @@
 //! The diagnosis of an imported log, in sentences: its final state and its leaderless periods.
 
 use super::findings::{opening, quoted, select};
-use super::quote::{Quoted, named, range, when, with_member_names};
+use super::quote::{Nouns, Quoted, range, when};
 use super::status::{missing, status};
 use crate::clock::span;
 use scenario::typography::{comma, parenthesized};
@@ -87,11 +87,12 @@ impl Diagnosis {
                 .extend((1 < count).then(|| say!(language, "outage-repeats", count = count)));
             period
         };
+        let nouns = &Nouns::of(trace, language);
         let listed: Vec<&Outage> = kinds.iter().map(|(outage, _)| *outage).collect();
         Self {
-            status: with_member_names(trace, &status(trace, language)),
+            status: status(trace, nouns),
             servers: super::servers::table(trace, language),
-            missing: missing(trace, language).map(|it| with_member_names(trace, &it)),
+            missing: missing(trace, nouns),
             symptoms: other_symptoms(trace, &listed, MAX_FINDINGS, language),
             is_leaderless: trace.status() == Status::NoLeader,
             periods: kinds.into_iter().map(period).collect(),
@@ -164,10 +165,11 @@ fn are_alike(one: &Outage, other: &Outage) -> bool {
 impl Period {
     /// Describes one period with its `max` most important symptoms.
     fn of(trace: &Trace, outage: &Outage, max: usize, language: Language) -> Self {
+        let nouns = &Nouns::of(trace, language);
         let (all, mut notes) = select(findings(outage).collect(), max, language);
-        let mut findings: Vec<Quoted> = all.iter().map(|it| quoted(trace, it, language)).collect();
+        let mut findings: Vec<Quoted> = all.iter().map(|it| quoted(trace, it, nouns)).collect();
         if all.iter().all(|it| it.quote.line != outage.shown_by.line) {
-            let text = opening(trace, outage, language);
+            let text = opening(trace, outage, nouns);
             let place = all.partition_point(|it| {
                 (it.quote.time, it.quote.line) < (outage.shown_by.time, outage.shown_by.line)
             });
@@ -185,12 +187,7 @@ impl Period {
 
         let lesson = lesson(trace, outage).and_then(lessons::find);
         let lesson = lesson.map(|it| (it.name, it.title(language)));
-        Self {
-            title: with_member_names(trace, &title(trace, outage, language)),
-            findings,
-            lesson,
-            notes,
-        }
+        Self { title: title(trace, outage, nouns), findings, lesson, notes }
     }
 }
 
@@ -208,22 +205,24 @@ fn other_symptoms(
         });
         it.count <= same.map(|other| other.count).sum()
     };
+    let nouns = &Nouns::of(trace, language);
     let others = symptoms(trace).filter(|it| !is_listed(it)).collect();
     let (others, notes) = select(others, max, language);
     (!others.is_empty()).then(|| Period {
         title: say!(language, "log-symptoms").to_owned(),
-        findings: others.iter().map(|it| quoted(trace, it, language)).collect(),
+        findings: others.iter().map(|it| quoted(trace, it, nouns)).collect(),
         lesson: None,
         notes,
     })
 }
 
-fn title(trace: &Trace, outage: &Outage, language: Language) -> String {
+fn title(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
+    let language = nouns.language;
     let [from, to] = match outage.end {
         Some((end, _)) => range(trace, outage.start.line, end.line, language),
         None => [when(trace, outage.start.line, language), String::new()],
     };
-    let server = named(trace, outage.server, language);
+    let server = nouns.server(trace, outage.server);
     let is_only_server = outage.end.is_none() && (outage.is_partial || trace.cut_off().is_some());
     let mut lines = Vec::from([match outage.end {
         Some(_) if outage.has_gap => say!(language, "outage-between-unknown", from = from, to = to),

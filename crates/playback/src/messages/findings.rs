@@ -1,28 +1,21 @@
 //! The symptoms in an imported log, in sentences.
 
-use super::quote::{Quoted, named, noun, range};
+use super::quote::{Nouns, Quoted, range};
 use scenario::typography::{comma, join};
 use scenario::{Language, key, say};
 use trace::{Exit, Finding, Opening, Outage, Symptom, Trace};
 
 /// The server that reports a finding, as the subject of a sentence.
-pub(super) fn reporter(finding: &Finding, language: Language) -> String {
+pub(super) fn reporter(finding: &Finding, nouns: &Nouns<'_>) -> String {
+    let language = nouns.language;
     let name = finding.reporter.as_deref();
-    name.map_or_else(|| say!(language, "finding-server").to_owned(), |it| noun(it, language))
-}
-
-/// The different names, separated by commas.
-pub(super) fn list(names: &mut dyn Iterator<Item = &str>, language: Language) -> String {
-    let mut all: Vec<String> = Vec::new();
-    for name in names.map(|it| noun(it, language)) {
-        all.extend((!all.contains(&name)).then_some(name));
-    }
-    all.join(comma(language))
+    name.map_or_else(|| say!(language, "finding-server").to_owned(), |it| nouns.noun(it))
 }
 
 /// The sentence about the event that started a period.
-pub(super) fn opening(trace: &Trace, outage: &Outage, language: Language) -> String {
-    let server = named(trace, outage.server, language);
+pub(super) fn opening(trace: &Trace, outage: &Outage, nouns: &Nouns<'_>) -> String {
+    let language = nouns.language;
+    let server = nouns.server(trace, outage.server);
     match outage.opening {
         Opening::SteppedDown => say!(language, "opening-stepped-down", server = server),
         Opening::Stopped => say!(language, "opening-stopped", server = server),
@@ -34,14 +27,15 @@ pub(super) fn opening(trace: &Trace, outage: &Outage, language: Language) -> Str
 
 /// The sentence about a finding.
 #[must_use]
-pub fn sentence(finding: &Finding, language: Language) -> String {
-    sentence_for(finding, finding.peer.as_deref().map(|it| noun(it, language)), language)
+pub fn sentence(finding: &Finding, nouns: &Nouns<'_>) -> String {
+    sentence_for(finding, finding.peer.as_deref().map(|it| nouns.noun(it)), nouns)
 }
 
 /// The sentence about a finding, with these words for its peer.
-pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, language: Language) -> String {
+pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, nouns: &Nouns<'_>) -> String {
+    let language = nouns.language;
     let symptom = finding.symptom;
-    let server = reporter(finding, language);
+    let server = reporter(finding, nouns);
     let is_named = peer.is_some();
     let peer = peer.unwrap_or_else(|| say!(language, "finding-peer").to_owned());
     // A refusal with a reason reads the same, whether the voter or the candidate has logged it.
@@ -53,7 +47,7 @@ pub(super) fn sentence_for(finding: &Finding, peer: Option<String>, language: La
         (symptom, server, peer)
     };
     if let Some(leader) = &finding.leader {
-        let leader = noun(leader, language);
+        let leader = nouns.noun(leader);
         return say!(language, "finding-follows", server = server, peer = peer, leader = leader);
     }
     if (symptom, finding.count) == (Symptom::Asked, 1) {
@@ -96,8 +90,9 @@ pub(super) fn with_errors(text: String, findings: &[&Finding], language: Languag
 }
 
 /// The sentence about a finding, with the number and the time range of its lines, and the first of them.
-pub(super) fn quoted(trace: &Trace, finding: &Finding, language: Language) -> Quoted {
-    let mut text = sentence(finding, language);
+pub(super) fn quoted(trace: &Trace, finding: &Finding, nouns: &Nouns<'_>) -> Quoted {
+    let language = nouns.language;
+    let mut text = sentence(finding, nouns);
     if 1 < finding.count {
         let [from, to] = range(trace, finding.quote.line, finding.last.line, language);
         let count = finding.count;
@@ -106,7 +101,7 @@ pub(super) fn quoted(trace: &Trace, finding: &Finding, language: Language) -> Qu
     }
     let is_back = finding.symptom == Symptom::Unreachable && finding.is_over;
     if is_back && let Some(peer) = finding.peer.as_deref() {
-        text = join([text, say!(language, "finding-back", peer = noun(peer, language))]);
+        text = join([text, say!(language, "finding-back", peer = nouns.noun(peer))]);
     }
     Quoted::of(trace, text, finding.quote, language)
 }

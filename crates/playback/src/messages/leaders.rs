@@ -1,6 +1,6 @@
 //! The leaders of an imported log, in the log's own names and times.
 
-use super::quote::{noun, when, with_member_names};
+use super::quote::{Nouns, when};
 use scenario::typography::comma;
 use scenario::{Language, say};
 use sim::Sorted;
@@ -30,7 +30,7 @@ impl LeaderRow {
     #[must_use]
     pub fn of(trace: &Trace, leader: &Leadership, language: Language) -> Self {
         let Leadership { term, server, record } = leader;
-        let server = with_member_names(trace, &noun(server, language));
+        let server = Nouns::of(trace, language).noun(server);
         let sentence = match term {
             Some(term) => say!(language, "tells.leads", server = server, term = term),
             None => say!(language, "log-led", server = server),

@@ -38,7 +38,7 @@ pub use findings::sentence;
 pub use health::with_and;
 pub use leaders::LeaderRow;
 pub use lines::says;
-pub use quote::{Quoted, named, place};
+pub use quote::{Nouns, Quoted, named, place};
 pub use record::headline;
 pub use report::StateReport;
 pub use status::cause;

@@ -1,6 +1,7 @@
 //! Servers, timestamps and lines of an imported log, in the log's own words.
 
 use raft::NodeId;
+use scenario::typography::comma;
 use scenario::{Language, say};
 use sim::Time;
 use trace::{Fact, Moment, Quote, Trace};
@@ -27,7 +28,6 @@ impl Quoted {
         let mut text: String = letters.by_ref().take(MAX_LETTERS).collect();
         text.extend(letters.next().map(|_| '…'));
 
-        let sentence = with_member_names(trace, &sentence);
         Self { sentence, place: place(trace, quote.line, language), text, time: quote.time }
     }
 }
@@ -38,27 +38,53 @@ pub(super) fn name(trace: &Trace, server: NodeId) -> String {
     trace.server_name(server).map_or_else(|| server.number().to_string(), str::to_owned)
 }
 
-/// A name as the subject of a sentence. A plain number would read as a count.
-#[must_use]
-pub(crate) fn noun(name: &str, language: Language) -> String {
-    let is_number = name.bytes().all(|it| it.is_ascii_digit());
-    if is_number { say!(language, "finding-node", name = name) } else { name.to_owned() }
+/// The words for the servers of a log, in one language.
+#[derive(Clone, Debug)]
+pub struct Nouns<'a> {
+    /// The long hexadecimal IDs that give way to a member's name.
+    members: Vec<(&'a str, &'a str)>,
+    pub(super) language: Language,
+}
+
+impl<'a> Nouns<'a> {
+    /// The words for people: a long hexadecimal ID gives way to the name that the log gives to that member alone.
+    pub(super) fn of(trace: &'a Trace, language: Language) -> Self {
+        Self { members: trace::diagnosis::member_names(trace), language }
+    }
+
+    /// The names as the lines have them.
+    #[must_use]
+    pub const fn as_logged(language: Language) -> Self {
+        Self { members: Vec::new(), language }
+    }
+
+    /// A name as the subject of a sentence. A plain number would read as a count.
+    pub(super) fn noun(&self, name: &str) -> String {
+        let member = self.members.iter().find(|(id, _)| *id == name);
+        let shown = member.map_or(name, |(_, member)| member);
+        let is_number = name.bytes().all(|it| it.is_ascii_digit());
+        if is_number { say!(self.language, "finding-node", name = shown) } else { shown.to_owned() }
+    }
+
+    /// The same for a server of the log.
+    pub(super) fn server(&self, trace: &Trace, server: NodeId) -> String {
+        self.noun(&name(trace, server))
+    }
+
+    /// The different names, separated by commas.
+    pub(super) fn list(&self, names: &mut dyn Iterator<Item = &str>) -> String {
+        let mut all: Vec<String> = Vec::new();
+        for name in names.map(|it| self.noun(it)) {
+            all.extend((!all.contains(&name)).then_some(name));
+        }
+        all.join(comma(self.language))
+    }
 }
 
 /// The name of a server in the log, as the subject of a sentence.
 #[must_use]
 pub fn named(trace: &Trace, server: NodeId, language: Language) -> String {
-    noun(&name(trace, server), language)
-}
-
-/// A sentence with each long hexadecimal ID replaced by the name that the log gives to that member alone.
-#[must_use]
-pub(crate) fn with_member_names(trace: &Trace, sentence: &str) -> String {
-    let mut sentence = sentence.to_owned();
-    for (id, name) in trace::diagnosis::member_names(trace) {
-        sentence = sentence.replace(id, name);
-    }
-    sentence
+    Nouns::as_logged(language).server(trace, server)
 }
 
 /// The location of a line: `line 7`, or `n1.log:7` if there are several files.

@@ -1,7 +1,6 @@
 //! The table of an imported log's servers.
 
-use super::findings::list;
-use super::quote::{noun, when, with_member_names};
+use super::quote::{Nouns, when};
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, say};
 use trace::Trace;
@@ -24,7 +23,7 @@ pub(super) fn table(trace: &Trace, language: Language) -> Vec<[String; 4]> {
 }
 
 fn cells(trace: &Trace, row: &ServerRow<'_>, language: Language) -> [String; 4] {
-    let mut name = noun(row.name, language);
+    let mut name = Nouns::as_logged(language).noun(row.name);
     if !row.aliases.is_empty() {
         name = parenthesized(&name, &row.aliases.join(comma(language)), language);
     }
@@ -39,11 +38,7 @@ fn cells(trace: &Trace, row: &ServerRow<'_>, language: Language) -> [String; 4] 
         None => say!(language, "log-no-lines").to_owned(),
     };
     let or_none = |text: String| if text.is_empty() { NONE.to_owned() } else { text };
-    let unreachable_from = list(&mut row.unreachable_from.iter().copied(), language);
-    [
-        name,
-        or_none(parts.join(comma(language))),
-        last,
-        or_none(with_member_names(trace, &unreachable_from)),
-    ]
+    let unreachable_from =
+        Nouns::of(trace, language).list(&mut row.unreachable_from.iter().copied());
+    [name, or_none(parts.join(comma(language))), last, or_none(unreachable_from)]
 }

@@ -1,25 +1,26 @@
 //! The sentences about the end of an imported log. `trace` has decided what they say.
 
-use super::findings::{list, opening, reporter, sentence, sentence_for, with_errors};
-use super::quote::{named, noun, when};
+use super::findings::{opening, reporter, sentence, sentence_for, with_errors};
+use super::quote::{Nouns, when};
+use scenario::say;
 use scenario::typography::join;
-use scenario::{Language, say};
 use trace::diagnosis::{CauseKind, Missing, OutageCause, Rank, open, refusals};
 use trace::{Finding, Outage, Status, Symptom, Trace, diagnosis};
 
 /// The state at the end of the log, and its causes.
-pub(super) fn status(trace: &Trace, language: Language) -> String {
+pub(super) fn status(trace: &Trace, nouns: &Nouns<'_>) -> String {
+    let language = nouns.language;
     let causes = diagnosis::causes(trace);
-    let mut lines = Vec::from([headline(trace, language)]);
+    let mut lines = Vec::from([headline(trace, nouns)]);
     if let Some(refusal) = trace.cut_off() {
-        let peers = list(&mut refusals(trace, refusal).filter_map(Finding::refused), language);
+        let peers = nouns.list(&mut refusals(trace, refusal).filter_map(Finding::refused));
         if !peers.is_empty() {
             lines.push(say!(language, "log-status-cut-off", server = peers));
         }
     } else if let Some(outage) = open(trace) {
-        lines.extend(about_outage(trace, outage, &causes, language));
+        lines.extend(about_outage(trace, outage, &causes, nouns));
     } else {
-        lines.extend(causes.iter().map(|it| cause(it, language)));
+        lines.extend(causes.iter().map(|it| cause(it, nouns)));
     }
 
     let losses = diagnosis::repeated_losses(trace);
@@ -35,12 +36,13 @@ fn about_outage(
     trace: &Trace,
     outage: &Outage,
     causes: &[OutageCause<'_>],
-    language: Language,
+    nouns: &Nouns<'_>,
 ) -> Vec<String> {
+    let language = nouns.language;
     let is_leaderless = trace.is_leaderless();
     let mut lines = Vec::new();
     if outage.is_partial {
-        let server = named(trace, outage.server, language);
+        let server = nouns.server(trace, outage.server);
         let time = when(trace, outage.start.line, language);
         lines.push(say!(language, "log-status-partial", server = server, time = time));
     }
@@ -48,37 +50,38 @@ fn about_outage(
         lines.push(say!(language, "log-status-gap").to_owned());
     }
     if !causes.is_empty() {
-        lines.extend(causes.iter().map(|it| cause(it, language)));
+        lines.extend(causes.iter().map(|it| cause(it, nouns)));
     } else if is_leaderless && outage.elections == 1 {
         lines.push(say!(language, "log-status-electing").to_owned());
     } else if is_leaderless && 1 < outage.elections {
         lines.push(say!(language, "log-status-elections", count = outage.elections));
     } else if lines.is_empty() {
-        lines.push(opening(trace, outage, language));
+        lines.push(opening(trace, outage, nouns));
     }
     let names_leader = causes.iter().any(|it| it.rank == Rank::LostLeader);
     if let Some(server) = diagnosis::silent_leader(trace, outage)
         && !names_leader
         && !outage.is_partial
     {
-        lines.insert(0, say!(language, "log-status-previous", server = noun(server, language)));
+        lines.insert(0, say!(language, "log-status-previous", server = nouns.noun(server)));
     }
     if let [(_, server)] = trace.servers()
         && is_leaderless
     {
-        lines.push(say!(language, "log-status-one-server", server = noun(server, language)));
+        lines.push(say!(language, "log-status-one-server", server = nouns.noun(server)));
     }
     lines
 }
 
 /// The sentence about a cause.
 #[must_use]
-pub fn cause(cause: &OutageCause<'_>, language: Language) -> String {
-    let server = reporter(cause.finding, language);
-    let peers = list(&mut cause.peers.iter().copied(), language);
+pub fn cause(cause: &OutageCause<'_>, nouns: &Nouns<'_>) -> String {
+    let language = nouns.language;
+    let server = reporter(cause.finding, nouns);
+    let peers = nouns.list(&mut cause.peers.iter().copied());
     let text = match cause.kind {
-        CauseKind::Stated if peers.is_empty() => sentence(cause.finding, language),
-        CauseKind::Stated => sentence_for(cause.finding, Some(peers), language),
+        CauseKind::Stated if peers.is_empty() => sentence(cause.finding, nouns),
+        CauseKind::Stated => sentence_for(cause.finding, Some(peers), nouns),
         CauseKind::NoQuorum(voters) => {
             say!(language, "finding-no-quorum", server = server, peers = peers, voters = voters)
         }
@@ -95,11 +98,12 @@ pub fn cause(cause: &OutageCause<'_>, language: Language) -> String {
     }
 }
 
-fn headline(trace: &Trace, language: Language) -> String {
+fn headline(trace: &Trace, nouns: &Nouns<'_>) -> String {
+    let language = nouns.language;
     match (trace.status(), open(trace), trace.cut_off()) {
         (Status::Leader(place), ..) => {
             let leader = &trace.leaders()[place];
-            let server = noun(&leader.server, language);
+            let server = nouns.noun(&leader.server);
             let time = when(trace, trace.moment(leader.record).map_or(0, |it| it.line), language);
             match leader.term {
                 Some(term) => {
@@ -115,8 +119,8 @@ fn headline(trace: &Trace, language: Language) -> String {
         }
         (Status::Followed, _, Some(refusal)) => {
             let mut witnesses = refusals(trace, refusal).filter_map(Finding::voter);
-            let witnesses = list(&mut witnesses, language);
-            match refusal.leader.as_deref().map(|it| noun(it, language)) {
+            let witnesses = nouns.list(&mut witnesses);
+            match refusal.leader.as_deref().map(|it| nouns.noun(it)) {
                 Some(it) => say!(language, "log-status-named", leader = it, servers = witnesses),
                 None => say!(language, "log-status-unnamed", servers = witnesses),
             }
@@ -132,25 +136,26 @@ fn headline(trace: &Trace, language: Language) -> String {
             let Some((it, leader)) = named.max_by_key(|(it, _)| it.last.time) else {
                 return say!(language, "log-no-leader").to_owned();
             };
-            let server = it.voter().map_or_else(|| reporter(it, language), |it| noun(it, language));
+            let server = it.voter().map_or_else(|| reporter(it, nouns), |it| nouns.noun(it));
             let time = when(trace, it.last.line, language);
-            let leader = noun(leader, language);
+            let leader = nouns.noun(leader);
             say!(language, "log-status-once", time = time, server = server, leader = leader)
         }
     }
 }
 
 /// The sentences about the logs or the log level that would show what this log cannot.
-pub(super) fn missing(trace: &Trace, language: Language) -> Option<String> {
+pub(super) fn missing(trace: &Trace, nouns: &Nouns<'_>) -> Option<String> {
+    let language = nouns.language;
     let logs = diagnosis::missing(trace).map(|missing| match missing {
         Missing::DistantLeader(it) => {
-            say!(language, "log-missing-why", server = noun(it, language))
+            say!(language, "log-missing-why", server = nouns.noun(it))
         }
         Missing::PossibleLeader(it) => {
-            say!(language, "log-missing-leader", server = noun(it, language))
+            say!(language, "log-missing-leader", server = nouns.noun(it))
         }
         Missing::Peers(peers) => {
-            say!(language, "log-missing-peers", servers = list(&mut peers.into_iter(), language))
+            say!(language, "log-missing-peers", servers = nouns.list(&mut peers.into_iter()))
         }
         Missing::Others => say!(language, "log-missing-others").to_owned(),
     });

@@ -1,7 +1,7 @@
 //! The verdict on an imported log: what was checked, its violations and warnings, and every guess.
 
 use super::health::with_or;
-use super::quote::{Quoted, named, sentence, when};
+use super::quote::{Nouns, Quoted, named, sentence, when};
 use crate::clock::span;
 use raft::NodeId;
 use scenario::typography::comma;
@@ -40,13 +40,19 @@ impl Claim {
     pub fn of(trace: &Trace, suspect: &Suspect, language: Language) -> Self {
         let Suspect { broken, assumptions } = suspect;
         let name = |server| named(trace, server, language);
+        let nouns = Nouns::of(trace, language);
         let property = language.part("property", broken.violation.property.id(), 0);
         let last = broken.evidence.last().and_then(|it| trace.moment(it.record));
         let time = when(trace, last.map_or(0, |it| it.line), language);
         let line = |it: &trace::Evidence| {
             let moment = trace.moment(it.record)?;
             let quote = Quote { line: moment.line, time: moment.time };
-            Some(Quoted::of(trace, sentence(moment, it.fact, &name, language), quote, language))
+            Some(Quoted::of(
+                trace,
+                sentence(moment, it.fact, &|server| nouns.server(trace, server), language),
+                quote,
+                language,
+            ))
         };
         Self {
             title: if assumptions.is_empty() {
