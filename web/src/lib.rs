@@ -1,6 +1,6 @@
 //! The page: the view model of `view`, drawn with Yew, and the connection to the browser.
 //!
-//! Down go plain values, up goes one callback: an [`view::msg::Msg`] changes the
+//! Down go plain values, up goes one callback: a [`view::msg::Msg`] changes the
 //! [`view::store::Store`], a `Page` says what there is to show, and `page` draws it, panel by panel.
 
 #![cfg(target_arch = "wasm32")]

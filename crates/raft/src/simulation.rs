@@ -1,5 +1,5 @@
-//! The simulator's hooks, which read and bend a server's state. They are unsafe for a real cluster, and may change in
-//! any release.
+//! The simulator's hooks, which inspect and override a server's state. They can violate Raft's guarantees,
+//! and may change in any release.
 
 pub use crate::node::back_off::{BackOff, MAX_BACK_OFF};
 pub use crate::node::inspect::Inspect;

@@ -41,13 +41,13 @@ pub(super) fn name(trace: &Trace, server: NodeId) -> String {
 /// The words for the servers of a log, in one language.
 #[derive(Clone, Debug)]
 pub struct Nouns<'a> {
-    /// The long hexadecimal IDs that give way to a member's name.
+    /// The long hexadecimal IDs, each with the member's name that replaces it.
     members: Vec<(&'a str, &'a str)>,
     pub(super) language: Language,
 }
 
 impl<'a> Nouns<'a> {
-    /// The words for people: a long hexadecimal ID gives way to the name that the log gives to that member alone.
+    /// The words for people: a long hexadecimal ID is replaced by the name that the log gives to that member alone.
     pub(super) fn of(trace: &'a Trace, language: Language) -> Self {
         Self { members: trace::diagnosis::member_names(trace), language }
     }

@@ -14,7 +14,7 @@ const ACTIONS: u64 = 40;
 fn settings(dice: &mut Dice) -> Settings {
     let mut settings = Settings { servers: dice.one_of(&[2, 3, 3, 3, 5]), ..Settings::default() };
     settings.revision = dice.below(3) as u32;
-    settings.raft.leader_noop = 0 < dice.below(4);
+    settings.raft.leader_noop = dice.below(4) > 0;
     settings.disk_sync = dice.one_of(&[SpanRange::ms(1, 3), SpanRange::ms(20, 60)]);
     settings.clients.sessions = dice.one_of(&[0, 0, 4]);
     settings.raft.variants.early_step_down = dice.below(8) == 0;

@@ -184,9 +184,9 @@ impl LinkLine {
 
 /// The fault of the links between two servers.
 struct Fault {
-    /// A few words.
+    /// The label.
     text: String,
-    /// True if the words name both servers, because only one direction has the fault.
+    /// True if the label names both servers, because only one direction has the fault.
     names_ends: bool,
 }
 

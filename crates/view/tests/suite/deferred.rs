@@ -14,7 +14,7 @@ use view::tools::{Answers, Edit, EditorRow, EditorView};
 const HEALTHY: &str = "at 0s timeout S1; end 1s";
 const WORKS: &str = "Writes can commit.";
 
-/// Does the deferred work, as a browser does. Returns the number of slices.
+/// Runs the deferred work, as a browser does. Returns the number of slices.
 fn settle(store: &mut Store) -> usize {
     let mut slices = 0;
     while store.has_deferred_work() {
