@@ -1,10 +1,10 @@
 //! `raft-lab trace --algorithm`: the handlers of a record, as text and as JSON.
 
-use listing::{Listing, Row, State, Value};
 use raft::{Index, Log};
 use scenario::Language;
 use serde_json::{Map, json};
 use sim::World;
+use sim_pseudocode::{Listing, Row, State, Value};
 
 /// The maximum number of unchanged entries that the text shows before a change of the log.
 const MAX_UNCHANGED: u64 = 8;

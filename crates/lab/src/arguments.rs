@@ -1,11 +1,11 @@
 //! The command line. Help, completions and the man page are generated from these types.
 
 use clap::{Args, Parser, Subcommand};
-use explore::{Bound, Fault, Share};
 use picture::Moment;
 use raft::NodeId;
 use scenario::Language;
 use sim::Time;
+use sim_search::{Bound, Fault, Share};
 use std::path::PathBuf;
 use trace::{Assumption, DateOrder, Unit};
 
@@ -481,7 +481,7 @@ pub(crate) struct New {
     pub(crate) language: LanguageOption,
     /// Create a JavaScript server instead: the reference server (whole), or an exercise with its tests.
     #[arg(long, value_name = "EXERCISE", num_args = 0..=1, default_missing_value = "whole",
-        value_parser = own::COURSE.map(|exercise| exercise.name))]
+        value_parser = sim_js::COURSE.map(|exercise| exercise.name))]
     pub(crate) server: Option<String>,
 }
 

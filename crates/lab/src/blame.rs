@@ -1,9 +1,9 @@
 //! The judge's findings about a user's server, in words.
 
-use explore::Stall;
-use own::{Blame, Part};
 use raft::Rule;
 use scenario::Language;
+use sim_js::{Blame, Part};
+use sim_search::Stall;
 
 /// The reason why a cluster makes no progress.
 pub(crate) const fn stall_sentence(stall: Stall) -> &'static str {

@@ -1,10 +1,10 @@
 //! Running a search from a moment for a given time, and its result as JSON.
 
 use crate::{Result, interrupt};
-use explore::{Answer, Bound, Bounds, Report};
 use scenario::Language;
 use serde::Serialize;
 use sim::World;
+use sim_search::{Answer, Bound, Bounds, Report};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 

@@ -10,11 +10,11 @@ use crate::arguments::Find;
 use crate::input::Source;
 use crate::{FAILED, Result, blame, interrupt, own, print, processors};
 use campaign::Campaign;
-use explore::{Mix, Wanted};
 use finding::Finding;
 use raft::{Rule, RuleSet};
 use scenario::Language;
 use sim::{Act, Property, Settings};
+use sim_search::{Mix, Wanted};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
@@ -123,7 +123,7 @@ fn check_start(campaign: &Campaign, has_user_server: bool) -> Result<()> {
 
     if has_user_server
         && let Some((script, _)) = &campaign.continues_from
-        && let Some(feature) = ::own::unsupported(script)
+        && let Some(feature) = sim_js::unsupported(script)
     {
         return Err(format!(
             "--at: user servers do not support {feature}; choose an earlier moment"

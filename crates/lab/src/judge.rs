@@ -3,14 +3,14 @@
 use crate::input::Source;
 use crate::own::Server;
 use crate::{Result, blame, own};
-use ::own::{Judgement, Outcome, unsupported};
-use explore::is_limit;
 use scenario::limits::MAX_RECORDS;
 use scenario::{
     CHECKED_MOVES, Claim, Language, LineWarning, Played, Proof, Scenario, Solutions, Warning,
     blind_spot, has_expectation_for, line_warnings,
 };
 use sim::{Property, World};
+use sim_js::{Judgement, Outcome, unsupported};
+use sim_search::is_limit;
 use std::time::Duration;
 
 /// A failed expectation or a violated property.
@@ -251,8 +251,10 @@ fn setting_remarks(scenario: &Scenario, world: &World, language: Language) -> Ve
     let mut remarks = Vec::new();
     if let Some((logs, flaw)) = sim::table::impossible_start(settings) {
         let flaw = playback::messages::table::flaw(&logs, flaw, language);
-        let start =
-            playback::messages::table::unsupported(explore::Unsupported::ImpossibleStart, language);
+        let start = playback::messages::table::unsupported(
+            sim_search::Unsupported::ImpossibleStart,
+            language,
+        );
         remarks.push(format!("{start} {flaw}"));
     }
     if sim::table::needs_unknown_logs(settings) {

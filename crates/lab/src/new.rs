@@ -3,13 +3,13 @@
 use crate::arguments::New;
 use crate::{Result, print};
 use output::{File, Replaces};
-use own::COURSE;
+use sim_js::COURSE;
 use std::process::ExitCode;
 
 pub(crate) fn new(args: &New) -> Result<ExitCode> {
     let exercise = COURSE.iter().find(|files| Some(files.name) == args.server.as_deref());
     let text = match exercise {
-        Some(exercise) if exercise.code == own::SERVER => own::standalone_server(),
+        Some(exercise) if exercise.code == sim_js::SERVER => sim_js::standalone_server(),
         Some(exercise) => exercise.code.to_owned(),
         None => scenario::template(args.language.value),
     };

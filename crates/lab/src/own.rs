@@ -2,10 +2,10 @@
 
 use crate::input::Source;
 use crate::{Context, Result};
-use own::{Definition, Judgement, Mistake, Session};
 use raft::NodeId;
 use scenario::{HANDLERS, Scenario};
 use sim::{Fault, Time};
+use sim_js::{Definition, Judgement, Mistake, Session};
 use std::fs;
 use std::path::Path;
 
@@ -58,7 +58,7 @@ impl Server {
         end: Time,
         max_records: u64,
     ) -> Result<Judgement> {
-        own::judge(&self.code, script, end, max_records).map_err(|why| self.load_error(&why))
+        sim_js::judge(&self.code, script, end, max_records).map_err(|why| self.load_error(&why))
     }
 
     /// The location of an exception, such as `line 4, requestVote`. Line 0 is unknown.

@@ -4,7 +4,6 @@ use crate::arguments::Trace;
 use crate::input::Source;
 use crate::records::too_long;
 use crate::{Result, algorithm, own, print, shiviz, tla};
-use listing::{LineId, Listing};
 use playback::clock;
 use playback::messages::Narrator;
 use raft::{Log, NodeId};
@@ -14,6 +13,7 @@ use scenario::{Language, Scenario, described};
 use serde::Serialize;
 use sim::replay::step_run;
 use sim::{Run, Timeline, World};
+use sim_pseudocode::{LineId, Listing};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 use view::tools::parse_line;
@@ -94,7 +94,7 @@ fn print_story(scenario: &Scenario, language: Language) -> Result<()> {
         note!("{}", scenario::say!(language, "non-standard", list = list));
     }
     if sim::table::impossible_start(&scenario.script.settings).is_some() {
-        let start = explore::Unsupported::ImpossibleStart;
+        let start = sim_search::Unsupported::ImpossibleStart;
         note!("{}", playback::messages::table::unsupported(start, language));
     }
     if let Some(limit) = narrator.limit() {

@@ -7,9 +7,9 @@
 #[path = "../tests/common/mod.rs"]
 mod common;
 
-use explore::{Answer, Bound, Bounds, Combined, Exhaustive, Goal, Pass, Plan, small_cluster};
 use ours::{Rule, RuleSet};
 use sim::{Script, Settings, Timeline};
+use sim_search::{Answer, Bound, Bounds, Combined, Exhaustive, Goal, Pass, Plan, small_cluster};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;

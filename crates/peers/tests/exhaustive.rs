@@ -2,7 +2,7 @@
 
 mod common;
 
-use explore::{Bound, Bounds, Pass, Status};
+use sim_search::{Bound, Bounds, Pass, Status};
 
 #[test]
 fn unreduced_state_counts_equal_those_of_stateright() {

@@ -1,7 +1,7 @@
 //! Histories of clients, judged by our search and by another checker, `stateright`.
 
-use explore::history::{Answer, Effect, Operation, Verdict, judge};
 use sim::Time;
+use sim_search::history::{Answer, Effect, Operation, Verdict, judge};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
 /// The value of one key, for the other checker.

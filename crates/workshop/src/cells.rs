@@ -113,7 +113,7 @@ pub(crate) fn given(template: &str) -> String {
         defines(line, name) && template.lines().any(|written| defines(written, name))
     };
 
-    let functions = own::SERVER.trim_end().trim_end_matches("})").split(SEPARATOR).skip(1);
+    let functions = sim_js::SERVER.trim_end().trim_end_matches("})").split(SEPARATOR).skip(1);
     functions
         .filter(|function| !function.lines().any(is_written))
         .collect::<Vec<_>>()

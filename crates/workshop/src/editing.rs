@@ -2,8 +2,8 @@
 
 use crate::dots::Dots;
 use crate::state::{Phase, Request, Workshop};
-use own::normalized;
-use own::tokens::tokens;
+use sim_js::normalized;
+use sim_js::tokens::tokens;
 
 /// The cell position in `Msg::Type` that stands for the whole file.
 pub const WHOLE_FILE: usize = usize::MAX;

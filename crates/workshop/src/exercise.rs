@@ -1,8 +1,8 @@
 //! The exercises: a template, the runs that test it first, and the steps to a correct server.
 
-use own::COURSE;
 use scenario::Scenario;
 use sim::Time;
+use sim_js::COURSE;
 
 /// An exercise.
 #[derive(Debug, PartialEq, Eq)]

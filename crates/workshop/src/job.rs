@@ -2,11 +2,11 @@
 
 use crate::report::{Outcome, Report};
 use crate::trial::{play_to_end, printed, report, trial};
-use explore::{Mix, Phase, Search, Wanted, is_at_limit, shrink};
-use own::{Mistake, Session, first_failure};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Script, Span};
+use sim_js::{Mistake, Session, first_failure};
+use sim_search::{Mix, Phase, Search, Wanted, is_at_limit, shrink};
 
 /// The task of one worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,11 +1,11 @@
 //! A run with user code on the stage, up to the moment that a job has reached.
 
 use crate::trial::with_server;
-use own::OwnServer;
 use playback::{Destination, Playback};
 use raft::NodeId;
 use scenario::Scenario;
 use sim::{Span, Time, Violation};
+use sim_js::OwnServer;
 
 /// A run that plays to its stop.
 #[derive(Debug)]

@@ -1,11 +1,11 @@
 //! The judge's findings as a report for the page.
 
 use crate::report::{Blame, Outcome, Reply, Report, VoteReply};
-use explore::Stall;
-use own::{Ballot, Judgement, Mistake, Outcome as Judged, OwnServer, Part, Session};
 use raft::{Body, NodeId, NodeSet, Rule};
 use scenario::Scenario;
 use sim::{Run, Script, Time};
+use sim_js::{Ballot, Judgement, Mistake, Outcome as Judged, OwnServer, Part, Session};
+use sim_search::Stall;
 
 /// The script with this program on all servers.
 pub(crate) fn with_server(script: &Script, server: &'static OwnServer) -> Script {
@@ -22,7 +22,7 @@ pub(crate) fn printed(mut script: Script, end: Time) -> String {
 
 /// Judges one run.
 pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
-    let judgement = own::judge(code, &run.script, run.end, explore::MAX_RECORDS)?;
+    let judgement = sim_js::judge(code, &run.script, run.end, sim_search::MAX_RECORDS)?;
 
     let ballots = judgement.contest.into_iter().flatten();
     let replies = ballots.filter_map(|ballot| reply_to(ballot, code, &run.script)).collect();
@@ -32,7 +32,7 @@ pub(crate) fn trial(code: &str, run: &Scenario) -> Result<Report, Mistake> {
 /// The answer to a vote request, with the line that sent it; none if the request was not answered.
 fn reply_to(ballot: Ballot, code: &str, script: &Script) -> Option<Reply> {
     let Ballot { record, candidate, answer, .. } = ballot;
-    let (trail, _) = own::trail(code, script, record, "answer")?;
+    let (trail, _) = sim_js::trail(code, script, record, "answer")?;
     let line = *trail.lines.last()?;
     Some(Reply { record, line, candidate: candidate.number(), is_yes: answer? })
 }
@@ -55,7 +55,7 @@ pub(crate) fn report(run: &Scenario, judgement: Judgement) -> Report {
         Judged::Unsupported(_) => Outcome::Error("unsupported".into(), String::new()),
         Judged::Stopped { server, fault, correction } => {
             // The page must not play an event that reached a limit. Others show their console output.
-            let last_record = if explore::is_limit(&fault) { record - 1 } else { record };
+            let last_record = if sim_search::is_limit(&fault) { record - 1 } else { record };
 
             let mut report = Report::error(fault.kind, fault.says, fault.line);
             report.blame.server = server.number();
@@ -83,7 +83,7 @@ fn vote_reply(ballot: &Ballot) -> VoteReply {
 }
 
 /// The blame with the key of its text, if the exercises have one for this mistake and number of votes.
-fn keyed_blame(own::Blame { suspect, line, knew }: own::Blame, votes: usize) -> Blame {
+fn keyed_blame(sim_js::Blame { suspect, line, knew }: sim_js::Blame, votes: usize) -> Blame {
     let difference = suspect.difference;
     let key = match (difference.part, difference.rule, votes) {
         (Part::Answer, Rule::VotedForAnother, 2) => "twice",
@@ -117,7 +117,7 @@ pub(crate) fn play_to_end(
 /// The lines that record a vote and that refuse a stale log, with the keys of their labels. They are
 /// taken from the staged runs of the first exercise, which the code must have passed.
 pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
-    let runs = own::COURSE[0].staged;
+    let runs = sim_js::COURSE[0].staged;
     let granted = runs.first().and_then(|run| vote_trail(code, run, 1));
     let denied = runs.last().and_then(|run| vote_trail(code, run, 2));
 
@@ -132,7 +132,7 @@ pub(crate) fn proven_lines(code: &str) -> Vec<(u32, scenario::Line)> {
 }
 
 /// The lines that handle a candidate's first vote request in a scenario, with the one that changes `votedFor`.
-fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<own::Trail> {
+fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<sim_js::Trail> {
     let scenario = scenario::parse(scenario).ok()?;
     let session = Session::new(code).ok()?;
     let script = session.script(&scenario.script);
@@ -146,7 +146,7 @@ fn vote_trail(code: &str, scenario: &str, candidate: u8) -> Option<own::Trail> {
             && message.from.number() == candidate
             && matches!(message.body, Body::RequestVoteRequest { .. })
         {
-            let (trail, _) = own::trail(code, &script, record.number, "votedFor")?;
+            let (trail, _) = sim_js::trail(code, &script, record.number, "votedFor")?;
             return Some(trail);
         }
     }

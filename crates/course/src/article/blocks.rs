@@ -50,7 +50,7 @@ pub(crate) enum Kind {
         caption: Text,
     },
     /// The pseudocode of a handler, without values.
-    Listing(listing::Handler),
+    Listing(sim_pseudocode::Handler),
     /// The start of a fold, with its label.
     Fold(Text),
     /// The end of a fold.

@@ -2,7 +2,7 @@
 
 use super::blocks::{Kind, Span, Text};
 use crate::Outcome;
-use listing::Handler;
+use sim_pseudocode::Handler;
 
 /// A block, or the caption of the `raft` block before it.
 pub(super) enum Directive {

@@ -1,8 +1,8 @@
 //! Code blocks: the name of a file, and the pseudocode of a handler.
 
-use listing::{Handler, Row};
 use maud::{Markup, html};
 use sim::Settings;
+use sim_pseudocode::{Handler, Row};
 
 /// The name in `title="split.raft"` on a block's first line, to which commands refer.
 pub(super) fn file_name(info: &str) -> Markup {

@@ -2,13 +2,13 @@
 
 use crate::Result;
 use crate::exhaustive::{DEFAULT_MB, Summary, advance_until_stopped};
-use explore::{Combined, Goal};
 use playback::{Opening, Playback};
 use raft::NodeId;
 use scenario::Language;
 use serde::Serialize;
 use sim::Timeline;
 use sim::table::row;
+use sim_search::{Combined, Goal};
 use view::tools::{Answers, SearchView};
 
 /// The answers about one entry and its server.

@@ -8,7 +8,6 @@ use crate::arguments::Analyze;
 use crate::input::{Source, open_at_moment};
 use crate::{Result, print};
 use entry::{EntryReport, Search, vote_line};
-use explore::{Fate, Goal, Occurrence, Question, Unsupported, refusal};
 use playback::messages::table;
 use playback::{Destination, Playback};
 use raft::{NodeId, NodeSet};
@@ -16,6 +15,7 @@ use scenario::typography::join;
 use scenario::{Language, Run};
 use serde::Serialize;
 use sim::{Time, Timeline, World};
+use sim_search::{Fate, Goal, Occurrence, Question, Unsupported, refusal};
 use std::process::ExitCode;
 
 /// The answers. A missing one is not known.

@@ -1,8 +1,8 @@
 //! A search on several processors.
 
 use crate::{Result, interrupt};
-use explore::{Found, Reached, Search, Wanted, half_shortened, is_at_limit};
 use sim::{Script, Time};
+use sim_search::{Found, Reached, Search, Wanted, half_shortened, is_at_limit};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
@@ -54,7 +54,7 @@ struct Shared {
 
 /// The length of a run. The seed decides a tie, so that the order in which threads report does not.
 fn shortness_key(found: &Found) -> (usize, u8, (u64, u64)) {
-    explore::run_length(&found.script, (found.at.0, found.script.seed))
+    sim_search::run_length(&found.script, (found.at.0, found.script.seed))
 }
 
 impl Campaign {

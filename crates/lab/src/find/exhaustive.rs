@@ -5,13 +5,13 @@ use super::report;
 use crate::arguments::Find;
 use crate::exhaustive::{Summary, advance_until_stopped};
 use crate::{FAILED, NO_VERDICT, Result, print};
-use explore::{
-    Answer, Bound, Bounds, Exhaustive, Failure, Found, Goal, Halt, Obstacle, Plan, Report, Wanted,
-    small_cluster,
-};
 use playback::messages::search as sentences;
 use scenario::Language;
 use sim::{Act, Amount, Script, Settings, Timeline, World, set};
+use sim_search::{
+    Answer, Bound, Bounds, Exhaustive, Failure, Found, Goal, Halt, Obstacle, Plan, Report, Wanted,
+    small_cluster,
+};
 use std::process::ExitCode;
 
 /// The number of states between two checks of the time limit.
@@ -94,7 +94,7 @@ fn starting_timeline(args: &Find, settings: Settings, script: Option<Script>) ->
     };
 
     let mut timeline = Timeline::new(script);
-    if !timeline.seek_within(at, u64::MAX, explore::MAX_RECORDS as usize * 50) {
+    if !timeline.seek_within(at, u64::MAX, sim_search::MAX_RECORDS as usize * 50) {
         return Err("--at: the run is too long up to there; choose an earlier moment".to_owned());
     }
 

@@ -2,10 +2,10 @@
 
 use crate::own::Server;
 use crate::{Result, blame};
-use ::own::{Blame, FailedRun, Judgement, Outcome, first_failure};
-use explore::{Failure, Found, MAX_RECORDS, is_limit};
 use scenario::Language;
 use sim::Property;
+use sim_js::{Blame, FailedRun, Judgement, Outcome, first_failure};
+use sim_search::{Failure, Found, MAX_RECORDS, is_limit};
 
 /// A run that does not pass.
 #[derive(Debug)]

@@ -2,12 +2,12 @@
 
 use super::campaign::SearchResult;
 use super::finding::Finding;
-use explore::{Failure, Found};
-use own::Session;
 use raft::Rule;
 use scenario::{Claim, Expect, Language, SourceLine};
 use serde::Serialize;
 use sim::Run;
+use sim_js::Session;
+use sim_search::{Failure, Found};
 use std::collections::BTreeMap;
 use std::time::Duration;
 

@@ -2,12 +2,12 @@
 
 use super::requests::value;
 use super::text::NAME_WIDTH;
-use explore::history::{self, Verdict};
 use scenario::{Circumstances, Language, described};
 use sim::{
     ClientOperation, Command, Outcome, Property, ReadBy, RequestLife, RequestStatus, Response,
     World,
 };
+use sim_search::history::{self, Verdict};
 
 /// The number of steps after which the search for an explanation of the clients' history ends.
 const MAX_LINEARIZABILITY_STEPS: usize = 30_000;

@@ -1,8 +1,8 @@
 //! The model of our exhaustive search, for the model checker `stateright`.
 
-use explore::{Bounds, Goal, Model, Reductions, Start, State, Step, small_cluster};
 use ours::RuleSet;
 use sim::{Script, Settings, Timeline};
+use sim_search::{Bounds, Goal, Model, Reductions, Start, State, Step, small_cluster};
 use stateright::{Checker, Property};
 use std::sync::Mutex;
 

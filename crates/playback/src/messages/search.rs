@@ -1,9 +1,9 @@
 //! The answers of the searches from a moment, in words.
 
-use explore::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
 use scenario::typography::comma;
 use scenario::{Language, key, say};
 use sim::World;
+use sim_search::{Answer, Bound, Bounds, Goal, Halt, Obstacle, Report, requirement};
 
 /// A number with a comma between its groups of three digits.
 #[must_use]

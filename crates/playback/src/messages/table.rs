@@ -1,12 +1,12 @@
 //! The answers about a table of logs, in sentences and as runs with notes.
 
 use super::voters;
-use explore::{Fate, Occurrence, Question, Unsupported, Witness};
 use raft::{LogPosition, NodeId, NodeSet};
 use scenario::typography::{comma, join};
 use scenario::{Language, Moment, Scenario, Text, key, say};
 use sim::table::{Flaw, Leadership, Logs, Vote, row};
 use sim::{RoleKind, Run, Script, Settings, Time, World};
+use sim_search::{Fate, Occurrence, Question, Unsupported, Witness};
 
 /// The reason why a table cannot occur.
 #[must_use]

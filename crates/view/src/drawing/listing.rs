@@ -4,8 +4,8 @@ use super::paint::{Colour, Font};
 use super::shape::Shape;
 use crate::geometry::{Anchor, Point, Rect, path};
 use crate::panel::listing::{Fact, FactPart, ListingLine, ListingView};
-use listing::State;
 use scenario::typography::breakable;
+use sim_pseudocode::State;
 
 const PADDING: f64 = 10.0;
 const LINE_HEIGHT: f64 = 18.0;

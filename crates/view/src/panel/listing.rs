@@ -1,8 +1,8 @@
 //! A handler with its values, as the page and pictures show it.
 
 use super::explanation::Reason;
-use listing::{Handler, Line, LineId, State};
 use raft::Term;
+use sim_pseudocode::{Handler, Line, LineId, State};
 
 /// A handler, with the values of one step or without any.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,10 +1,10 @@
 //! The line that saves correct Raft from a reader's winning moves.
 
-use listing::{LineId, Listing};
 use raft::{Node, Rule};
 use scenario::Game;
 use sim::replay::step_run;
 use sim::{Outcome, Record, RequestStatus, Run, World};
+use sim_pseudocode::{LineId, Listing};
 use std::rc::Rc;
 
 /// The step in which the level's rule decides against the reader.

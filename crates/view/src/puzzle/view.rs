@@ -13,10 +13,10 @@ use crate::panel::listing::ListingView;
 use crate::panel::table::Table;
 use crate::run::RunView;
 use crate::tools::algorithm::view::{Pointed, with_values, without_values};
-use listing::{Handler, Row, State};
 use raft::NodeId;
 use scenario::typography::join;
 use scenario::{Game, Language, MAX_MOVES, Obstacle, Text, say};
+use sim_pseudocode::{Handler, Row, State};
 
 /// The part of a visit that is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,11 +1,11 @@
 //! Edits in the card, and the panels and verdicts after one.
 
 use crate::support::{open_any, seek};
-use explore::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
 use playback::messages::Narrator;
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Language;
 use sim::{Field, MessageAct, MessageKind, Time};
+use sim_search::{Goal, Obstacle, Question, Unsupported, is_safely_committed, obstacle};
 use view::events::Teller;
 use view::tools::ViolationMsg;
 

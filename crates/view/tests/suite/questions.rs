@@ -3,9 +3,9 @@
 #![allow(clippy::float_arithmetic, reason = "the page measures time in floats")]
 
 use crate::support::{open, server};
-use explore::Goal;
 use scenario::Language;
 use sim::{BranchId, Time};
+use sim_search::Goal;
 use view::choice::Theme;
 use view::msg::Msg;
 use view::store::Store;

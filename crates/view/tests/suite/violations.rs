@@ -3,12 +3,12 @@
 //! The test keeps its own history of each run from the servers' states, and reads the English sentences against it.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use explore::{Mix, Search, Wanted};
 use playback::messages::BrokenView;
 use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
 use scenario::{Language, corpus, explain_in, explain_violation};
 use sim::{MessageKind, RoleKind, Run, Script, Settings, Span, Time, World};
+use sim_search::{Mix, Search, Wanted};
 use std::collections::BTreeSet;
 
 /// The numbers in a sentence if it fits a template, in which `#` stands for a number.

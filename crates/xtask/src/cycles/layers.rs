@@ -67,7 +67,7 @@ fn diagram(imports: &Imports) -> String {
         let implied: BTreeSet<String> = direct.iter().flat_map(below).collect();
         let shown: Vec<&str> =
             direct.iter().filter(|it| !implied.contains(*it)).map(String::as_str).collect();
-        lines.push((height(imports, name), format!("{name:<13}► {}", shown.join(", "))));
+        lines.push((height(imports, name), format!("{name:<17}► {}", shown.join(", "))));
     }
     lines.sort_by(|a, b| b.0.cmp(&a.0).then_with(|| a.1.cmp(&b.1)));
     lines.into_iter().map(|(_, line)| line + "\n").collect()
@@ -98,7 +98,7 @@ mod tests {
             ("view".to_owned(), of(&["raft", "sim"])),
         ]
         .into();
-        assert_eq!(diagram(&imports), "view         ► sim\nsim          ► raft\n");
+        assert_eq!(diagram(&imports), "view             ► sim\nsim              ► raft\n");
     }
 
     #[test]

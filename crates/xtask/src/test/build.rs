@@ -52,7 +52,7 @@ const WITHOUT_STD: [(&str, &str); 5] = [
     ("raft", "raft-core"),
     ("sim", "sim"),
     ("scenario", "scenario"),
-    ("explore", "explore"),
+    ("sim-search", "sim-search"),
     ("trace", "trace"),
 ];
 
@@ -67,7 +67,7 @@ pub(super) fn no_std() -> Outcome {
     for (name, package) in WITHOUT_STD {
         let path = root.join("crates").join(name);
         manifest += &format!("{name} = {{ path = {path:?}, package = \"{package}\" }}\n");
-        source += &format!("extern crate {name};\n");
+        source += &format!("extern crate {};\n", name.replace('-', "_"));
     }
     let write = || {
         std::fs::create_dir_all(&folder)?;

@@ -139,7 +139,7 @@ struct Test {
 
 /// The test that plays clusters with all rules on.
 const SEARCH: Test =
-    Test { package: "explore", file: "search", name: "with_all_rules_on_nothing_fails" };
+    Test { package: "sim-search", file: "search", name: "with_all_rules_on_nothing_fails" };
 
 /// The test that plays clusters with elections as in Paxos.
 const STORMS: Test = Test {
@@ -181,7 +181,7 @@ pub(crate) fn find(counts: &mut Counts) -> Outcome {
 fn plant(copy: &Path) -> Outcome {
     let mut tree = Tree::read(&project::root())?;
     tree.keep(|place| {
-        let crates = ["crates/raft", "crates/sim", "crates/explore", "crates/scale"];
+        let crates = ["crates/raft", "crates/sim", "crates/sim-search", "crates/scale"];
         ["Cargo.toml", "Cargo.lock"].iter().chain(&crates).any(|it| place.starts_with(it))
     });
     tree.edit("Cargo.toml", |manifest| Ok(alone(manifest)))?;

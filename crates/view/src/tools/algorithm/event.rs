@@ -3,10 +3,10 @@
 use super::state::{Replayed, Subject};
 use crate::panel::explanation::{is_idle_timer, step_records};
 use crate::state::store::Store;
-use listing::{Handler, Listing};
 use raft::NodeId;
 use sim::replay::{run_before, step_run, step_world};
 use sim::{Act, Action, MessageAct, MessageId, Time, Timeline, World};
+use sim_pseudocode::{Handler, Listing};
 use std::rc::Rc;
 
 /// The shortest time for which a listing stays while the run plays, in milliseconds.

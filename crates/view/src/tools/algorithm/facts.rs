@@ -1,9 +1,9 @@
 //! The head and the foot of a listing: its event, its input and its changes.
 
 use crate::panel::listing::{Fact, FactPart};
-use listing::{Handler, Listing, Value};
 use raft::{Index, Log, Term};
 use scenario::{Language, key, say};
+use sim_pseudocode::{Handler, Listing, Value};
 
 /// The maximum number of entries in a value, and of the unchanged ones before a change.
 const MAX_ENTRIES: usize = 6;

@@ -1,7 +1,7 @@
 //! The names of lines, as users type them.
 
-use listing::LineId;
 use scenario::{Language, distance, say};
+use sim_pseudocode::LineId;
 
 const MAX_SUGGESTIONS: usize = 3;
 const MAX_QUOTED: usize = 60;

@@ -4,10 +4,10 @@ use super::names::parse_line;
 use super::state::{LineSearch, Purpose};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use listing::{Handler, LineId, Listing};
 use scenario::say;
 use sim::Time;
 use sim::replay::{ServerStep, run_before, step_run};
+use sim_pseudocode::{Handler, LineId, Listing};
 
 /// The maximum number of records in a search, and in one frame.
 const MAX_RECORDS: u32 = 100_000;

@@ -1,8 +1,8 @@
 //! The state of the algorithm in Why.
 
-use listing::{LineId, Listing};
 use raft::{NodeId, Rule};
 use sim::{BranchId, MessageId, Record, Run, Time};
+use sim_pseudocode::{LineId, Listing};
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -4,10 +4,10 @@ use super::names::parse_line;
 use super::state::{AlgorithmMsg, Subject};
 use crate::state::notice::Notice;
 use crate::state::store::Store;
-use listing::Handler;
 use playback::Destination;
 use raft::Rule;
 use sim::{Act, Amount, Record};
+use sim_pseudocode::Handler;
 
 impl Store {
     pub(super) fn handle_algorithm_msg(&mut self, msg: AlgorithmMsg) {

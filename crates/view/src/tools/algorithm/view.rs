@@ -6,12 +6,12 @@ use crate::geometry::diagram::RolePair;
 use crate::panel::Reason;
 use crate::panel::listing::{ListingLine, ListingView};
 use crate::state::store::Store;
-use listing::{Handler, LineId, Listing, Row, State};
 use playback::clock;
 use playback::messages::headline;
 use raft::{Fired, Rule};
 use scenario::{Language, say};
 use sim::Record;
+use sim_pseudocode::{Handler, LineId, Listing, Row, State};
 use std::ops::RangeInclusive;
 
 /// The things that a line of the algorithm is about.

@@ -1,11 +1,11 @@
 //! The search of the page: the work of one thread, and the messages between it and the page.
 
-use explore::{Failure, Found, Reached, Search, Wanted};
-pub use explore::{Fault, Mix, Share};
 use raft::{Rule, RuleSet};
 use scenario::{Claim, Expect, Scenario, SourceLine};
 use serde::{Deserialize, Serialize};
 use sim::{Property, Settings, Timeline};
+use sim_search::{Failure, Found, Reached, Search, Wanted};
+pub use sim_search::{Fault, Mix, Share};
 
 /// The choices for a search.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,11 +1,11 @@
 //! The notes of a found run: which rule is off, what each action does to break the property, and how it
 //! breaks.
 
-use explore::{Effect, effects};
 use raft::{Rule, RuleSet};
 use scenario::typography::join;
 use scenario::{Claim, Language, Moment, Scenario, Text, say};
 use sim::{Act, Action, Amount, Property, Run, SettingAct, Time};
+use sim_search::{Effect, effects};
 
 /// The run with its notes in this language. Its own expectation says what breaks; without one the
 /// servers never agree.

@@ -1,9 +1,9 @@
 //! A search for a run that breaks, as the page shows it.
 
 use crate::tools::find::finder::{News, SearchOptions, Task};
-use explore::{Fault, Share};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
+use sim_search::{Fault, Share};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Debug, Default)]
@@ -71,7 +71,7 @@ impl RandomSearch {
         self.rules.extend(news.rules.iter().filter_map(|id| Rule::from_id(id)));
         let found = news.found.as_ref().and_then(|text| scenario::parse(text).ok());
         let Some(found) = found else { return };
-        let length = |it: &Scenario| explore::run_length(&it.script, it.end);
+        let length = |it: &Scenario| sim_search::run_length(&it.script, it.end);
         if self.shortest.as_ref().is_none_or(|last| length(&found) < length(last)) {
             self.steps.push((ms, found.script.acts.len()));
             self.shortest = Some(found);

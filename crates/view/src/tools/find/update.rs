@@ -37,7 +37,7 @@ pub(super) fn can_find_from_now(store: &Store) -> bool {
     let world = store.timeline().world();
     !store.is_start_impossible
         && world.broken().is_empty()
-        && store.timeline().record() < explore::MAX_RECORDS
+        && store.timeline().record() < sim_search::MAX_RECORDS
 }
 
 /// Chooses what to search for. A search that runs begins again with it.

@@ -3,12 +3,12 @@
 use super::state::{Analysis, Editor, RowAnswers};
 use crate::state::store::Store;
 use crate::tools::find::question::model::Answers;
-use explore::{Occurrence, Question};
 use playback::messages::table;
 use playback::messages::table::FailedElection;
 use raft::NodeSet;
 use scenario::{Language, say};
 use sim::Timeline;
+use sim_search::{Occurrence, Question};
 use std::rc::Rc;
 
 /// The most entries of a table whose answers are computed before the paint. They take about a millisecond, and a frame

@@ -3,12 +3,12 @@
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::table::state::{Claim, Edit, Editor, InputError, PRESETS, note_of};
-use explore::{Fate, Occurrence, Question};
 use playback::Opening;
 use playback::messages::table;
 use raft::NodeId;
 use scenario::{Pasted, Scenario, read_table, say};
 use sim::{InitialLogs, InitialRow, Timeline};
+use sim_search::{Fate, Occurrence, Question};
 
 pub(super) fn edit(store: &mut Store, edit: Edit) {
     if let Edit::Show(claim) = edit {

@@ -2,11 +2,11 @@
 
 use crate::state::store::Store;
 use crate::tools::find::question::model::{Answers, SearchView};
-use explore::{Fate, Goal, Question, Unsupported, is_safely_committed};
 use playback::messages::{entry, search, table};
 use raft::{Index, LogPosition, NodeId};
 use scenario::{Language, key, say};
 use sim::Timeline;
+use sim_search::{Fate, Goal, Question, Unsupported, is_safely_committed};
 
 fn selected_command(store: &Store) -> Option<String> {
     let (id, index) = store.entry?;

@@ -1,6 +1,6 @@
 //! The answers as the page shows them. The log editor keeps its last ones in the store.
 
-use explore::Goal;
+use sim_search::Goal;
 
 /// The answers about a server and one of its entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::worker::SearchProgress;
-use explore::{Goal, Report};
 use sim::BranchId;
+use sim_search::{Goal, Report};
 
 /// A message about a question.
 #[derive(Clone, Debug, PartialEq)]

@@ -10,11 +10,11 @@ use crate::tools::find::question::state::{FIGURE_8, Search, SearchMsg};
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::view::{figure_8_title, texts};
 use crate::tools::find::question::worker::{SearchProgress, SearchTask};
-use explore::{Answer, Goal, Report, refusal};
 use playback::Opening;
 use raft::NodeId;
 use scenario::{Scenario, Text, lessons};
 use sim::Time;
+use sim_search::{Answer, Goal, Report, refusal};
 
 /// The time after which a first search stops, and a continued one, in milliseconds.
 const LONGEST_MS: [f64; 2] = [5_000.0, 60_000.0];

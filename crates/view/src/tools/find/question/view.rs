@@ -3,11 +3,11 @@
 use crate::state::store::Store;
 use crate::tools::find::question::model::{Offer, SearchView};
 use crate::tools::find::question::story::Story;
-use explore::{Answer, Goal, Obstacle, Report, obstacle, refusal};
 use playback::messages::{search, table};
 use scenario::typography::join;
 use scenario::{Language, Scenario, key, say};
 use sim::Timeline;
+use sim_search::{Answer, Goal, Obstacle, Report, obstacle, refusal};
 
 /// The most steps that are listed.
 const MAX_STEPS: usize = 5;

@@ -1,11 +1,11 @@
 //! The work of the thread that searches, and the messages between it and the page.
 
 use crate::tools::find::finder::text_so_far;
-use explore::{Answer, Bounds, Combined, Goal, Halt, Report};
 use raft::{Index, LogPosition, NodeId, Term};
 use scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Script, Time, Timeline};
+use sim_search::{Answer, Bounds, Combined, Goal, Halt, Report};
 
 /// The counts of [`Bounds`].
 type Counts = [u8; 7];

@@ -1,0 +1,197 @@
+//! A right server, mistakes that people make, and the same run everywhere.
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
+use raft::{NodeId, NodeSet};
+use scenario::Scenario;
+use sim::{Fault, Own, Run, Script, Settings, Time};
+use sim_js::{OwnServer, SERVER};
+
+fn own(code: &str) -> Own {
+    OwnServer::load(code).unwrap().on(NodeSet::first(NodeId::MAX))
+}
+
+/// A busy run with crashes, cuts and writes.
+fn busy(seed: u64, own: Own) -> Script {
+    let text = "raft-scenario 1\nservers 3\nat 400ms put x 1\nat 500ms crash S1\nat 700ms put x 2\n\
+        at 900ms restart S1\nat 1s partition S2 | S1 S3\nat 1200ms put x 3\nat 1500ms heal\n\
+        at 1600ms crash S2\nat 1700ms put x 4\nat 1800ms restart S2\n";
+    let Scenario { mut script, .. } = scenario::parse(text).unwrap();
+    script.seed = seed;
+    script.settings.own = Some(own);
+    script.settings.link.loss_ppm = 20_000;
+    script
+}
+
+#[test]
+fn a_right_server_breaks_nothing_and_answers_as_raft_does() {
+    let own = own(SERVER);
+    let storms = scale::count(150);
+    let (mut events, mut slow) = (0, 0);
+    for seed in 0..storms {
+        let script = busy(seed, own);
+        let mut run = Run::new(&script);
+        while let Some(record) = run.step(&script, Time::ms(4_000)) {
+            events += 1;
+            assert_eq!(record.followed.fault, None, "seed {seed}, {}", record.time);
+            assert_eq!(record.followed.violations, [], "seed {seed}, {}", record.time);
+            assert_eq!(record.followed.deviation, None, "seed {seed}, {}", record.time);
+        }
+        let world = run.world();
+        let x = world.servers().iter().filter_map(|it| it.running()?.store().get("x"));
+        slow += u64::from(x.count() < 3);
+    }
+    println!("{events} events in {storms} runs");
+    // A run of split votes has no leader for long, whoever wrote the server.
+    assert!(slow <= storms / 500, "{slow} runs without x on every server");
+    assert!(100 * storms < events, "{events}");
+}
+
+#[test]
+fn the_same_script_gives_the_same_records_in_another_thread_and_without_the_comparison() {
+    for seed in 0..10 {
+        let digest = move |own: Own| {
+            let script = busy(seed, own);
+            let mut run = Run::new(&script);
+            while run.step(&script, Time::ms(3_000)).is_some() {}
+            run.world().digest()
+        };
+        let compared = own(SERVER);
+        let blind = OwnServer::load_blind(SERVER).unwrap().on(NodeSet::first(NodeId::MAX));
+        let here = digest(compared);
+        let there = std::thread::spawn(move || digest(compared)).join().unwrap();
+        assert_eq!((here, here), (there, digest(blind)));
+    }
+}
+
+/// The mistake that ends a run with this change of the right server; or that it cannot be loaded.
+fn fault(from: &str, to: &str) -> Fault {
+    assert!(SERVER.contains(from), "{from}");
+    let server = match OwnServer::load(&SERVER.replacen(from, to, 1)) {
+        Ok(server) => server.on(NodeSet::first(NodeId::MAX)),
+        Err(why) => {
+            return Fault {
+                handler: String::new(),
+                line: why.line,
+                kind: why.kind,
+                says: why.says,
+            };
+        }
+    };
+    let script = busy(7, server);
+    let mut run = Run::new(&script);
+    while let Some(record) = run.step(&script, Time::ms(4_000)) {
+        if let Some(fault) = &record.followed.fault {
+            return fault.clone();
+        }
+    }
+    panic!("no mistake was seen: {to}")
+}
+
+#[test]
+fn what_would_fail_in_silence_is_refused_with_its_line_and_a_correction() {
+    let rows = [
+        ("this.votedFor = candidate\n", "this.votedfor = candidate\n", "field", "`votedFor`"),
+        ("this.commitIndex = Math.max", "this.commitindex = Math.max", "field", "`commitIndex`"),
+        ("this.role = \"candidate\"", "this.role = \"Candidate\"", "type", "\"candidate\""),
+        ("this.commitIndex = n", "this.commitIndex = \"n\"", "type", "a whole number"),
+        ("this.votedFor === null", "this.voteFor === null", "field", "`votedFor`"),
+        ("this.currentTerm, command }", "this.currentTerm, cmd: command }", "type", "unchanged"),
+        ("return { success: true }", "return { ok: true }", "reply", "success: true"),
+        ("    return { success: true }\n", "", "reply", "found no answer"),
+        ("appendEntriesReply(", "appendEntryReply(", "handler", "`appendEntriesReply`"),
+        ("  heartbeat() {", "  heartBeat() {", "handler", "`heartbeat`"),
+        ("  requestVote({", "  async requestVote({", "async", "nobody waits"),
+        (
+            "for (const peer of this.others) send(peer, \"requestVote\"",
+            "for (const peer in this.others) send(peer, \"requestVote\"",
+            "send",
+            "this.others",
+        ),
+        ("send(peer, \"requestVote\"", "send(peer, \"askVote\"", "send", "there is no message"),
+        ("        prevLogIndex,\n", "        prevIndex: prevLogIndex,\n", "send", "`prevLogIndex`"),
+        (
+            "    this.votes = [this.id]\n",
+            "    this.votes = [this.id]\n    Math.random()\n",
+            "random",
+            "restartElectionTimer",
+        ),
+        ("log: [{ term: 0 }]", "log: []", "type", "log"),
+        ("this.votedFor = candidate\n", "this.votedFor = candidat\n", "error", "candidat"),
+        (
+            "    const mine = this.lastEntry()\n",
+            "    for (;;) ;\n",
+            "loop",
+            "did not return within",
+        ),
+    ];
+    for (from, to, kind, says) in rows {
+        let fault = fault(from, to);
+        assert_eq!(fault.kind, kind, "{to}: {}", fault.says);
+        assert!(fault.says.contains(says), "{to}: {}", fault.says);
+        assert!(0 < fault.line || kind == "loop", "{to}: {}", fault.says);
+        // The mistake stands in the text that was changed, or in the function around it.
+        let changed = SERVER.replacen(from, to, 1);
+        let begin = changed.find(to).map_or(0, |at| changed[..at].lines().count());
+        let distance = (fault.line as usize).abs_diff(begin);
+        assert!(kind == "loop" || to.is_empty() || distance <= 25, "{to}: line {}", fault.line);
+    }
+}
+
+#[test]
+fn a_text_that_does_not_parse_is_refused_with_its_line() {
+    let why = OwnServer::load("server({\n  requestVote( {\n})\n").unwrap_err();
+    assert!(0 < why.line, "{why}");
+}
+
+#[test]
+fn one_own_server_works_among_ours() {
+    let server = OwnServer::load(SERVER).unwrap().on(NodeSet::first(1));
+    let settings = Settings { own: Some(server), ..Settings::default() };
+    for seed in 0..20 {
+        let script = Script { seed, ..busy(seed, server) };
+        let script = Script { settings: Settings { servers: 5, ..settings }, ..script };
+        let mut run = Run::new(&script);
+        while let Some(record) = run.step(&script, Time::ms(3_000)) {
+            assert_eq!(record.followed.fault, None, "seed {seed}");
+            assert_eq!(record.followed.violations, [], "seed {seed}");
+        }
+    }
+}
+
+/// Files that need more than Figure 2, such as changes of members, are among the others.
+#[test]
+fn a_right_server_passes_the_corpus() {
+    let corpus = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenario/corpus");
+    for (folder, least) in [("paper", 5), ("liveness", 6), ("implementations", 12)] {
+        let files = std::fs::read_dir(format!("{corpus}/{folder}")).unwrap();
+        let passes = |file: &std::path::PathBuf| {
+            let mut scenario = scenario::parse(&std::fs::read_to_string(file).unwrap()).unwrap();
+            scenario.script.settings.own = Some(own(SERVER));
+            scenario::check(&scenario).is_empty()
+        };
+        let (passed, failed): (Vec<_>, Vec<_>) =
+            files.map(|it| it.unwrap().path()).partition(passes);
+        assert!(least <= passed.len(), "{folder}: {failed:?}");
+    }
+}
+
+#[test]
+fn a_field_that_nobody_declared_is_refused_whatever_its_name() {
+    let mut word = 7_u64;
+    for _ in 0..60 {
+        let mut letter = || {
+            word = word
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
+            char::from(b"abcdefgtvVFIndex"[(word >> 33) as usize % 16])
+        };
+        let name: String = (0..9).map(|_| letter()).collect();
+        let set = format!("    this.{name} = candidate\n    restartElectionTimer()\n");
+        let fault = fault(
+            "    restartElectionTimer()\n    return { voteGranted: true }",
+            &format!("{set}    return {{ voteGranted: true }}"),
+        );
+        assert_eq!((fault.kind, fault.handler.as_str()), ("field", "requestVote"), "{name}");
+        assert!(fault.says.contains(&name) && 0 < fault.line, "{}", fault.says);
+    }
+}

@@ -1,0 +1,113 @@
+//! Every client operation that promises linearizability, in clusters with all rules on.
+#![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
+
+use proptest::prelude::*;
+use proptest::test_runner::TestRunner;
+use raft::{Index, NodeId, RequestId};
+use sim::{
+    Act, CallerAct, ClientAct, ClientId, LinkAct, LinkSelector, ReadBy, Run, Script, ServerAct,
+    Span, Target, Time, TimedAction,
+};
+use sim_search::history::{Answer, Effect, Operation, Verdict, judge, judge_all};
+use std::cell::Cell;
+
+const STEPS: usize = 200_000;
+
+fn server() -> impl Strategy<Value = NodeId> {
+    (1..=3_u8).prop_map(|number| NodeId::new(number).unwrap())
+}
+
+fn request() -> impl Strategy<Value = ClientAct> {
+    let target = prop_oneof![3 => Just(Target::Leader), 1 => server().prop_map(Target::Server)];
+    ("[xy]", "[12]", "[12]", target).prop_flat_map(|(key, value, other, to)| {
+        prop::sample::select(vec![
+            ClientAct::Put(key.clone(), value.clone(), to),
+            ClientAct::Append(key.clone(), value.clone(), to),
+            ClientAct::CompareAndSet(key.clone(), other, value.clone(), to),
+            ClientAct::Get(key.clone(), to),
+            ClientAct::Delete(key.clone(), to),
+            ClientAct::Read(key.clone(), ReadBy::ReadIndex, to),
+            ClientAct::Read(key, ReadBy::Lease, to),
+            ClientAct::Push(value, to),
+            ClientAct::Query(Index(1), Index(3), to),
+        ])
+    })
+}
+
+fn action() -> impl Strategy<Value = Act> {
+    prop_oneof![
+        8 => request().prop_map(Act::from),
+        4 => request().prop_map(|it| CallerAct::As(ClientId::new(2).unwrap(), it).into()),
+        2 => (1..10_u64).prop_map(|id| CallerAct::Retry(RequestId(id), Target::Leader).into()),
+        1 => server().prop_map(|id| ServerAct::Crash(id).into()),
+        2 => server().prop_map(|id| ServerAct::Restart(id).into()),
+        1 => server().prop_map(|id| LinkAct::Cut(LinkSelector::around(id)).into()),
+        2 => Just(LinkAct::Heal().into()),
+    ]
+}
+
+#[test]
+fn every_history_of_a_correct_cluster_is_linearizable() {
+    let actions = prop::collection::vec((0..120_u64, action()), 1..30);
+    let acknowledged = Cell::new(0);
+    let cases = (any::<u64>(), 0..3_u32, 0..3_u32, actions);
+    let result = TestRunner::deterministic().run(&cases, |(seed, sessions, retries, actions)| {
+        let mut script = Script { seed, ..Script::default() };
+        let settings = &mut script.settings;
+        (settings.servers, settings.raft.lease_reads, settings.raft.stickiness) = (3, true, true);
+        (settings.clients.sessions, settings.clients.retries) = (sessions, retries);
+        settings.clients.timeout = Span::ms(150);
+        let mut at = Time::ms(300);
+        for (gap, act) in actions {
+            at = at + Span::ms(gap);
+            script.acts.push(TimedAction { at, after: 0, act });
+        }
+        let mut run = Run::new(&script);
+        while run.step(&script, at + Span::ms(500)).is_some() {}
+        acknowledged.set(acknowledged.get() + run.world().commands_acknowledged());
+        prop_assert_eq!(judge_all(run.world(), STEPS), Verdict::Linearizable);
+        Ok(())
+    });
+    result.unwrap();
+    assert!(500 < acknowledged.get(), "{acknowledged:?}");
+}
+
+#[test]
+fn an_append_returns_the_value_after_it() {
+    let append = |request: u64, seen: &str| Operation {
+        request,
+        begin: Time(10 * request),
+        end: Some(Time(10 * request + 5)),
+        effect: Effect::Append("a".into()),
+        answer: Some(Answer::Value(Some(seen.into()))),
+        place: None,
+    };
+    assert_eq!(judge(&[append(1, "a"), append(2, "aa")], STEPS), Verdict::Linearizable);
+    for wrong in ["a", "aaa"] {
+        assert_eq!(judge(&[append(1, "a"), append(2, wrong)], STEPS), Verdict::Impossible(2));
+    }
+}
+
+/// With no steps to search, only the order of the log can explain a history.
+#[test]
+fn reads_that_overlap_writes_need_no_search() {
+    for by in [ReadBy::ReadIndex, ReadBy::Lease] {
+        for (seed, values) in [(1, 400), (2, 2), (3, 7)] {
+            let mut script = Script { seed, ..Script::default() };
+            script.settings.raft.lease_reads = true;
+            script.settings.raft.stickiness = true;
+            for round in 0..400 {
+                let at = Time::ms(1_000 + 5 * round);
+                let put = ClientAct::Put("x".into(), (round % values).to_string(), Target::Leader);
+                let read = ClientAct::Read("x".into(), by, Target::Leader);
+                script.acts.push(TimedAction { at, after: 0, act: put.into() });
+                script.acts.push(TimedAction { at: at + Span::ms(2), after: 0, act: read.into() });
+            }
+
+            let mut run = Run::new(&script);
+            while run.step(&script, Time::ms(4_000)).is_some() {}
+            assert_eq!(run.world().commands_acknowledged(), 400);
+            assert_eq!(judge_all(run.world(), 0), Verdict::Linearizable, "{by:?} {seed}");
+        }
+    }
+}
