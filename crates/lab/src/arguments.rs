@@ -1,13 +1,13 @@
 //! The command line. Help, completions and the man page are generated from these types.
 
 use clap::{Args, Parser, Subcommand};
+use log_reader::{Assumption, DateOrder, Unit};
 use picture::Moment;
 use raft::NodeId;
 use scenario::Language;
 use sim::Time;
 use sim_search::{Bound, Fault, Share};
 use std::path::PathBuf;
-use trace::{Assumption, DateOrder, Unit};
 
 const COMPARE_HELP: &str = "\
 Example: raft-lab compare split.raft --with 'raft pre-vote on'

@@ -4,10 +4,10 @@ use crate::arguments::Trace;
 use crate::input::Source;
 use crate::records::too_long;
 use crate::{Result, algorithm, own, print, shiviz, tla};
+use json_types::{LogChange, RunRecord};
 use playback::clock;
 use playback::messages::Narrator;
 use raft::{Log, NodeId};
-use report::{LogChange, RunRecord};
 use scenario::limits::MAX_RECORDS;
 use scenario::{Language, Scenario, described};
 use serde::Serialize;
@@ -24,7 +24,7 @@ use view::tools::parse_line;
 struct Header {
     /// Always `raft-lab`.
     format: &'static str,
-    /// The version of the description; see [`report::VERSION`].
+    /// The version of the description; see [`json_types::VERSION`].
     version: u32,
     /// `raft`, or `paxos` if leaders are elected as there.
     protocol: &'static str,
@@ -107,7 +107,7 @@ fn print_json(scenario: &Scenario, args: &Trace, line: Option<LineId>) -> Result
     let language = args.language.value;
     let header = Header {
         format: "raft-lab",
-        version: report::VERSION,
+        version: json_types::VERSION,
         protocol: if scenario.script.settings.raft.paxos { "paxos" } else { "raft" },
         title: scenario.title.read(language).to_owned(),
         servers: scenario.script.settings.all().iter().map(|id| id.to_string()).collect(),

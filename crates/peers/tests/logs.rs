@@ -1,10 +1,10 @@
 //! The log of `raft` 0.7, read as that of any other cluster: once as it is, once with a fault planted.
 
+use log_reader::{Cause, Trace};
 use sim::Property;
 use theirs::eraftpb::Message;
 use theirs::storage::MemStorage;
 use theirs::{Config, RawNode, StateRole};
-use trace::{Cause, Trace};
 
 /// Three servers of `raft` 0.7, and what they tell of themselves.
 struct Cluster {

@@ -2,10 +2,10 @@
 
 use crate::playback::Playback;
 use crate::state::log::{OpenLog, record_of};
+use log_reader::{Field, Moment};
 use raft::{Index, NodeId, NodeSet, Role, Term};
 use sim::quorum::{Count, Group, votes_needed};
 use sim::{History, Property, RoleKind, Server, Time, Violation, World};
-use trace::{Field, Moment};
 
 /// A cluster at a moment.
 #[derive(Clone, Debug)]

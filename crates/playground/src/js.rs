@@ -5,7 +5,7 @@
 use crate::Options;
 use crate::playground::{Playground, Reached};
 use js_sys::{Function, Object, Reflect};
-use report::ClusterState;
+use json_types::ClusterState;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use std::cell::{Cell, RefCell};
@@ -36,7 +36,7 @@ macro_rules! declare {
     ($($type:ident)*) => {
         $(const _: () = {
             #[wasm_bindgen(typescript_custom_section)]
-            const TYPE: &str = <report::$type as tsify::Tsify>::DECL;
+            const TYPE: &str = <json_types::$type as tsify::Tsify>::DECL;
         };)*
     };
 }

@@ -14,9 +14,9 @@ mod options;
 mod playground;
 mod time;
 
-pub use options::Options;
-pub use playground::{BranchInfo, Expectation, Playground, Reached};
-pub use report::{
+pub use json_types::{
     Broken, ClusterState, Conclusion, EntryState, LogState, MessageState, Passed, RequestState,
     RunRecord, ServerState, ServerSummary, Told,
 };
+pub use options::Options;
+pub use playground::{BranchInfo, Expectation, Playground, Reached};

@@ -2,8 +2,8 @@
 
 use crate::options::{InitialRun, Options};
 use crate::time::{ms, time};
+use json_types::{ClusterState, RunRecord};
 use playback::{Opened, Playback, Remark};
-use report::{ClusterState, RunRecord};
 use scenario::link::ShareLink;
 use scenario::{Language, Run, Scenario, described};
 use serde::Serialize;

@@ -64,6 +64,7 @@ mod update;
 pub use geometry::shapes;
 pub use host::task::{ButtonView, TaskView};
 pub use host::{events, queries};
+pub use log_reader::{DateOrder, Limit, Note, Skipped, Unit, is_log};
 pub use page::Page;
 pub use panel::keys;
 pub use playback::Visit;
@@ -85,7 +86,6 @@ pub use text::decimal::decimal;
 pub use text::{file_name, sources};
 pub use tools::find::{finder, found};
 pub use tools::share::animation;
-pub use trace::{DateOrder, Limit, Note, Skipped, Unit, is_log};
 pub use update::recent::{RecentRun, RunKeeper};
 
 /// Languages, and helpers for their texts.

@@ -2,10 +2,10 @@
 
 use crate::Result;
 use crate::input::Source;
+use log_reader::Trace;
 use playback::messages::paste;
 use scenario::{Language, NoTable, Pasted, TableReading, read_table};
 use sim::{InitialLogs, Script, Settings, Time};
-use trace::Trace;
 
 /// The run that starts from the table in a source; none if that holds no table. `reading` counts from 1.
 pub(super) fn read(

@@ -2,6 +2,7 @@
 
 use crate::{Context, Result};
 use flate2::read::MultiGzDecoder;
+use log_reader::{Limit, Note, Skipped, is_log};
 use playback::messages::log_refusal;
 use playback::{Chunk, is_tar};
 use scenario::Language;
@@ -9,7 +10,6 @@ use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{ErrorKind, Read, stdin};
 use std::path::{Path, PathBuf};
-use trace::{Limit, Note, Skipped, is_log};
 
 /// The files that were read, and those that were not.
 pub(super) struct LogFiles {

@@ -5,6 +5,7 @@ use super::tail::Tail;
 use super::text;
 use crate::arguments::Show;
 use crate::{Result, interrupt, print};
+use log_reader::{Skipped, Status, Trace};
 use playback::messages::{Diagnosis, Nouns, guesses, place, sentence, skipped_files};
 use playback::{OpenLog, Reading, is_tar};
 use scenario::{Language, say};
@@ -13,7 +14,6 @@ use std::io::Read;
 use std::process::ExitCode;
 use std::thread;
 use std::time::Duration;
-use trace::{Skipped, Status, Trace};
 
 /// The time between two reads of the files.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -195,7 +195,7 @@ impl Reported {
         if self.keys.insert(format!("outage {}", outage.start.line)) {
             lines.push(Diagnosis::of(trace, language).status);
         }
-        for finding in trace::diagnosis::findings(outage) {
+        for finding in log_reader::diagnosis::findings(outage) {
             let key = (finding.symptom, &finding.reporter, &finding.peer);
             if self.keys.insert(format!("{} {key:?}", outage.start.line)) {
                 let location = place(trace, finding.quote.line, language);

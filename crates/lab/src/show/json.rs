@@ -1,6 +1,8 @@
 //! The report of `raft-lab show --json`.
 
 use crate::Result;
+use log_reader::diagnosis::{CauseKind, OutageCause, ServerRow, findings, symptoms};
+use log_reader::{Opening, Quote, Status, Trace, diagnosis};
 use playback::OpenLog;
 use playback::messages::{
     Diagnosis, Nouns, PROPERTIES, file_notes, guesses, lesson, named, sentence, skipped_id,
@@ -10,8 +12,6 @@ use scenario::Language;
 use serde::Serialize;
 use sim::Time;
 use std::collections::BTreeSet;
-use trace::diagnosis::{CauseKind, OutageCause, ServerRow, findings, symptoms};
-use trace::{Opening, Quote, Status, Trace, diagnosis};
 
 #[derive(Debug, Serialize)]
 struct Report<'a> {
@@ -206,7 +206,7 @@ fn line_of(trace: &Trace, record: u64) -> Line<'_> {
     line(trace, moment.unwrap_or(Quote { line: 0, time: Time::ZERO }))
 }
 
-fn leader<'a>(trace: &'a Trace, leadership: &'a trace::Leadership) -> Leader<'a> {
+fn leader<'a>(trace: &'a Trace, leadership: &'a log_reader::Leadership) -> Leader<'a> {
     let Line { time, timestamp, .. } = line_of(trace, leadership.record);
     Leader { term: leadership.term.map(|term| term.0), server: &leadership.server, time, timestamp }
 }
@@ -234,8 +234,8 @@ fn cluster(trace: &Trace, language: Language) -> Cluster<'_> {
 
 fn broken<'a>(
     trace: &'a Trace,
-    found: &trace::Broken,
-    assumptions: &[trace::Assumption],
+    found: &log_reader::Broken,
+    assumptions: &[log_reader::Assumption],
     language: Language,
 ) -> Broken<'a> {
     Broken {
@@ -332,11 +332,15 @@ fn server<'a>(trace: &'a Trace, row: ServerRow<'a>) -> Server<'a> {
     }
 }
 
-fn finding<'a>(trace: &'a Trace, finding: &'a trace::Finding, language: Language) -> Finding<'a> {
+fn finding<'a>(
+    trace: &'a Trace,
+    finding: &'a log_reader::Finding,
+    language: Language,
+) -> Finding<'a> {
     Finding {
         event: finding.symptom.id(),
-        error: finding.error.map(trace::ConnectionError::id),
-        exit: finding.exit.map(trace::Exit::id),
+        error: finding.error.map(log_reader::ConnectionError::id),
+        exit: finding.exit.map(log_reader::Exit::id),
         server: finding.reporter.as_deref(),
         peer: finding.peer.as_deref(),
         leader: finding.leader.as_deref(),

@@ -10,13 +10,13 @@ pub(crate) use follow::follow;
 
 use crate::arguments::Show;
 use crate::{Context, FAILED, Result, browser, page, print};
+use log_reader::{Assumption, DateOrder, Options, Pattern, Unit};
 use output::{File, Replaces};
 use playback::messages::{broken_pattern, log_refusal};
 use playback::{OpenLog, Reading};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use trace::{Assumption, DateOrder, Options, Pattern, Unit};
 
 pub(crate) fn show(args: &Show) -> Result<ExitCode> {
     let options = options(args)?;
@@ -85,8 +85,8 @@ fn options(args: &Show) -> Result<Options> {
         let bytes = fs::read(path).context(&name)?;
         let text = scenario::decode(&bytes).context(&name)?;
         for (number, line) in (1..).zip(text.lines()) {
-            for pattern in trace::pattern_lines(line) {
-                let pattern = trace::Pattern::read_with_optional_captures(pattern)
+            for pattern in log_reader::pattern_lines(line) {
+                let pattern = log_reader::Pattern::read_with_optional_captures(pattern)
                     .map_err(|why| broken_pattern(&why, language));
                 patterns.push(pattern.context(format!("{name}:{number}"))?);
             }

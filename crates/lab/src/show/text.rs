@@ -2,6 +2,7 @@
 
 use crate::arguments::Show;
 use crate::table::aligned;
+use log_reader::{Status, Suspect, Trace};
 use playback::OpenLog;
 use playback::messages::{
     Claim, Diagnosis, LeaderRow, LogFile, Period, Quoted, checked, file_notes, guesses, place,
@@ -9,7 +10,6 @@ use playback::messages::{
 };
 use scenario::typography::{comma, join};
 use scenario::{Language, say};
-use trace::{Status, Suspect, Trace};
 
 /// The most clusters, and the most skipped files that are listed without `--verbose`.
 const MAX_CLUSTERS: usize = 12;

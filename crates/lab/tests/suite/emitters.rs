@@ -1,10 +1,10 @@
 //! The programs of `docs/own-log.md` that write logs, each where its language is installed.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use log_reader::Trace;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
-use trace::Trace;
 
 /// The function of the document in this language.
 fn function(language: &str) -> String {

@@ -106,7 +106,7 @@ fn the_options_are_exported_too() {
 
 #[test]
 fn every_sample_is_exported_without_the_lines_between_its_own() {
-    let samples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../trace/tests/samples");
+    let samples = Path::new(env!("CARGO_MANIFEST_DIR")).join("../log-reader/tests/samples");
     let files: Vec<PathBuf> =
         fs::read_dir(samples).unwrap().map(|entry| entry.unwrap().path()).collect();
     for file in

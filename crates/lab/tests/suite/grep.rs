@@ -38,7 +38,7 @@ fn a_prefix_changes_neither_hosts_nor_dates() {
 
 #[test]
 fn line_numbers_change_no_sample_of_any_format() {
-    for file in std::fs::read_dir("../trace/tests/samples").unwrap() {
+    for file in std::fs::read_dir("../log-reader/tests/samples").unwrap() {
         let path = file.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "log") {
             let log = std::fs::read_to_string(&path).unwrap();

@@ -1,12 +1,12 @@
 //! Our own runs, printed as other programs print theirs, are judged as the engine judges them.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use log_reader::{Assumption, Log, Moment, Options, Trace};
 use playback::messages::warnings;
 use sim::{Property, RoleKind};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use trace::{Assumption, Log, Moment, Options, Trace};
 
 /// The log of a run, as `raft-lab trace --json -` writes it.
 fn log_of(run: &str) -> Trace {

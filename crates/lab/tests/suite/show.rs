@@ -299,7 +299,7 @@ fn a_warning_passes_until_its_assumption_is_confirmed() {
 
 #[test]
 fn the_diagnosis_comes_first_in_both_languages_and_in_json() {
-    let log = include_str!("../../../trace/tests/samples/hashicorp.log");
+    let log = include_str!("../../../log-reader/tests/samples/hashicorp.log");
     let (_, said, _) = lab(&["show", "-"], log);
     let first = "No leader since 2026-01-02T12:00:08.500Z. 10.0.0.1:8300 lost its quorum";
     assert!(said.starts_with(first) && said.contains("lesson/cut-off-leader"), "{said}");
@@ -348,7 +348,7 @@ fn limits_are_refused_and_control_characters_are_replaced() {
 
 #[test]
 fn a_built_in_format_can_be_passed_as_a_pattern_file() {
-    let formats = Path::new(env!("CARGO_MANIFEST_DIR")).join("../trace/formats");
+    let formats = Path::new(env!("CARGO_MANIFEST_DIR")).join("../log-reader/formats");
     for file in std::fs::read_dir(formats).unwrap() {
         let (code, _, errors) = lab(
             &["show", "-", "--patterns", file.unwrap().path().to_str().unwrap()],

@@ -1,8 +1,8 @@
 //! Commands as a log writes them, in few letters, and the keys and values that they leave.
 
+use log_reader::{State, Trace};
 use raft::Index;
 use sim::ascend;
-use trace::{State, Trace};
 
 /// The most letters of a command in a cell.
 const MAX_LETTERS: usize = 14;
@@ -24,7 +24,7 @@ fn written(command: &str) -> Option<(&str, &str)> {
 
 /// A text as its program had it: JSON writes `\"` for a quote, and some programs `\uac00` for 가.
 fn unescaped(text: &str) -> String {
-    trace::unescaped(text).replace(['\n', '\t'], " ")
+    log_reader::unescaped(text).replace(['\n', '\t'], " ")
 }
 
 /// A command as [`short`] writes it, however long it is.

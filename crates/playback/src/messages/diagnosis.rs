@@ -4,11 +4,11 @@ use super::findings::{opening, quoted, select};
 use super::quote::{Nouns, Quoted, range, when};
 use super::status::{missing, status};
 use crate::clock::span;
+use log_reader::diagnosis::{findings, lost_contact, symptoms};
+use log_reader::{Exit, Finding, Opening, Outage, Status, Symptom, Trace};
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, lessons, say};
 use sim::Span;
-use trace::diagnosis::{findings, lost_contact, symptoms};
-use trace::{Exit, Finding, Opening, Outage, Status, Symptom, Trace};
 
 /// The diagnosis of one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

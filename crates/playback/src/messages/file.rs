@@ -2,10 +2,10 @@
 
 use super::verdict::{file_notes, guesses, warnings};
 use crate::state::log::OpenLog;
+use log_reader::{DateDoubt, DateOrder, LeftOut, NoPattern, Symptom, Trace, Unit, Unread};
 use raft::NodeId;
 use scenario::typography::{comma, period};
 use scenario::{Language, say};
-use trace::{DateDoubt, DateOrder, LeftOut, NoPattern, Symptom, Trace, Unit, Unread};
 
 /// A file that was read.
 #[derive(Clone, Debug, PartialEq)]
@@ -144,7 +144,7 @@ pub fn broken_pattern(wrong: &NoPattern, language: Language) -> String {
                 }
                 Some(_) | None => {
                     let more = ["peer", "role=leader", "event=unreachable"];
-                    trace::Pattern::NAMES
+                    log_reader::Pattern::NAMES
                         .iter()
                         .chain(&more)
                         .map(|it| format!("{{{it}}}"))

@@ -1,9 +1,9 @@
 //! The symptoms in an imported log, in sentences.
 
 use super::quote::{Nouns, Quoted, range};
+use log_reader::{Exit, Finding, Opening, Outage, Symptom, Trace};
 use scenario::typography::{comma, join};
 use scenario::{Language, key, say};
-use trace::{Exit, Finding, Opening, Outage, Symptom, Trace};
 
 /// The server that reports a finding, as the subject of a sentence.
 pub(super) fn reporter(finding: &Finding, nouns: &Nouns<'_>) -> String {

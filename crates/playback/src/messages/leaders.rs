@@ -1,10 +1,10 @@
 //! The leaders of an imported log, in the log's own names and times.
 
 use super::quote::{Nouns, when};
+use log_reader::{Leadership, Trace};
 use scenario::typography::comma;
 use scenario::{Language, say};
 use sim::Sorted;
-use trace::{Leadership, Trace};
 
 /// The most leaders that a short list has.
 const MAX_LEADERS: usize = 12;

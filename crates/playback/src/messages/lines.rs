@@ -6,10 +6,10 @@ use super::verdict::violation;
 use super::violation::{BrokenView, Concern, LineView, StepKind, StepView};
 use crate::clock;
 use crate::state::log::OpenLog;
+use log_reader::{Evidence, Fact, Field, Moment, Trace};
 use raft::NodeId;
 use scenario::{Language, say};
 use sim::RoleKind;
-use trace::{Evidence, Fact, Field, Moment, Trace};
 
 /// The explanation of the violation at the log's current position.
 #[must_use]
@@ -111,7 +111,7 @@ pub fn says(log: &OpenLog, now: &Moment, language: Language) -> String {
     let new = &now.state;
     let server = drawn(&log.trace, now.server);
     let is_stated = |field| log.trace.is_stated(now.server, field, now.record);
-    let was = |same: &dyn Fn(&trace::State) -> bool| old.is_some_and(same);
+    let was = |same: &dyn Fn(&log_reader::State) -> bool| old.is_some_and(same);
     let role = || match new.standing {
         RoleKind::Leader => Fact::Leads,
         RoleKind::Candidate => Fact::Stands,

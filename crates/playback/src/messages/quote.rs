@@ -1,10 +1,10 @@
 //! Servers, timestamps and lines of an imported log, in the log's own words.
 
+use log_reader::{Fact, Moment, Quote, Trace};
 use raft::NodeId;
 use scenario::typography::comma;
 use scenario::{Language, say};
 use sim::Time;
-use trace::{Fact, Moment, Quote, Trace};
 
 /// A sentence with the line that it rests on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,7 +49,7 @@ pub struct Nouns<'a> {
 impl<'a> Nouns<'a> {
     /// The words for people: a long hexadecimal ID is replaced by the name that the log gives to that member alone.
     pub(super) fn of(trace: &'a Trace, language: Language) -> Self {
-        Self { members: trace::diagnosis::member_names(trace), language }
+        Self { members: log_reader::diagnosis::member_names(trace), language }
     }
 
     /// The names as the lines have them.

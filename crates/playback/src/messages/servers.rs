@@ -1,10 +1,10 @@
 //! The table of an imported log's servers.
 
 use super::quote::{Nouns, when};
+use log_reader::Trace;
+use log_reader::diagnosis::{ServerRow, servers};
 use scenario::typography::{comma, parenthesized};
 use scenario::{Language, say};
-use trace::Trace;
-use trace::diagnosis::{ServerRow, servers};
 
 /// The text in the place of a value that no line states.
 const NONE: &str = "–";

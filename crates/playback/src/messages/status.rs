@@ -2,10 +2,10 @@
 
 use super::findings::{opening, reporter, sentence, sentence_for, with_errors};
 use super::quote::{Nouns, when};
+use log_reader::diagnosis::{CauseKind, Missing, OutageCause, Rank, open, refusals};
+use log_reader::{Finding, Outage, Status, Symptom, Trace, diagnosis};
 use scenario::say;
 use scenario::typography::join;
-use trace::diagnosis::{CauseKind, Missing, OutageCause, Rank, open, refusals};
-use trace::{Finding, Outage, Status, Symptom, Trace, diagnosis};
 
 /// The state at the end of the log, and its causes.
 pub(super) fn status(trace: &Trace, nouns: &Nouns<'_>) -> String {

@@ -3,11 +3,11 @@
 use super::health::with_or;
 use super::quote::{Nouns, Quoted, named, sentence, when};
 use crate::clock::span;
+use log_reader::{Broken, DateDoubt, DateOrder, Fact, Limit, Note, Quote, Skipped, Suspect, Trace};
 use raft::NodeId;
 use scenario::typography::comma;
 use scenario::{Language, say};
 use sim::{Property, Span};
-use trace::{Broken, DateDoubt, DateOrder, Fact, Limit, Note, Quote, Skipped, Suspect, Trace};
 
 /// The properties that a log can show.
 pub const PROPERTIES: [Property; 8] = [
@@ -44,7 +44,7 @@ impl Claim {
         let property = language.part("property", broken.violation.property.id(), 0);
         let last = broken.evidence.last().and_then(|it| trace.moment(it.record));
         let time = when(trace, last.map_or(0, |it| it.line), language);
-        let line = |it: &trace::Evidence| {
+        let line = |it: &log_reader::Evidence| {
             let moment = trace.moment(it.record)?;
             let quote = Quote { line: moment.line, time: moment.time };
             Some(Quoted::of(

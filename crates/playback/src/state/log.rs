@@ -1,10 +1,10 @@
 //! The log of another cluster, at a moment.
 
-use sim::Time;
-use std::rc::Rc;
-use trace::{
+use log_reader::{
     Assumption, Broken, DateOrder, Export, Log, NoPattern, Options, Pattern, Trace, Unit, most,
 };
+use sim::Time;
+use std::rc::Rc;
 
 /// A log, and the moment of it that is shown.
 #[derive(Clone, Debug)]

@@ -1,8 +1,8 @@
 //! Log files as bytes, which may still be written.
 
 use crate::state::log::{OpenLog, title};
+use log_reader::{Export, Limit, Log, Note, Options, Skipped, Trace, oldest_first};
 use std::borrow::Cow;
-use trace::{Export, Limit, Log, Note, Options, Skipped, Trace, oldest_first};
 
 /// New bytes of a log file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

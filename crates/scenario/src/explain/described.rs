@@ -8,11 +8,11 @@ use crate::explain::sentences::{explain_violation, headline};
 use crate::language::Language;
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
-use raft::{Fired, Index, Log, NodeId, Payload};
-use report::{
+use json_types::{
     Broken, ClusterState, Conclusion, EntryState, LogChange, LogState, MessageState, Passed,
     RequestState, RunRecord, ServerState, ServerSummary, Told,
 };
+use raft::{Fired, Index, Log, NodeId, Payload};
 use sim::{
     Action, Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome,
     Record, RequestLife, RequestStatus, Response, Running, Server, Time, Violation, World,

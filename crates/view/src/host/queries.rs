@@ -8,7 +8,7 @@ use crate::state::figure::FigureMsg;
 use crate::state::msg::Msg;
 use crate::state::store::Store;
 use crate::text::decimal::decimal;
-use report::ServerSummary;
+use json_types::ServerSummary;
 use scenario::limits::LATEST;
 use scenario::{described, say};
 use serde::{Deserialize, Serialize};

@@ -1,9 +1,9 @@
 //! The checked properties.
 
+use log_reader::Trace;
 use playback::Observed;
 use playback::messages::{Narrator, warnings};
 use sim::Property;
-use trace::Trace;
 
 /// The properties that are checked after every action.
 #[derive(Clone, Debug, PartialEq)]

@@ -197,7 +197,7 @@ fn of_log(log: &OpenLog, servers: &[Seen], columns: &[LogColumn]) -> Vec<LogRow>
     let leaders = servers.iter().filter(|server| server.standing == RoleKind::Leader);
     let leader = leaders.max_by_key(|server| server.term).and_then(|server| state(server.id));
     // An entry that a crashed server saved is committed if another one knows that.
-    let is_saved = |index: Index, place: trace::Place| {
+    let is_saved = |index: Index, place: log_reader::Place| {
         let known = servers.iter().filter_map(|it| state(it.id)).filter(|it| index <= it.commit);
         let mut places = known.filter_map(|it| log.trace.entry(it.log, index));
         places.any(|theirs| theirs.place == place)

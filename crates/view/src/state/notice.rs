@@ -30,7 +30,7 @@ pub(crate) enum Notice {
     /// Something about the run.
     Run(Remark),
     /// The log exceeds a limit.
-    LogRefused(trace::Limit),
+    LogRefused(log_reader::Limit),
     /// Nothing of the kind happens soon.
     NothingFound(Jump, bool),
     /// The explanation of an overwrite, where the story is out of sight.

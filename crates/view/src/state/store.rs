@@ -291,7 +291,7 @@ impl Store {
 
     /// The log of another cluster, if one is shown.
     #[must_use]
-    pub(crate) fn open_trace(&self) -> Option<&trace::Trace> {
+    pub(crate) fn open_trace(&self) -> Option<&log_reader::Trace> {
         self.play.log().map(|log| &*log.trace)
     }
 

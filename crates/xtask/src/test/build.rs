@@ -53,7 +53,7 @@ const WITHOUT_STD: [(&str, &str); 5] = [
     ("sim", "sim"),
     ("scenario", "scenario"),
     ("sim-search", "sim-search"),
-    ("trace", "trace"),
+    ("log-reader", "log-reader"),
 ];
 
 /// Checks a crate that uses them all and has its own panic handler. That conflicts with the handler of `std`

@@ -7,7 +7,7 @@
 //!
 //! | Stage | Place | Result |
 //! | --- | --- | --- |
-//! | observe | `sim/src/play/observer`, `trace/src/cluster/story.rs` | events, from each new record and the server's previous state |
+//! | observe | `sim/src/play/observer`, `log-reader/src/cluster/story.rs` | events, from each new record and the server's previous state |
 //! | store | `History::add_event` | the branch's events, and the timeline's marks |
 //! | fold | `sim/src/records/story` | the rows up to a moment, by binary search |
 //! | word | `playback/src/messages/story` | sentences and reasons, for Why and `raft-lab` |

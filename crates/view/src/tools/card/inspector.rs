@@ -5,12 +5,12 @@ use crate::panel::clock::clock;
 use crate::state::selection::Selection;
 use crate::state::store::Store;
 use crate::text::fields::message_field_list;
+use log_reader::Field;
 use playback::messages::{is_usual, with_and};
 use playback::{Observed, OpenLog, Seen, ServerState};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, say};
 use sim::{InFlight, RoleKind, Server, Site};
-use trace::Field;
 
 /// The inspector.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,7 +1,7 @@
 //! Log files that the browser has read.
 
+use log_reader::{DateOrder, Note, Unit};
 use playback::{Chunk, Reading};
-use trace::{DateOrder, Note, Unit};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ImportState {

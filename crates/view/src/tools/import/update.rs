@@ -5,9 +5,9 @@ use crate::state::effect::Effect;
 use crate::state::notice::Notice;
 use crate::state::store::Store;
 use crate::tools::import::state::Load;
+use log_reader::{DateOrder, Limit, Note, Options, Unit};
 use playback::{Chunk, OpenLog, Position, Reading};
 use sim::{Span, Time};
-use trace::{DateOrder, Limit, Note, Options, Unit};
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
 pub(super) fn open_file(store: &mut Store, name: String, bytes: Vec<u8>) {
@@ -328,7 +328,7 @@ mod tests {
             let log = format!(
                 "S1 became leader in term 1\n{cause}S2 became candidate in term 2\nS2 became leader in term 2\n"
             );
-            let trace = trace::Trace::read(log, &[], None);
+            let trace = log_reader::Trace::read(log, &[], None);
             playback::messages::lesson(&trace, &trace.outages()[0])
         };
         assert_eq!(lesson(""), None);

@@ -1,8 +1,8 @@
 //! Logs as programs write them: what is read of them, and what broke in them.
 
+use log_reader::{Cause, Fact, Pattern, State, Trace, Unit, Unread};
 use raft::{Index, NodeId, Term};
 use sim::{Property, RoleKind, Time};
-use trace::{Cause, Fact, Pattern, State, Trace, Unit, Unread};
 
 fn read(text: &str) -> Trace {
     Trace::read(text.to_owned(), &[], None)
@@ -21,7 +21,8 @@ fn last(trace: &Trace, number: u8) -> State {
 fn broken(text: &str) -> Vec<(Property, Vec<u32>)> {
     let trace = read(text);
     let line = |record| trace.moment(record).expect("a record").line + 1;
-    let lines = |broken: &trace::Broken| broken.evidence.iter().map(|it| line(it.record)).collect();
+    let lines =
+        |broken: &log_reader::Broken| broken.evidence.iter().map(|it| line(it.record)).collect();
     trace.broken().iter().map(|broken| (broken.violation.property, lines(broken))).collect()
 }
 
@@ -422,7 +423,7 @@ fn no_text_makes_it_panic() {
         assert_eq!(trace.counts().read + left_out, trace.counts().lines, "{text}");
         for record in 1..=trace.records() {
             let moment = trace.moment(record).expect("a record");
-            let _ = trace.place_of(moment.line, trace::Field::Log);
+            let _ = trace.place_of(moment.line, log_reader::Field::Log);
             let _ = trace.entry(moment.state.log, Index(2));
         }
     }

@@ -1,7 +1,7 @@
 //! The list of programs in `docs/own-log.md` is that of the formats. `UPDATE=1` writes it anew.
 
+use log_reader::Format;
 use std::fs;
-use trace::Format;
 
 #[test]
 fn the_document_lists_every_format() {

@@ -2,8 +2,8 @@
 
 #![allow(clippy::float_arithmetic, reason = "a benchmark prints seconds")]
 
+use log_reader::{Log, Options, Trace};
 use std::time::Instant;
-use trace::{Log, Options, Trace};
 
 const LINES: u64 = 1_000_000;
 

@@ -1,6 +1,6 @@
 //! A violation needs stated values, certain servers and a single run. Anything weaker is a warning.
 
-use trace::{Assumption, Log, Opening, Options, Pattern, Status, Trace};
+use log_reader::{Assumption, Log, Opening, Options, Pattern, Status, Trace};
 
 /// Describes each cluster: its violations with their lines, and its warnings with their assumptions.
 fn verdicts(files: &[(&str, &str)], assumed: &[Assumption]) -> Vec<String> {
@@ -269,7 +269,7 @@ fn a_role_that_a_pattern_implies_has_no_place_in_its_line() {
     let pattern =
         Pattern::read("unit {server} rules round {term}{role=leader}").expect("a pattern");
     let trace = Trace::read("unit 1 rules round 4\n".to_owned(), &[pattern], None);
-    assert_eq!(trace.place_of(0, trace::Field::Role), None);
+    assert_eq!(trace.place_of(0, log_reader::Field::Role), None);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Nobody is accused without proof, and leaders are seen in whatever words a program tells of them.
 
+use log_reader::Trace;
 use sim::Property;
-use trace::Trace;
 
 fn read(text: &str) -> Vec<Trace> {
     Trace::read_all("raft.log", text.to_owned(), &[], None)
@@ -9,7 +9,7 @@ fn read(text: &str) -> Vec<Trace> {
 
 /// The leaders of each cluster: `S1 2` for the leader of term 2, `S1 ?` if no line states the term.
 fn leaders(text: &str) -> Vec<Vec<String>> {
-    let leader = |it: &trace::Leadership| {
+    let leader = |it: &log_reader::Leadership| {
         let term = it.term.map_or("?".to_owned(), |term| term.to_string());
         format!("{} {term}", it.server)
     };

@@ -1,8 +1,8 @@
 //! Seeded property tests: a log that is read while it grows, and input that is damaged.
 
+use log_reader::{Field, Format, Log, Options, Pattern, Trace};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
-use trace::{Field, Format, Log, Options, Pattern, Trace};
 
 fn config(cases: u32) -> Config {
     Config { cases, rng_seed: RngSeed::Fixed(52), failure_persistence: None, ..Config::default() }

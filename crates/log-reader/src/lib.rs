@@ -5,7 +5,7 @@
 //! {"t": 100, "node": "a", "role": "leader", "term": 3}
 //! {"t": 120, "node": "b", "role": "leader", "term": 3}
 //! "#;
-//! let trace = trace::Trace::read(log.to_owned(), &[], None);
+//! let trace = log_reader::Trace::read(log.to_owned(), &[], None);
 //!
 //! assert_eq!(trace.servers().len(), 2);
 //! assert_eq!(trace.broken()[0].violation.property, sim::Property::ElectionSafety);
