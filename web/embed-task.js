@@ -1,4 +1,4 @@
-// The task and the buttons below an operated figure. `crates/figure/src/task.rs` writes the same markup into a page.
+// The task and the buttons below an operated figure. `crates/render-embed/src/task.rs` writes the same markup into a page.
 // This is a classic script, because a module from another host needs CORS. `embed.js` finds `show` on its element.
 (() => {
   /** @typedef {import('./embed.d.ts').RaftPlaygroundEvents['task']} Task */

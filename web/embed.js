@@ -23,7 +23,7 @@
   };
   // The languages of the player, each with the label of the Play button. The build adds the others.
   const PLAY = { en: 'Play' };
-  // The code blocks of documentation tools. `crates/figure/src/scan.rs` finds the same ones.
+  // The code blocks of documentation tools. `crates/render-embed/src/scan.rs` finds the same ones.
   const BLOCKS = 'div.highlight-raft, div.language-raft, :is(pre, pre > code):is(.raft, .language-raft, [data-language=raft])';
   // The build fills in `embed.css`.
   const STYLE = '';

@@ -1,4 +1,4 @@
-// The ranking of the search. `crates/course/src/course/search.rs` writes the sections.
+// The ranking of the search. `crates/render-site/src/course/search.rs` writes the sections.
 
 import MiniSearch from 'minisearch';
 import { classify } from './classifier.js';

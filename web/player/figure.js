@@ -1,4 +1,4 @@
-// The Rust renderer (`crates/figure`), with access to files.
+// The Rust renderer (`crates/render-embed`), with access to files.
 
 import { readFileSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';

@@ -1,4 +1,4 @@
-//! The header of the website. `crates/course/src/course/header.rs` writes the same for the static pages.
+//! The header of the website. `crates/render-site/src/course/header.rs` writes the same for the static pages.
 
 use crate::ports;
 use scenario::say;

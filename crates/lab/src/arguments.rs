@@ -2,8 +2,8 @@
 
 use clap::{Args, Parser, Subcommand};
 use log_reader::{Assumption, DateOrder, Unit};
-use picture::Moment;
 use raft::NodeId;
+use render_picture::Moment;
 use scenario::Language;
 use sim::Time;
 use sim_search::{Bound, Fault, Share};

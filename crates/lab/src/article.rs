@@ -3,7 +3,7 @@
 use crate::arguments::Article;
 use crate::input::Source;
 use crate::{Result, built, print};
-use course::{Publication, publish};
+use render_site::{Publication, publish};
 use std::process::ExitCode;
 
 pub(crate) fn article(args: &Article) -> Result<ExitCode> {

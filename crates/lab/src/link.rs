@@ -3,8 +3,8 @@
 use crate::arguments::{Link, Text};
 use crate::input::Source;
 use crate::{Result, browser, built, input, print};
-use picture::Moment;
 use playback::Destination;
+use render_picture::Moment;
 use scenario::{Language, Run};
 use std::process::ExitCode;
 

@@ -102,7 +102,9 @@ fn run_command(command: Command) -> Result<ExitCode> {
         Command::Show(args) if args.follow => show::follow(&args),
         Command::Show(args) => show::show(&args),
         Command::Text(args) => link::text(&args),
-        Command::Picture { arguments } => Ok(picture::command("raft-lab picture", &arguments)),
+        Command::Picture { arguments } => {
+            Ok(render_picture::command("raft-lab picture", &arguments))
+        }
         Command::Render(args) => render::render(&args),
         Command::New(args) => new::new(&args),
         Command::Puzzle(args) => puzzle::puzzle(&args),

@@ -2,8 +2,8 @@
 
 use crate::arguments::Render;
 use crate::{Context, FAILED, Result, print};
-use figure::render_page;
 use output::{File, Replaces};
+use render_embed::render_page;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};

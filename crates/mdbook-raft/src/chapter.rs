@@ -3,7 +3,7 @@
 use crate::Book;
 use crate::fence::fences;
 use crate::markup::markup;
-use figure::{Error, escape};
+use render_embed::{Error, escape};
 
 /// A chapter of the book.
 pub(crate) struct Chapter<'a> {

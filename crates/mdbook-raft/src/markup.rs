@@ -2,7 +2,7 @@
 
 use crate::Book;
 use crate::fence::Fence;
-use figure::{Context, Error, Figure, Source};
+use render_embed::{Context, Error, Figure, Source};
 use std::path::Path;
 
 /// The replacement of a fence.

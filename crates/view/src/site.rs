@@ -1,7 +1,7 @@
 //! The sections of the website, which the header of every screen lists.
 //!
 //! `Section` lists the header's links, and `web/styles/site.css` has its styles. `web/src/site.rs` draws it in the
-//! page, and `course/src/course/header.rs` in the static pages. A copy of the player has no `data-course`
+//! page, and `render-site/src/course/header.rs` in the static pages. A copy of the player has no `data-course`
 //! attribute, and so omits the links to those.
 
 use crate::text::words::Language;

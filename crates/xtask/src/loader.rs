@@ -39,7 +39,7 @@ pub(crate) fn write() -> Outcome {
     )?;
     list_languages()?;
     include_style("embed.js", "web/embed.css")?;
-    include_style("embed-task.js", "crates/figure/src/task.css")
+    include_style("embed-task.js", "crates/render-embed/src/task.css")
 }
 
 /// Writes a stylesheet into the script that adopts it.

@@ -58,7 +58,7 @@ pub(crate) fn from_dist() -> Outcome {
 /// Compiles the WebAssembly of the npm packages, which does not need the page.
 pub(crate) fn compile_modules() -> Outcome {
     // Cargo omits link-time optimization for a crate that is also built as an `rlib`.
-    for package in ["playground", "figure"] {
+    for package in ["playground", "render-embed"] {
         let mut build = run::cargo(&["rustc", "--release", "--lib", "--crate-type", "cdylib"]);
         run::succeed(build.args(["--target", setup::wasm_target()?, "--package", package]))?;
     }
@@ -92,7 +92,7 @@ fn player() -> Outcome {
     fs::copy(project::root().join("LICENSE.md"), player.join("LICENSE.md"))
         .map_err(|why| format!("LICENSE.md: {why}"))?;
     site::copy_player(&player.join("page"))?;
-    bindings("figure", &player.join(ENGINE))?;
+    bindings("render-embed", &player.join(ENGINE))?;
     setup::node()?;
     for package in [&player, &folder()] {
         setup::licenses::copy_to(package)?;
@@ -168,8 +168,8 @@ fn bindings(package: &str, folder: &Path) -> Outcome {
     let target = setup::wasm_target()?;
     let bindgen = setup::wasm_bindgen()?;
     let opt = setup::wasm_opt()?;
-    let module =
-        project::root().join("target").join(target).join(format!("release/{package}.wasm"));
+    let file = format!("release/{}.wasm", package.replace('-', "_"));
+    let module = project::root().join("target").join(target).join(file);
     empty(folder)?;
     let mut bind = run::program(bindgen.join("wasm-bindgen"));
     bind.args(["--target", "web", "--out-name", ENGINE, "--out-dir"]).arg(folder).arg(&module);

@@ -38,8 +38,8 @@ impl Options {
 pub(crate) fn build(options: &Options) -> Outcome {
     page::build(Profile::Release)?;
     setup::editor::bundle_search_into(&project::dist())?;
-    workspace::build_course()?;
-    let course = project::root().join("target/debug/course");
+    workspace::build_site_renderer()?;
+    let course = project::root().join("target/debug/render-site");
     run::succeed(run::program(course).arg(project::dist()).args(&options.url))?;
     setup::editor::train_search_in(&project::dist())?;
     if let Some(url) = &options.url {

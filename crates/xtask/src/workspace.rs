@@ -36,14 +36,14 @@ pub(crate) fn build_program(name: &str) -> Outcome {
     run::succeed(cargo("build", &[name]).args(["--bin", name]))
 }
 
-/// Builds the program `course`, which writes the articles and the manual.
-pub(crate) fn build_course() -> Outcome {
+/// Builds the program `render-site`, which writes the articles and the manual.
+pub(crate) fn build_site_renderer() -> Outcome {
     let _lock = lock::acquire(ARTICLES_LOCK, WAITING_FOR_ARTICLES)?;
-    build_program("course")
+    build_program("render-site")
 }
 
-/// Waits until no other command is in [`build_course`]. Cargo would wait too, but without a reason.
-pub(crate) fn wait_for_course() -> Outcome {
+/// Waits until no other command is in [`build_site_renderer`]. Cargo would wait too, but without a reason.
+pub(crate) fn wait_for_site_renderer() -> Outcome {
     lock::acquire(ARTICLES_LOCK, WAITING_FOR_ARTICLES)?;
     Ok(())
 }

@@ -1,4 +1,4 @@
-// The interface of `crates/figure`. `cargo xtask package` builds it into this folder.
+// The interface of `crates/render-embed`. `cargo xtask package` builds it into this folder.
 
 type Read = (path: string) => Uint8Array | undefined;
 

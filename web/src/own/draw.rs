@@ -7,8 +7,8 @@ use scenario::say;
 use scenario::typography::needs_space;
 use view::stage::Press;
 use view::words::Language;
+use view_exercises::{Choice, Dots, Exercise, Msg, Proof, ViewModel, Workshop};
 use web_sys::HtmlInputElement;
-use workshop::{Choice, Dots, Exercise, Msg, Proof, ViewModel, Workshop};
 use yew::prelude::*;
 
 /// The links to all exercises.
@@ -27,11 +27,11 @@ pub(super) fn exercises(open: &Exercise, language: Language) -> Html {
                 aria-current={(it.name == open.name).then_some("page")}
             >
                 { sign }
-                <span>{ " " }{ workshop::row(language, &format!("name-{}", it.name)) }</span>
+                <span>{ " " }{ view_exercises::row(language, &format!("name-{}", it.name)) }</span>
             </a>
         }
     };
-    html! { <nav>{ for workshop::EXERCISES.iter().map(link) }</nav> }
+    html! { <nav>{ for view_exercises::EXERCISES.iter().map(link) }</nav> }
 }
 
 /// Everything below the header. `shared` is a link, and true if it was copied.
@@ -44,7 +44,7 @@ pub(super) fn exercise(
 ) -> Html {
     let [head, happened, matters] = &sheet.sentence;
     let act = sheet.act.clone();
-    let console = workshop::console(workshop);
+    let console = view_exercises::console(workshop);
     let press =
         notify.filter_reform(move |press| if press == Press::Button { act.clone() } else { None });
     let button = |(place, (says, msg)): (usize, &(String, Msg))| {
@@ -300,7 +300,7 @@ fn reference(workshop: &Workshop, language: Language) -> Html {
             }
             <details>
                 <summary>{ say!(language, "exercise.api") }</summary>
-                <pre tabindex="0" lang="en" translate="no">{ workshop::API }</pre>
+                <pre tabindex="0" lang="en" translate="no">{ view_exercises::API }</pre>
             </details>
         </div>
     }

@@ -3,7 +3,7 @@
 use scenario::say;
 use serde::Serialize;
 use view::words::Language;
-use workshop::{CellView, Mark, Tone, Workshop};
+use view_exercises::{CellView, Mark, Tone, Workshop};
 
 #[derive(Serialize)]
 pub(super) struct Contents<'a> {
@@ -27,8 +27,8 @@ struct Section {
 
 impl<'a> Contents<'a> {
     pub(super) fn of(workshop: &'a Workshop, language: Language) -> Self {
-        let cells = workshop::cells(workshop, language);
-        let marked = workshop::marks(workshop, language);
+        let cells = view_exercises::cells(workshop, language);
+        let marked = view_exercises::marks(workshop, language);
         let description = marked.iter().find(|it| it.tone == Tone::Wrong).map_or_else(
             || say!(language, "exercise.keys").to_owned(),
             |it| format!("{} {}: {}", say!(language, "exercise.line"), it.line, it.says),
@@ -44,7 +44,7 @@ impl<'a> Contents<'a> {
             code: workshop.code(),
             edition: cells.first().map_or(0, |it| it.edition),
             description,
-            api: workshop::API,
+            api: view_exercises::API,
             sections: cells.into_iter().map(section).collect(),
             marks,
         }

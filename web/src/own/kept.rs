@@ -2,7 +2,7 @@
 
 use crate::ports;
 use std::cell::RefCell;
-use workshop::{Exercise, Kept, Msg, Request, Workshop};
+use view_exercises::{Exercise, Kept, Msg, Request, Workshop};
 
 /// The separator between earlier versions of the code.
 const BETWEEN: &str = "\0";
@@ -17,15 +17,15 @@ pub(super) fn restore_unsaved(workshop: &mut Workshop, has_link: bool) -> Vec<Re
     let name = workshop.exercise().name;
     let mut newest = None;
     for (_, code) in UNSAVED.with_borrow(Clone::clone).into_iter().filter(|it| it.0 == name) {
-        workshop::archive(workshop, newest.insert(code));
+        view_exercises::archive(workshop, newest.insert(code));
     }
     if has_link {
         return Vec::new();
     }
     let Some(code) = newest else { return Vec::new() };
     let stored = workshop.code().to_owned();
-    workshop::archive(workshop, &stored);
-    workshop.update(Msg::Type(workshop::WHOLE_FILE, code))
+    view_exercises::archive(workshop, &stored);
+    workshop.update(Msg::Type(view_exercises::WHOLE_FILE, code))
 }
 
 fn key(exercise: &Exercise, part: &str) -> String {
@@ -61,7 +61,7 @@ impl Stored {
             && let Some(earlier) = &self.earlier
         {
             for version in earlier.split(BETWEEN) {
-                workshop::archive(workshop, version);
+                view_exercises::archive(workshop, version);
             }
         }
         if self.code == known.code { None } else { self.code.clone() }
@@ -69,14 +69,14 @@ impl Stored {
 
     /// Shows what another tab has stored.
     pub(super) fn follow(&mut self, workshop: &mut Workshop) -> Vec<Request> {
-        self.refresh(workshop).map_or(Vec::new(), |code| workshop::follow(workshop, code))
+        self.refresh(workshop).map_or(Vec::new(), |code| view_exercises::follow(workshop, code))
     }
 
     /// Stores the code and its earlier versions, and tells the workshop whether that worked.
     pub(super) fn keep(&mut self, workshop: &mut Workshop, kept: &Kept) {
         // A suspended tab misses storage events, and is about to overwrite newer code.
         if let Some(newer) = self.refresh(workshop) {
-            workshop::archive(workshop, &newer);
+            view_exercises::archive(workshop, &newer);
         }
         let exercise = workshop.exercise();
         let write = |part, value: Option<&str>| {
@@ -85,19 +85,19 @@ impl Stored {
             })
         };
         // The stored code is overwritten only once its archived copy is safe.
-        let earlier = workshop::earlier(workshop).join(BETWEEN);
+        let earlier = view_exercises::earlier(workshop).join(BETWEEN);
         let is_saved = write("earlier", Some(&earlier))
             && write("code", kept.code.as_deref())
             && write("done", kept.is_done.then_some("yes"));
         UNSAVED.with_borrow_mut(|all| {
             all.retain(|it| it.0 != exercise.name);
             if !is_saved {
-                let versions = workshop::earlier(workshop).iter().chain(&kept.code);
+                let versions = view_exercises::earlier(workshop).iter().chain(&kept.code);
                 all.extend(versions.map(|code| (exercise.name, code.clone())));
             }
             ports::set_saved(ports::Work::Code, all.is_empty());
         });
-        workshop::set_saved(workshop, is_saved);
+        view_exercises::set_saved(workshop, is_saved);
         *self = Self::read(exercise);
     }
 }

@@ -1,4 +1,4 @@
-//! The exercises: a [`workshop::ViewModel`] drawn with Yew, and the messages that go back.
+//! The exercises: a [`view_exercises::ViewModel`] drawn with Yew, and the messages that go back.
 
 mod draw;
 mod editor;

@@ -14,7 +14,7 @@ use view::choice::Theme;
 use view::user_code::UserCode;
 use view::words::Language;
 use view::{Route, Section};
-use workshop::{Msg, Request, ViewModel, Workshop};
+use view_exercises::{Msg, Request, ViewModel, Workshop};
 use yew::prelude::*;
 
 /// The time after the last key at which the code is read, in milliseconds.
@@ -215,7 +215,7 @@ impl Own {
             // In one column the picture stands above the code.
             ports::window().scroll_to_with_x_and_y(0.0, 0.0);
         }
-        let counts = matches!(msg, Msg::Hear(workshop::News::Held(..)));
+        let counts = matches!(msg, Msg::Hear(view_exercises::News::Held(..)));
         let requests = workshop.update(msg);
         let redraws =
             !counts || !requests.is_empty() || REDRAW_MS < js_sys::Date::now() - self.drawn_at;

@@ -3,9 +3,9 @@
 use super::editor::Contents;
 use crate::workers::{Pool, Sandbox, WorkerEvent};
 use std::rc::Rc;
+use view_exercises::{Job, Msg, Work};
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
-use workshop::{Job, Msg, Work};
 
 /// The longest time for one run, which the page then plays itself.
 const LONGEST_RUN_MS: u32 = 10_000;
@@ -39,7 +39,7 @@ impl Engine {
         let edited = on_msg.clone();
         let edits = Closure::new(move |input: JsValue| {
             edited(match input.as_string() {
-                Some(code) => Msg::Type(workshop::WHOLE_FILE, code),
+                Some(code) => Msg::Type(view_exercises::WHOLE_FILE, code),
                 None => Msg::Fold(input.as_f64().unwrap_or_default() as usize),
             });
         });

@@ -54,7 +54,7 @@ pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> R
         }
         print(&text(&study, &report, replays, home, language))?;
     } else if args.svg {
-        print(&picture::plot_file(&report, Theme::Light, language))?;
+        print(&render_picture::plot_file(&report, Theme::Light, language))?;
     } else {
         for limit in &report.limits {
             note!("note: {limit}");

@@ -8,7 +8,7 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use workshop::{Kept, Msg, Request, ViewModel, Workshop};
+use view_exercises::{Kept, Msg, Request, ViewModel, Workshop};
 
 /// The exit code, the output and the errors of a command in this folder.
 fn lab(folder: &Path, words: &[&str]) -> (i32, String, String) {

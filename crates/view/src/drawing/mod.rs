@@ -1,11 +1,11 @@
 //! The lab's panels, laid out once for the page and for pictures.
 //!
 //! A panel is a tree of [`Shape`]s with their paint. `web/src/panel/shape.rs` translates it to Yew,
-//! and `picture/src/shape.rs` to SVG text. The page adds only what takes input.
+//! and `render-picture/src/shape.rs` to SVG text. The page adds only what takes input.
 //! The log table is HTML on the page, so its cells are closed lists of [`CellMark`]s, which both
 //! renderers match in full. Its lanes are shapes.
 //!
-//! | Panel | Layout in `view/src` | Values | Page, in `web/src` | Picture, in `picture/src` |
+//! | Panel | Layout in `view/src` | Values | Page, in `web/src` | Picture, in `render-picture/src` |
 //! | --- | --- | --- | --- | --- |
 //! | ring, role diagram, timeline | `drawing` | a tree of `Shape`s, with colours by their meaning | `panel/shape.rs` | `shape.rs` |
 //! | log table | `panel/table.rs`, `geometry/folds.rs`, `drawing/logs.rs` | the indexes of each column, and the `CellMark`s of each cell | `panel/logs/table.rs` | `logs` |

@@ -16,7 +16,7 @@ impl Job {
     /// The job after a change to this file; none if it is a source of the playground itself.
     pub(super) fn after_change(file: &Path) -> Option<Self> {
         const SHARED: [&str; 4] = [
-            "crates/course",
+            "crates/render-site",
             "crates/scenario/lessons/runs",
             "crates/scenario/lessons/tasks",
             "web/course",
@@ -34,12 +34,12 @@ impl Job {
     }
 
     fn run(&self, folder: &Path) -> Outcome {
-        let mut course = run::program(project::root().join("target/debug/course"));
+        let mut course = run::program(project::root().join("target/debug/render-site"));
         course.arg(folder);
         match self {
             Self::All => {
                 setup::editor::bundle_search_into(folder)?;
-                workspace::build_course()?;
+                workspace::build_site_renderer()?;
                 run::succeed(&mut course)?;
                 setup::editor::train_search_in(folder)
             }

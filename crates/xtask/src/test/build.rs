@@ -15,7 +15,7 @@ const NO_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 /// Checks the native crates, and the page for its own target alone, because its libraries are large.
 pub(super) fn clippy() -> Outcome {
     setup::components()?;
-    workspace::wait_for_course()?;
+    workspace::wait_for_site_renderer()?;
 
     let mut native = workspace::cargo("clippy", &[]);
     let native = run::succeed(native.arg("--all-targets").args(NO_WARNINGS));

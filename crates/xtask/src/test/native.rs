@@ -16,7 +16,7 @@ const OTHERS: [&str; 5] = [
 
 /// Runs the tests that need nothing but the sources: of the plan's packages, or of all.
 pub(super) fn native(plan: &Plan, counts: &mut Counts) -> Outcome {
-    workspace::wait_for_course()?;
+    workspace::wait_for_site_renderer()?;
 
     let packages: Vec<&str> = plan.packages.iter().map(String::as_str).collect();
     let mut test = workspace::cargo("test", &packages);

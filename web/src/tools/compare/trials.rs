@@ -92,7 +92,7 @@ impl StudyPanel<'_> {
         let report = Rc::clone(&study.report);
         let theme = study.theme;
         let save_svg = move |_| {
-            let svg = picture::plot_file(&report, theme, language);
+            let svg = render_picture::plot_file(&report, theme, language);
             ports::save("failover.svg", &svg, "image/svg+xml");
         };
 

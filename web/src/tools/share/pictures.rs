@@ -1,6 +1,6 @@
 //! The pictures of the Share dialog, which are drawn once for each choice.
 
-use picture::Passage;
+use render_picture::Passage;
 use std::rc::Rc;
 use view::animation::AnimationOptions;
 use view::choice::{Panel, Tab};
@@ -72,14 +72,15 @@ fn still(store: &Store) -> Result<String, String> {
     let stage = is_staged.then(|| Plan::of(&store.scenario())).flatten();
     let panels = [Panel::Cluster, Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
     let panels = panels[..if stage.is_some() { 1 } else { 3 }].to_vec();
-    let picture = picture::Picture { panels, theme: Chrome::of(store).theme, ..Default::default() };
+    let picture =
+        render_picture::Picture { panels, theme: Chrome::of(store).theme, ..Default::default() };
     picture.draw_on(store, stage).map_err(|why| why.to_string())
 }
 
 fn whole_run(store: &Store) -> Option<String> {
     let panels = vec![Panel::Cluster, Panel::Timeline];
     let theme = Chrome::of(store).theme;
-    picture::Picture { panels, theme, ..Default::default() }.draw(store).ok()
+    render_picture::Picture { panels, theme, ..Default::default() }.draw(store).ok()
 }
 
 fn at_first_step(store: &Store) -> Store {
@@ -95,7 +96,8 @@ fn at_first_step(store: &Store) -> Store {
 /// The current moment as an embed shows it.
 fn embedded(store: &Store) -> Option<String> {
     let stage = Plan::of(&store.scenario());
-    let mut picture = picture::Picture { theme: Chrome::of(store).theme, ..Default::default() };
+    let mut picture =
+        render_picture::Picture { theme: Chrome::of(store).theme, ..Default::default() };
     if store.algorithm_word().is_some() {
         picture.panels = vec![Panel::Tab(Tab::Why), Panel::Tab(Tab::Logs)];
         return picture.draw(store).ok();
@@ -108,7 +110,7 @@ fn embedded(store: &Store) -> Option<String> {
 
 fn animation(store: &Store, film: AnimationOptions) -> Result<String, String> {
     let AnimationOptions { from, until, slower, panels, theme } = film;
-    let picture = picture::Picture { panels, theme, ..Default::default() };
+    let picture = render_picture::Picture { panels, theme, ..Default::default() };
     let passage = Passage { from, until, slower: f64::from(slower) };
     picture.play(store, passage).map_err(|why| why.to_string())
 }

@@ -1,9 +1,0 @@
-//! `raft-picture`: draws a moment of a run; see [`picture::command`].
-
-use std::env;
-use std::process::ExitCode;
-
-fn main() -> ExitCode {
-    let words: Vec<String> = env::args().skip(1).collect();
-    picture::command("raft-picture", &words)
-}

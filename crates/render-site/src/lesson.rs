@@ -1,0 +1,185 @@
+//! A lesson as the lesson view shows it, step by step.
+
+use crate::Outcome;
+use render_embed::percent_encode;
+use scenario::{Language, Scenario, lessons};
+use sim::{MessageKind, Time};
+use view::Page;
+use view::choice::Theme;
+use view::msg::Msg;
+use view::panel::{LessonPanel, Pinned};
+use view::stage::{Flight, Lane, Scene};
+use view::store::Store;
+
+/// A built-in lesson, or a teacher's own.
+#[derive(Debug)]
+pub(crate) struct Lesson {
+    /// The fragment that opens it.
+    pub(crate) address: String,
+    pub(crate) scenario: Scenario,
+    /// The fragment that opens its goal with buttons, if that has any. The other steps are recordings without them.
+    pub(crate) task: Option<String>,
+}
+
+/// One note with its picture.
+#[derive(Debug)]
+pub(crate) struct Step {
+    pub(crate) time: Time,
+    /// The times of the actions and the changes of role up to then.
+    pub(crate) events: Vec<Time>,
+    pub(crate) note: String,
+    pub(crate) question: Option<Question>,
+    /// The task, and the conclusion after it.
+    pub(crate) goal: Option<[String; 2]>,
+    /// The picture; none if the lesson does not fit the stage.
+    pub(crate) scene: Option<Scene>,
+    pub(crate) pinned: Option<Pinned>,
+    /// The ways in which the run has left Raft so far.
+    pub(crate) modifications: Option<String>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Question {
+    pub(crate) text: String,
+    /// The answers, each with true if it is right.
+    pub(crate) answers: Vec<(String, bool)>,
+}
+
+impl Lesson {
+    pub(crate) fn built_in(name: &str) -> Outcome<Self> {
+        let lesson = lessons::find(name)
+            .ok_or(format!("expected a built-in lesson, such as old-entry, found {name:?}"))?;
+        Ok(Self { address: format!("lesson/{name}"), scenario: lesson.scenario(), task: None })
+    }
+
+    pub(crate) fn own(mut scenario: Scenario) -> Self {
+        let task = if scenario.is_operated() { Some(address(&scenario)) } else { None };
+        for goal in &mut scenario.teaching.goals {
+            goal.buttons.clear();
+            goal.wrong_choices.clear();
+            goal.puzzle = None;
+        }
+        Self { address: address(&scenario), scenario, task }
+    }
+
+    /// The name of a built-in lesson.
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.address.strip_prefix("lesson/")
+    }
+
+    pub(crate) fn step_count(&self) -> usize {
+        self.scenario.notes.len()
+    }
+
+    /// The fragment that opens this step, counted from 1.
+    pub(crate) fn step_address(&self, number: usize) -> String {
+        if number <= 1 { self.address.clone() } else { format!("{};step.{number}", self.address) }
+    }
+
+    /// The step as the playground opens it by its address.
+    pub(crate) fn step(&self, number: usize, language: Language) -> Outcome<Step> {
+        let count = self.step_count();
+        if !(1..=count).contains(&number) {
+            return Err(format!(
+                "expected a step from 1 to {count}, one for each note, found {number}"
+            ));
+        }
+
+        let mut store = open(&format!("{};step.{number}", self.address), language);
+        let page = Page::of(&mut store, false);
+        let view = &page.lesson.ok_or(format!("step {number} cannot be opened"))?;
+        let goal = store.playback().lesson().and_then(|lesson| lesson.goal());
+        let (scene, modifications) = match page.stage {
+            Some(stage) => (Some(still(stage.narration.scene)), stage.modifications),
+            None => Default::default(),
+        };
+
+        Ok(Step {
+            time: store.timeline().now(),
+            events: events(&store),
+            note: view.note.clone(),
+            question: Question::of(view, &store),
+            goal: goal.map(|it| [&it.text, &it.reason].map(|text| text.read(language).to_owned())),
+            scene,
+            pinned: page.run.pinned.as_deref().cloned(),
+            modifications,
+        })
+    }
+}
+
+fn address(scenario: &Scenario) -> String {
+    format!("scenario/{}", percent_encode(&scenario::print(scenario)))
+}
+
+fn events(store: &Store) -> Vec<Time> {
+    let branch = store.timeline().branch();
+    let actions = branch.script().acts.iter().map(|action| action.at);
+    let changes = branch.history().changes().iter().map(|change| change.time);
+    actions.chain(changes).filter(|time| *time <= store.timeline().now()).collect()
+}
+
+/// The playground at an address, once it has reached its moment.
+pub(crate) fn open(fragment: &str, language: Language) -> Store {
+    let mut store = Store::open("", fragment, language, Theme::Light);
+    arrive(&mut store);
+    store
+}
+
+/// Finishes a seek, which the store does piece by piece.
+pub(crate) fn arrive(store: &mut Store) {
+    while store.is_on_its_way() || store.playback().pair().is_some_and(|pair| pair.lags) {
+        store.dispatch(Msg::Tick(0.0));
+    }
+}
+
+impl Question {
+    fn of(view: &LessonPanel, store: &Store) -> Option<Self> {
+        let shown = view.question.as_ref()?;
+        let written = store.playback().open_question()?;
+        let answers = shown.answers.iter().zip(&written.answers);
+        let answers = answers.map(|(shown, written)| (shown.label.clone(), written.is_right));
+        Some(Self { text: shown.text.clone(), answers: answers.collect() })
+    }
+}
+
+/// A scene that neither moves nor takes clicks, with one message for each direction of a link.
+fn still(mut scene: Scene) -> Scene {
+    scene.hint.clear();
+    scene.answers.clear();
+    scene.is_free = false;
+    let stage = &mut scene.stage;
+    for server in &mut stage.servers {
+        server.ring = None;
+    }
+
+    // A message that starts in another lane, or is lost on its way to a crashed server, would seem to be another's.
+    let lane = |id| stage.servers.iter().find(|it| it.id == id).map_or(Lane::Down, |it| it.lane);
+    stage.flights.retain(|flight: &Flight| {
+        let starts_at_sender = (lane(flight.id.from).height() - flight.ends[0].1).abs() < 1.0;
+        let outlives_leader =
+            lane(flight.id.from) == Lane::Down && flight.kind == MessageKind::Entries;
+        (starts_at_sender || outlives_leader) && lane(flight.id.to) != Lane::Down
+    });
+
+    // A follower that has accepted entries since no longer rejects.
+    let accepting =
+        stage.servers.iter().filter(|server| server.log.iter().any(|entry| entry.is_writing));
+    stage.flights.retain(|flight| {
+        flight.kind != MessageKind::Refusal || accepting.clone().all(|it| it.id != flight.id.from)
+    });
+
+    // Messages on one path would cover each other. A heartbeat says the least, and the newest the most.
+    stage.flights.sort_by_key(|it| {
+        (it.id.from, it.id.to, it.kind == MessageKind::Heartbeat, std::cmp::Reverse(it.id))
+    });
+    stage.flights.dedup_by_key(|it| (it.id.from, it.id.to));
+
+    // A message that goes down stands halfway. Any other stays beside its sender, so that it covers neither one in
+    // the other direction nor a server that it passes.
+    for flight in &mut stage.flights {
+        let goes_down = flight.ends[0].1 + 1.0 < flight.ends[1].1;
+        let columns = f32::from(flight.id.from.number().abs_diff(flight.id.to.number()));
+        flight.way = if goes_down { 0.45 } else { 0.2 / (columns * columns) };
+    }
+    scene
+}

@@ -1,0 +1,33 @@
+//! The key of a picture: the meaning of each symbol in it.
+
+use crate::texts::Texts;
+use maud::{Markup, PreEscaped, html};
+use render_picture::message_symbol;
+use scenario::say;
+use view::stage::Scene;
+
+pub(super) fn key(scene: &Scene, texts: &Texts) -> Markup {
+    let language = texts.language;
+    let stage = &scene.stage;
+    let entries = || stage.servers.iter().flat_map(|server| &server.log);
+    let mut kinds: Vec<_> = stage.flights.iter().map(|flight| flight.kind).collect();
+    kinds.sort_by_key(|kind| kind.id());
+    kinds.dedup();
+
+    html! {
+        p.key {
+            span { (texts.get("key-colour")) }
+            @for kind in kinds {
+                span { (PreEscaped(message_symbol(kind))) (language.part("message", kind.id(), 1)) }
+            }
+            @if stage.flights.iter().any(|flight| flight.is_doomed) {
+                span { b { "✕ " } (texts.get("key-lost")) }
+            }
+            @if !stage.cuts.is_empty() { span { i.cut {} (texts.get("key-partition")) } }
+            @if entries().any(|entry| entry.is_writing) { span { i.hatched {} (texts.get("key-writing")) } }
+            @if entries().any(|entry| entry.conflicts) {
+                span { s { (texts.get("key-entry")) } " " (say!(language, "legend-conflict")) }
+            }
+        }
+    }
+}
