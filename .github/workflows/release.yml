@@ -47,7 +47,7 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install
-      - run: cargo install --locked --path crates/lab --target-dir target
+      - run: cargo install --locked --path crates/raft-lab --target-dir target
       - run: |
           raft-lab check crates/scenario/lessons crates/scenario/corpus
           raft-lab new "$RUNNER_TEMP/new.raft"

@@ -6,7 +6,7 @@ import js from '@eslint/js';
 
 /** Files that were there before the check. */
 const OLDER = [
-  'crates/playground/package/*.js',
+  'crates/npm-engine/package/*.js',
   'web/{embed,worker}.js',
   'web/gallery/**',
   'web/styles/{broken,cluster,compare,controls,drawer,embed,front,layout}.css',

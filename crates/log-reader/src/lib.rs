@@ -55,17 +55,17 @@
 //! # Invariants
 //!
 //! - The log of a simulated run yields exactly the violations that the simulator found
-//!   (`crates/lab/tests/suite/show.rs`).
+//!   (`crates/raft-lab/tests/suite/show.rs`).
 //! - A violation rests only on what lines state, never on inference (`tests/suite/believable.rs`,
 //!   `tests/suite/verdicts.rs`).
 //! - Symptoms are reported without any role line, and one refused vote does not prove a leader
-//!   (`crates/lab/tests/suite/outages.rs`).
+//!   (`crates/raft-lab/tests/suite/outages.rs`).
 //! - A log that is read while it grows gives the same result as one that is read at once
 //!   (`tests/suite/growing.rs`).
-//! - An exported log gives the same report, and has no other line (`crates/lab/tests/suite/exports.rs`).
+//! - An exported log gives the same report, and has no other line (`crates/raft-lab/tests/suite/exports.rs`).
 //! - Arbitrary text causes no panic (`no_text_makes_it_panic`).
 //! - Every format has a sample that is read differently without its patterns (`tests/samples`).
-//! - The reported leaders and outages match those of a real cluster (`crates/lab/tests/real.rs`).
+//! - The reported leaders and outages match those of a real cluster (`crates/raft-lab/tests/real.rs`).
 
 #![no_std]
 #![forbid(unsafe_code)]

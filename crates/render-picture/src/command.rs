@@ -2,7 +2,7 @@
 
 use crate::{Passage, Picture, mermaid, palette};
 use clap::{CommandFactory, FromArgMatches, Parser};
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use scenario::{OpenError, OpenedRun, Run};
 use sim::Time;
 use std::fs;
@@ -120,9 +120,10 @@ pub fn command(name: &str, words: &[String]) -> ExitCode {
 
 fn write(bytes: Vec<u8>, args: &Arguments) -> Result<(), String> {
     match &args.output {
-        Some(path) => {
-            output::write(&[File::new(path, bytes, Replaces::SameType)], &[Path::new(&args.run)])
-        }
+        Some(path) => output_files::write(
+            &[File::new(path, bytes, Replaces::SameType)],
+            &[Path::new(&args.run)],
+        ),
         None => stdout().write_all(&bytes).map_err(|why| why.to_string()),
     }
 }

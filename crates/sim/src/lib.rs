@@ -50,7 +50,7 @@
 //!   (`crates/view/tests/suite/manual.rs`).
 //! - A forced recovery (`cluster/recovery.rs`) loses exactly the writes that
 //!   `play/recovery_cost.rs` predicts (`tests/suite/recovery.rs`), and the same as real etcd
-//!   (`crates/lab/tests/real.rs`).
+//!   (`crates/raft-lab/tests/real.rs`).
 //! - A link that omits a setting always gets the same value, even if the engine's default changes
 //!   (`crates/scenario/tests/links.txt`).
 //! - A debug build asserts `cluster/invariants.rs` after every step, so that the random tests find

@@ -58,7 +58,7 @@ pub(crate) fn from_dist() -> Outcome {
 /// Compiles the WebAssembly of the npm packages, which does not need the page.
 pub(crate) fn compile_modules() -> Outcome {
     // Cargo omits link-time optimization for a crate that is also built as an `rlib`.
-    for package in ["playground", "render-embed"] {
+    for package in ["npm-engine", "render-embed"] {
         let mut build = run::cargo(&["rustc", "--release", "--lib", "--crate-type", "cdylib"]);
         run::succeed(build.args(["--target", setup::wasm_target()?, "--package", package]))?;
     }
@@ -72,7 +72,7 @@ pub(crate) fn install() -> Outcome {
     let root = root.and_then(|it| std::path::absolute(it).ok());
     let root = root.ok_or("expected a folder in CARGO_INSTALL_ROOT, CARGO_HOME or HOME")?;
     page::build(Profile::Release)?;
-    let mut install = run::cargo(&["install", "--locked", "--force", "--path", "crates/lab"]);
+    let mut install = run::cargo(&["install", "--locked", "--force", "--path", "crates/raft-lab"]);
     run::succeed(install.arg("--root").arg(&root))?;
     let page = root.join(LAB_PAGE);
     empty(&page)?;
@@ -158,9 +158,9 @@ fn program_folder() -> Outcome<String> {
 
 fn engine() -> Outcome {
     let folder = folder();
-    bindings("playground", &folder)?;
+    bindings("npm-engine", &folder)?;
     without_browser(&folder.join(format!("{ENGINE}.d.ts")))?;
-    written_files("crates/playground/package", &folder)
+    written_files("crates/npm-engine/package", &folder)
 }
 
 /// Writes the WebAssembly of a built crate into a folder, with its JavaScript bindings and its licences.

@@ -17,7 +17,7 @@
 //! elections.
 //!
 //! Invariants: a trial depends only on its plan and its seed, and its link shows the measured times
-//! (`lab/tests/suite/failover.rs`). Another client's write fails during an outage, and succeeds at other times
+//! (`raft-lab/tests/suite/failover.rs`). Another client's write fails during an outage, and succeeds at other times
 //! (`downtime.rs` beside it).
 
 mod catch_up;

@@ -2,7 +2,7 @@
 //!
 //! `ServerFault`, `LinkFault` and `NetworkFault` list the faults, and `sim/src/play/faults.rs` has the actions that
 //! end each alone. The liveness checks, the ring, the stage, Status, the sentence and `raft-lab run` all use these
-//! lists (`lab/tests/suite/faults.rs`).
+//! lists (`raft-lab/tests/suite/faults.rs`).
 //!
 //! `Health` counts what is true now. `Forecast` plays copies of the world ahead from an `Origin`, and then repairs
 //! faults in further copies. `StateReport` has the words and the buttons of either. An origin depends only on the

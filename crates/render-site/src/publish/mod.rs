@@ -11,7 +11,7 @@ use crate::texts::Texts;
 use crate::{Outcome, files, render};
 use earlier::EarlierArticle;
 use maud::html;
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use scenario::{Language, Scenario};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -66,7 +66,7 @@ pub fn publish(publication: Publication<'_>) -> Outcome<Vec<String>> {
     // A file that is there already needs no permission. It may be the teacher's own, if the folder has the sources.
     files.retain(|file| !fs::read(&file.path).is_ok_and(|old| old == file.contents));
     let inputs: Vec<&Path> = text.into_iter().chain([lesson]).collect();
-    output::write(&files, &inputs)?;
+    output_files::write(&files, &inputs)?;
     Ok(warnings)
 }
 

@@ -8,7 +8,7 @@
 //! and folds them back for the text, the story, the timeline and Undo. `Ring::with_sites` places the servers in
 //! boxes.
 //!
-//! A write takes the round trip to a majority, and a distant cluster violates nothing (`lab/tests/suite/sites.rs`).
+//! A write takes the round trip to a majority, and a distant cluster violates nothing (`raft-lab/tests/suite/sites.rs`).
 //!
 //! Invariant: distance is no fault. It adds to every link's latency, and no action changes it.
 

@@ -20,7 +20,7 @@ pub(super) fn clippy() -> Outcome {
     let mut native = workspace::cargo("clippy", &[]);
     let native = run::succeed(native.arg("--all-targets").args(NO_WARNINGS));
     // In the development page's profile, it shares that build's macros.
-    let mut wasm = cargo(&["clippy", "--package", "web", "--package", "playground"]);
+    let mut wasm = cargo(&["clippy", "--package", "web", "--package", "npm-engine"]);
     wasm.args(["--target", setup::wasm_target()?, "--profile", Profile::Development.name()]);
     native.and(run::succeed(wasm.args(NO_WARNINGS)))
 }

@@ -6,7 +6,7 @@ use crate::judge::{Checked, examine};
 use crate::own::Server;
 use crate::parallel::Workers;
 use crate::{FAILED, Result, UNREADABLE, junit, own, print, processors};
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use scenario::Language;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -73,7 +73,7 @@ fn write_junit(args: &Check, checked: &[Checked], start: Instant) -> Result<()> 
 
     let mut inputs: Vec<&Path> = checked.iter().map(|case| Path::new(&case.name)).collect();
     inputs.extend(args.server.as_deref());
-    output::write(&[report], &inputs)
+    output_files::write(&[report], &inputs)
 }
 
 /// The line with the numbers of passed and failed scenarios.

@@ -70,7 +70,7 @@ fn root() -> PathBuf {
 fn the_manual_has_no_dead_link() {
     let mut dead = Vec::new();
     let mut count = 0;
-    for folder in ["", "docs", "crates/raft", "crates/playground/package", "web/player"] {
+    for folder in ["", "docs", "crates/raft", "crates/npm-engine/package", "web/player"] {
         let folder = root().join(folder);
         for entry in fs::read_dir(&folder).unwrap() {
             let file = entry.unwrap().path();

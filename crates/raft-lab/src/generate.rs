@@ -5,7 +5,7 @@ use crate::{Context, Result};
 use clap::{Command, CommandFactory, ValueEnum};
 use clap_complete::{Generator, Shell};
 use clap_mangen::Man;
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -25,7 +25,7 @@ pub(crate) fn generate(folder: &Path) -> Result<ExitCode> {
         files.push(File::new(path, script, Replaces::EarlierVersion));
     }
 
-    output::write(&files, &[])?;
+    output_files::write(&files, &[])?;
     Ok(ExitCode::SUCCESS)
 }
 

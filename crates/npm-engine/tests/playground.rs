@@ -1,6 +1,6 @@
 //! A program's calls to a playground, and their results.
 
-use playground::{Options, Playground, Reached};
+use npm_engine::{Options, Playground, Reached};
 
 fn fresh() -> Playground {
     Playground::new(&Options { servers: Some(3), seed: Some(7), ..Options::default() })

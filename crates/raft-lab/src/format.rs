@@ -3,7 +3,7 @@
 use crate::arguments::Fmt;
 use crate::input::Source;
 use crate::{Context, FAILED, Result, print};
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use scenario::Language;
 use std::process::ExitCode;
 
@@ -31,7 +31,7 @@ pub(crate) fn format(args: &Fmt) -> Result<ExitCode> {
             }
         } else if let Some(file) = &source.file {
             if !is_formatted {
-                output::write(&[File::new(file, formatted, Replaces::EarlierVersion)], &[])?;
+                output_files::write(&[File::new(file, formatted, Replaces::EarlierVersion)], &[])?;
             }
         } else {
             print(&formatted)?;

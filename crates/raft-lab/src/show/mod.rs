@@ -11,7 +11,7 @@ pub(crate) use follow::follow;
 use crate::arguments::Show;
 use crate::{Context, FAILED, Result, browser, page, print};
 use log_reader::{Assumption, DateOrder, Options, Pattern, Unit};
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use playback::messages::{broken_pattern, log_refusal};
 use playback::{OpenLog, Reading};
 use std::fs;
@@ -57,11 +57,11 @@ fn write_page(args: &Show, log: &OpenLog) -> Result<()> {
     // The browser reads the file after this command has ended, so it cannot be removed here.
     let file = match &args.output {
         Some(file) => file.clone(),
-        None => output::private_file("raft-log-", ".html").context("the temporary folder")?,
+        None => output_files::private_file("raft-log-", ".html").context("the temporary folder")?,
     };
     let mut inputs: Vec<&Path> = args.log.iter().map(Path::new).collect();
     inputs.extend(args.patterns.iter().map(PathBuf::as_path));
-    output::write(&[File::new(&file, page, Replaces::SameType)], &inputs)?;
+    output_files::write(&[File::new(&file, page, Replaces::SameType)], &inputs)?;
 
     if args.open {
         // As a path: in an address, a # in its name would end it.

@@ -2,7 +2,7 @@
 //!
 //! # Invariants
 //!
-//! `crates/lab/tests/suite/outputs.rs` tests them through each command.
+//! `crates/raft-lab/tests/suite/outputs.rs` tests them through each command.
 //!
 //! - A file is replaced in one step, so a failure leaves the old one whole.
 //! - An input is never replaced, and any other file only as its [`Replaces`] allows.

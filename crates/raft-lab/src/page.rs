@@ -4,7 +4,7 @@ use crate::arguments::{Page, PageOption};
 use crate::{Context, Result, built, link, print};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
@@ -13,9 +13,10 @@ pub(crate) fn page(args: &Page) -> Result<ExitCode> {
     let run = link::fragment(&args.run)?;
     let page = single_file(&args.page, &run, args.host.playground_url()?)?;
     match &args.output {
-        Some(path) => {
-            output::write(&[File::new(path, page, Replaces::SameType)], &[Path::new(&args.run)])?
-        }
+        Some(path) => output_files::write(
+            &[File::new(path, page, Replaces::SameType)],
+            &[Path::new(&args.run)],
+        )?,
         None => print(&page)?,
     }
     Ok(ExitCode::SUCCESS)

@@ -2,7 +2,7 @@
 
 use crate::arguments::Render;
 use crate::{Context, FAILED, Result, print};
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use render_embed::render_page;
 use std::collections::BTreeSet;
 use std::fs;
@@ -57,7 +57,7 @@ pub(crate) fn render(args: &Render) -> Result<ExitCode> {
         return Ok(ExitCode::from(FAILED));
     }
 
-    output::write(&changed, &[])?;
+    output_files::write(&changed, &[])?;
     print(&format!("figures: {figures}; pages changed: {} of {}\n", changed.len(), pages.len()))?;
     Ok(ExitCode::SUCCESS)
 }

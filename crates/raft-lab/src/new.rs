@@ -2,7 +2,7 @@
 
 use crate::arguments::New;
 use crate::{Result, print};
-use output::{File, Replaces};
+use output_files::{File, Replaces};
 use sim_js::COURSE;
 use std::process::ExitCode;
 
@@ -34,7 +34,7 @@ pub(crate) fn new(args: &New) -> Result<ExitCode> {
         files.push(File::new(&test, *text, Replaces::Nothing));
         tests.push(test);
     }
-    output::write(&files, &[])?;
+    output_files::write(&files, &[])?;
 
     let name = file.display();
     if exercise.is_none() {
