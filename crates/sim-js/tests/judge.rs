@@ -52,7 +52,7 @@ fn correct_servers_pass_every_test_without_blame() {
     assert_eq!((servers.len(), runs.len()), (35, 5));
     let exercises = COURSE.iter().flat_map(|it| it.tests).copied();
     for text in runs.iter().map(|it| it.1.as_str()).chain(exercises) {
-        for (name, code) in scale::sample(&servers) {
+        for (name, code) in test_scale::sample(&servers) {
             assert!(passes(code, &scenario::parse(text).unwrap()), "{name}\n{text}");
         }
     }
@@ -62,8 +62,8 @@ fn correct_servers_pass_every_test_without_blame() {
 #[ignore = "slow"]
 fn the_search_accuses_no_correct_server() {
     // A small scale takes fewer servers, because a shorter search would try too few clusters.
-    let records = scale::count(10_000).max(10_000);
-    for (name, code) in scale::sample(files("servers")) {
+    let records = test_scale::count(10_000).max(10_000);
+    for (name, code) in test_scale::sample(files("servers")) {
         let session = Session::new(&code).unwrap();
         let settings = session.script(&Script::default()).settings;
         let wanted =

@@ -25,7 +25,7 @@ fn busy(seed: u64, own: Own) -> Script {
 #[test]
 fn a_right_server_breaks_nothing_and_answers_as_raft_does() {
     let own = own(SERVER);
-    let storms = scale::count(150);
+    let storms = test_scale::count(150);
     let (mut events, mut slow) = (0, 0);
     for seed in 0..storms {
         let script = busy(seed, own);

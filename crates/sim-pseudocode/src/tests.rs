@@ -103,7 +103,7 @@ fn random_steps(level: Level, seed: u64) -> Vec<ServerStep> {
 fn rejections(level: Level) -> (usize, usize) {
     let mut rejected = BTreeMap::<_, usize>::new();
     let mut all = 0;
-    for seed in 0..scale::count(300).max(35) {
+    for seed in 0..test_scale::count(300).max(35) {
         for step in random_steps(level, seed) {
             let Some(handler) = Handler::of(&step) else { continue };
             all += 1;

@@ -46,12 +46,12 @@
 //!   keep the reachable logs and commit indexes, and random walks in the simulator reach no others
 //!   (`tests/exhaustive.rs`).
 //! - Without reductions, it counts the same states as stateright
-//!   (`crates/peers/tests/exhaustive.rs`).
+//!   (`crates/tools/peers/tests/exhaustive.rs`).
 //! - The answer that logs can occur, or that an entry can be lost, comes with a run that shows it.
 //!   The opposite answers agree with brute force on small tables, also with a leader, commit
 //!   indexes, unknown logs and servers that stay down (`tests/tables.rs`).
 //! - The linearizability checker agrees with an independent one
-//!   (`crates/peers/tests/histories.rs`).
+//!   (`crates/tools/peers/tests/histories.rs`).
 //! - A found run violates its property again whenever its script is played.
 
 #![no_std]

@@ -118,7 +118,7 @@ fn the_same_start_finds_the_same_run_however_it_is_sliced() {
 /// A short search. `cargo xtask test planted` asks for a longer one, with a fault in the algorithm.
 #[test]
 fn with_all_rules_on_nothing_fails() {
-    let records = scale::count(1_000_000);
+    let records = test_scale::count(1_000_000);
     let mut search = Search::new(anything(RuleSet::NONE), 7);
     while search.shortest().is_none() && search.advance(50_000).records < records {}
     assert_eq!(search.shortest(), None);

@@ -32,7 +32,7 @@ fn rows(dice: &mut Dice) -> Vec<InitialRow> {
 
 #[test]
 fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur() {
-    let seeds = scale::count(2_000);
+    let seeds = test_scale::count(2_000);
     let mut played = 0;
     for seed in 0..seeds {
         let dice = &mut Dice(seed);

@@ -127,7 +127,7 @@ fn has(table: &Table, index: usize, term: u64) -> bool {
 #[test]
 fn small_tables_occur_exactly_if_brute_force_reaches_them() {
     let sizes = [(3, 2, 4), (1, 3, 3), (3, 3, 3), (4, 2, 3), (5, 2, 3), (2, 3, 3)];
-    for (servers, longest, highest) in scale::sample(sizes) {
+    for (servers, longest, highest) in test_scale::sample(sizes) {
         // Later leaders append nothing.
         let terms = (1..=highest + 3).map(|term| (term, if term <= highest { longest } else { 0 }));
         let reached = reachable(vec![Vec::new(); servers], terms, &[]);
@@ -161,7 +161,7 @@ fn entries_of_small_tables_are_lost_exactly_if_brute_force_loses_them() {
     let with_down =
         [1, 2, 4, 5].map(|it| ((3, 2, 4), it)).into_iter().chain([1, 8].map(|it| ((4, 2, 3), it)));
     for ((servers, longest, highest), down) in
-        scale::sample(sizes.into_iter().chain(with_down).chain([((5, 2, 3), 4)]))
+        test_scale::sample(sizes.into_iter().chain(with_down).chain([((5, 2, 3), 4)]))
     {
         let is_down = |place: usize| down >> place & 1 == 1;
         let up = |table: &Table| {
@@ -247,7 +247,9 @@ fn count(counts: &mut [u64; 3], timeline: &Timeline, is_reached: bool) {
 #[test]
 fn a_commit_index_can_occur_exactly_if_brute_force_commits_its_entry() {
     let mut counts = [0; 3];
-    for (servers, longest, highest) in scale::sample([(3, 2, 4), (3, 3, 3), (4, 2, 3), (5, 2, 3)]) {
+    for (servers, longest, highest) in
+        test_scale::sample([(3, 2, 4), (3, 3, 3), (4, 2, 3), (5, 2, 3)])
+    {
         let terms = (1..=highest + 2).map(|term| (term, if term <= highest { longest } else { 0 }));
         let reached = reachable_with_commits(servers, terms);
         for table in
@@ -269,7 +271,7 @@ fn a_commit_index_can_occur_exactly_if_brute_force_commits_its_entry() {
     }
     println!("possible, impossible, unknown: {counts:?}");
     assert!(
-        scale::count(500) < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0],
+        test_scale::count(500) < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0],
         "{counts:?}"
     );
 }
@@ -278,7 +280,7 @@ fn a_commit_index_can_occur_exactly_if_brute_force_commits_its_entry() {
 #[ignore = "slow"]
 fn a_table_with_an_unknown_log_can_occur_exactly_if_it_can_with_some_log() {
     let mut counts = [0; 3];
-    for (servers, longest, highest) in scale::sample([(3, 2, 4), (4, 2, 3)]) {
+    for (servers, longest, highest) in test_scale::sample([(3, 2, 4), (4, 2, 3)]) {
         let reached = reachable_with_commits(
             servers,
             (1..=highest + 2).map(|term| (term, longest + 1)).take(5),
@@ -304,7 +306,7 @@ fn a_table_with_an_unknown_log_can_occur_exactly_if_it_can_with_some_log() {
     }
     println!("possible, impossible, unknown: {counts:?}");
     assert!(
-        scale::count(100) < counts[0].min(counts[1]) && counts[2] * 20 <= counts[0],
+        test_scale::count(100) < counts[0].min(counts[1]) && counts[2] * 20 <= counts[0],
         "{counts:?}"
     );
 }
@@ -312,7 +314,7 @@ fn a_table_with_an_unknown_log_can_occur_exactly_if_it_can_with_some_log() {
 #[test]
 fn a_leader_can_occur_exactly_if_brute_force_elects_it_in_its_term() {
     let mut counts = [0; 3];
-    for (servers, longest, term) in scale::sample([(3, 2, 3), (3, 2, 4), (4, 2, 3)]) {
+    for (servers, longest, term) in test_scale::sample([(3, 2, 3), (3, 2, 4), (4, 2, 3)]) {
         let before = reachable(vec![Vec::new(); servers], (1..term).map(|it| (it, longest)), &[]);
         // S1 leads this term, and then perhaps others lead the next one without it.
         let mut led = BTreeSet::new();
@@ -335,7 +337,7 @@ fn a_leader_can_occur_exactly_if_brute_force_elects_it_in_its_term() {
     }
     println!("possible, impossible, unknown: {counts:?}");
     assert!(
-        scale::count(500) < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0],
+        test_scale::count(500) < counts[0].min(counts[1]) && counts[2] * 100 <= counts[0],
         "{counts:?}"
     );
 }
@@ -344,7 +346,7 @@ fn a_leader_can_occur_exactly_if_brute_force_elects_it_in_its_term() {
 #[ignore = "slow"]
 fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
     let (mut asked, mut lost) = (0, 0);
-    for seed in 0..scale::count(150) {
+    for seed in 0..test_scale::count(150) {
         let (dice, servers) = (&mut Dice(seed), [3, 4, 5, 7][seed as usize % 4]);
         let mut settings = Settings { servers, ..Settings::default() };
         settings.raft.leader_noop = seed % 3 != 0;
@@ -380,8 +382,8 @@ fn random_runs_are_never_impossible_and_keep_what_is_called_safe() {
             asked += 1;
         }
     }
-    assert!(scale::count(3_000) < asked, "{asked} tables");
-    assert!(scale::count(300) < lost, "{lost} entries lost");
+    assert!(test_scale::count(3_000) < asked, "{asked} tables");
+    assert!(test_scale::count(300) < lost, "{lost} entries lost");
 }
 
 #[test]
@@ -413,7 +415,7 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
         let terms = (1..=highest + 2).map(|term| (term, if term <= highest { longest } else { 0 }));
         // The tables that only their stated terms can rule out.
         let all = reachable(vec![Vec::new(); servers], terms.clone(), &[]);
-        for _ in 0..scale::count(rounds) {
+        for _ in 0..test_scale::count(rounds) {
             let limits: Vec<u64> = (0..servers).map(|_| 1 + dice.below(highest + 2)).collect();
             let reached = reachable(vec![Vec::new(); servers], terms.clone(), &limits);
             let fits =
@@ -442,7 +444,7 @@ fn tables_with_stated_terms_occur_exactly_if_brute_force_reaches_them() {
         }
     }
     println!("possible, impossible, unknown: {counts:?}");
-    assert!(scale::count(1_000) < counts[0].min(counts[1]) && counts[2] == 0, "{counts:?}");
+    assert!(test_scale::count(1_000) < counts[0].min(counts[1]) && counts[2] == 0, "{counts:?}");
 }
 
 #[test]

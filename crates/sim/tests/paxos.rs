@@ -183,7 +183,7 @@ fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
 #[test]
 fn after_any_storm_every_operation_is_kept_and_a_healed_cluster_agrees() {
     let (mut operations, mut leaders) = (0, 0);
-    for seed in 1..=scale::count(SEEDS) {
+    for seed in 1..=test_scale::count(SEEDS) {
         let (committed, took_over) = storm(seed, &[]).unwrap_or_else(|why| panic!("{why}"));
         operations += committed;
         leaders += took_over;

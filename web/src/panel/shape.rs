@@ -1,4 +1,4 @@
-//! Translates the shapes of a panel to Yew. `picture/src/shape.rs` does the same for pictures.
+//! Translates the shapes of a panel to Yew. `render-picture/src/shape.rs` does the same for pictures.
 
 use super::drawing::Drawing;
 use raft::{NodeId, Term};

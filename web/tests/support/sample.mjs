@@ -1,4 +1,4 @@
-// The share of its cases that a repetitive test runs. `crates/scale` does the same for native tests.
+// The share of its cases that a repetitive test runs. `crates/tools/test-scale` does the same for native tests.
 
 import { createHash } from 'node:crypto';
 

@@ -234,7 +234,7 @@ fn no_part_of_a_healthy_log_is_accused() {
     let names = ["S", "n", "node-", "Peer", "10.0.0.", "host"];
     let texts = HEALTHY.iter().map(|(text, _)| *text).chain(LEADERS.iter().map(|(text, _)| *text));
     for text in texts {
-        for _ in 0..scale::count(100) {
+        for _ in 0..test_scale::count(100) {
             let (name, turn) = (names[random(6) as usize], random(3));
             let lines = text.split_inclusive('\n').filter(|line| is_heading(line) || 0 < random(2));
             let mut part: String = lines.collect();
@@ -259,7 +259,7 @@ fn no_print_makes_it_panic() {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (seed >> 33) as usize % below
     };
-    for _ in 0..scale::count(5_000) {
+    for _ in 0..test_scale::count(5_000) {
         let mut text = String::new();
         for _ in 0..=random(6) {
             let whole = &texts[random(texts.len())];

@@ -253,8 +253,8 @@ fn every_command_answers_rightly_or_names_the_mode_that_it_refuses() {
     let pairs =
         (1..).zip(MODES).flat_map(|(next, one)| MODES[next..].iter().map(move |it| vec![one, it]));
     let is_update = std::env::var_os("UPDATE").is_some();
-    let is_whole = is_update || scale::is_full();
-    let pairs = if is_whole { pairs.collect() } else { scale::sample(pairs) };
+    let is_whole = is_update || test_scale::is_full();
+    let pairs = if is_whole { pairs.collect() } else { test_scale::sample(pairs) };
     let (folder, mut table, mut wrong) = (folder("combinations"), String::new(), Vec::new());
     for (number, modes) in [Vec::new()].into_iter().chain(singles).chain(pairs).enumerate() {
         let (refusals, failures) =

@@ -123,7 +123,7 @@ fn script_of(run: &Value) -> Script {
 #[test]
 fn another_client_fails_during_the_outages_of_a_random_procedure_and_at_no_other_time() {
     let mut falsified = 0;
-    for seed in 0..scale::count(110).max(22) {
+    for seed in 0..test_scale::count(110).max(22) {
         let lines = random_procedure(seed);
         let run = &json(&lines, &["--seeds", "1"])["variants"][0]["runs"][0];
         assert_replays(run);
@@ -185,7 +185,7 @@ fn random_membership(seed: u64) -> (String, Vec<usize>, Vec<usize>) {
 #[ignore = "slow"]
 fn each_site_row_agrees_with_that_crash_written_by_hand() {
     let mut outcomes = [0, 0];
-    for seed in 0..scale::count(40).max(8) {
+    for seed in 0..test_scale::count(40).max(8) {
         let (lines, places, voters) = random_membership(seed);
         for row in list(&json(&lines, &["--seeds", "30"])["sites"]) {
             let site = row["name"].as_str().unwrap();

@@ -132,7 +132,7 @@ fn every_link_replays_its_number_with_every_fault_and_setting() {
 
     let mut outcomes = std::collections::BTreeSet::new();
     for (fault, changes) in faults.iter().flat_map(|fault| changes.map(|it| (fault, it))) {
-        let seeds = scale::count(10).to_string();
+        let seeds = test_scale::count(10).to_string();
         let mut options = vec!["--seeds", &seeds];
         options.extend(changes.iter().flat_map(|change| ["--with", change]));
         let study = json(&format!("seed 7; client retries 2; {fault}"), &options);

@@ -171,7 +171,7 @@ fn verdict_of_the_page(code: &str) -> (Option<&'static str>, u32, String) {
 #[test]
 #[ignore = "slow"]
 fn the_page_and_the_terminal_blame_the_same_line_and_rule_for_each_planted_bug() {
-    for bugs::Bug { name, code, blame } in scale::sample(bugs::all()) {
+    for bugs::Bug { name, code, blame } in test_scale::sample(bugs::all()) {
         let Some((rule, text)) = blame else { continue };
         let mut find = Command::new(env!("CARGO_BIN_EXE_raft-lab"));
         find.args(["find", "--server", "s.js", "--json", "--jobs", "1", "--records", "2000000"]);

@@ -166,7 +166,7 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
     runs.sort();
     let runs = runs.iter().map(|run| std::fs::read_to_string(run).unwrap());
     let (mut broken, mut leaders) = (0, 0);
-    for run in scale::sample(runs.chain((1..30).map(storm))) {
+    for run in test_scale::sample(runs.chain((1..30).map(storm))) {
         let log = log_of(&run);
         let told = |trace: &Trace| -> Vec<Property> {
             let all = || trace.broken().iter().map(|broken| broken.violation.property);
@@ -206,8 +206,8 @@ fn a_run_is_judged_alike_in_the_words_of_any_program() {
             assert_eq!(read.leaders().len(), log.leaders().len(), "{about}");
         }
     }
-    assert!(scale::count(200) < leaders as u64, "{leaders} leaders");
-    if scale::is_full() {
+    assert!(test_scale::count(200) < leaders as u64, "{leaders} leaders");
+    if test_scale::is_full() {
         assert!(2 < broken, "{broken} runs with a violation");
     }
 }

@@ -50,7 +50,7 @@ fn the_log_of_each_lesson_and_of_each_run_that_breaks_is_judged_as_the_run_is() 
     // Each folder is sampled by itself, so that a new file does not change the samples of the others.
     let folders = runs.chunk_by(|one, other| one.parent() == other.parent());
     let mut broken = 0;
-    for run in folders.flat_map(scale::sample) {
+    for run in folders.flat_map(test_scale::sample) {
         let run = run.to_str().unwrap();
         let (_, trace, errors) = lab(&["trace", "--json", run], "");
         assert_eq!(errors, "", "{run}");
@@ -77,7 +77,7 @@ fn the_log_of_each_lesson_and_of_each_run_that_breaks_is_judged_as_the_run_is() 
         assert_eq!(found, own, "{run}");
         broken += usize::from(!own.is_empty());
     }
-    assert!(scale::count(5) < broken as u64, "only {broken} runs break");
+    assert!(test_scale::count(5) < broken as u64, "only {broken} runs break");
 }
 
 const LOG: &str = r#"test started

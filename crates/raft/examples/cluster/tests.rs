@@ -46,7 +46,7 @@ fn no_acknowledged_write_is_lost_when_servers_are_killed_under_writes() {
     let client = cluster.client(TIMEOUT);
     let (sender, acknowledged) = mpsc::channel();
     thread::spawn(move || {
-        for number in 0..scale::count(300).max(60) {
+        for number in 0..test_scale::count(300).max(60) {
             let key = format!("재고:{number}");
             sender.send((client.put(&key, &key).unwrap(), key)).unwrap();
         }

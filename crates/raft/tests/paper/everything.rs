@@ -411,7 +411,7 @@ fn storm(seed: u64) -> (BTreeMap<&'static str, u64>, u64, usize) {
 
 #[test]
 fn whatever_happens_at_once_every_promise_is_kept() {
-    let seeds = scale::count(1_000);
+    let seeds = test_scale::count(1_000);
     let (mut reached, mut longest, mut most) = (BTreeMap::<_, u64>::new(), 0, 0);
     for seed in 0..seeds {
         let (here, took, flying) = storm(seed);
@@ -420,7 +420,7 @@ fn whatever_happens_at_once_every_promise_is_kept() {
     }
     println!("{seeds} seeds, {reached:?}");
     println!("agreed after at most {} ms; at most {most} messages at once", longest / MS);
-    if scale::is_full() {
+    if test_scale::is_full() {
         for (_, name) in RARE {
             assert!(0 < reached.get(name).copied().unwrap_or(0), "nowhere: {name}");
         }

@@ -33,7 +33,7 @@ fn texts(svg: &str) -> Vec<String> {
 fn every_lesson_is_a_picture_at_every_note_in_every_language_and_theme_at_every_width() {
     for lesson in scenario::lessons::ALL {
         let notes = scenario::parse(lesson.text).unwrap().notes;
-        for note in scale::sample(notes) {
+        for note in test_scale::sample(notes) {
             let ms = note.moment.at.0 / 1_000;
             for (language, theme, width) in [
                 (Language::ENGLISH, Theme::Light, 320.0),

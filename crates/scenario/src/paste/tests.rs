@@ -333,7 +333,7 @@ fn no_text_panics() {
         "<-",
         "99999999999999999999",
     ];
-    for mut rng in 0..scale::count(30_000) as usize {
+    for mut rng in 0..test_scale::count(30_000) as usize {
         let mut part = |_| {
             rng = rng.wrapping_mul(1_103_515_245).wrapping_add(12_345);
             parts[(rng >> 16) % parts.len()]

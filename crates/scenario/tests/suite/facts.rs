@@ -226,7 +226,7 @@ fn moments(seed: u64) -> Vec<(World, BTreeSet<String>)> {
 #[ignore = "slow"]
 fn a_fact_holds_exactly_if_the_oracle_states_it() {
     let mut statements = BTreeSet::new();
-    for seed in 0..scale::count(40) {
+    for seed in 0..test_scale::count(40) {
         let moments = moments(seed);
         statements.extend(moments.iter().flat_map(|(_, truths)| truths.clone()));
         for (world, truths) in &moments {

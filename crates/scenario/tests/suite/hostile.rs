@@ -48,7 +48,7 @@ fn each(
 ) {
     let mut chance = Chance(seed);
     let mut tally = Tally::default();
-    for number in 0..scale::count(ROUNDS) {
+    for number in 0..test_scale::count(ROUNDS) {
         let hostile = make(&mut chance);
         let start = Instant::now();
         let script = catch_unwind(AssertUnwindSafe(|| read(&hostile)));

@@ -174,7 +174,7 @@ fn hostile_texts_give_links_or_errors() {
     let mut seen = Seen::default();
     let good: Vec<_> = (0..64).map(|seed| link_of(crate::common::scenario(seed).script)).collect();
     let good: Vec<_> = good.iter().map(|link| opened(&link::encode(link).unwrap())).collect();
-    for round in 0..scale::count(200_000) {
+    for round in 0..test_scale::count(200_000) {
         let mut bytes = match round % 4 {
             0 => (0..chance.below(80)).map(|_| chance.next() as u8).collect(),
             _ => chance.of(&good),
@@ -228,7 +228,7 @@ fn hostile_texts_give_links_or_errors() {
         out_of_bounds,
     ];
     assert!(0 < link && 0 < typo, "{all:?}");
-    if scale::is_full() {
+    if test_scale::is_full() {
         assert!(all.iter().all(|count| 0 < *count), "{all:?}");
     }
 }

@@ -87,7 +87,7 @@ fn every_game_of_a_built_in_puzzle_has_its_digest_of_revision_zero() {
             Game::new(Rc::new(Level::new(scenario).unwrap()))
         });
 
-        for seed in 0..scale::count(300) {
+        for seed in 0..test_scale::count(300) {
             let [mut old, mut new] = games.clone();
             let mut chance = crate::common::Chance(seed);
             while !old.offered().is_empty() && old.turns.len() < 8 {

@@ -440,7 +440,7 @@ fn every_limit_is_an_error_that_names_it() {
 fn no_text_makes_the_parser_panic() {
     let mut chance = Chance(11);
     let (mut read, mut wrong) = (0, 0);
-    for round in 0..scale::count(5_000) {
+    for round in 0..test_scale::count(5_000) {
         let mut text: Vec<char> = print(&crate::common::scenario(round % 200)).chars().collect();
         for _ in 0..chance.within(1, 3) {
             let place = chance.below(text.len() as u64) as usize;
@@ -468,7 +468,7 @@ fn no_text_makes_the_parser_panic() {
             }
         }
     }
-    assert!(scale::count(500) < read.min(wrong), "{read} read, {wrong} wrong");
+    assert!(test_scale::count(500) < read.min(wrong), "{read} read, {wrong} wrong");
 }
 
 #[test]

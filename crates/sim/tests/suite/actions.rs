@@ -269,7 +269,7 @@ fn goes_on_alike(mut one: World, mut other: World, records: usize) -> bool {
 #[ignore = "slow"]
 fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothing() {
     let (mut refusals, mut done) = (BTreeMap::new(), 0);
-    for seed in 1..=scale::count(50) {
+    for seed in 1..=test_scale::count(50) {
         let dice = &mut Dice(seed);
         let servers = dice.one_of(&[1, 2, 3, 5]);
         let mut world = World::new(Settings { servers, ..Settings::default() }, seed);
@@ -303,8 +303,8 @@ fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothi
             }
         }
     }
-    assert!(done > scale::count(1_000), "{done}");
-    if scale::is_full() {
+    assert!(done > test_scale::count(1_000), "{done}");
+    if test_scale::is_full() {
         // The table of actions reaches the others.
         assert!(refusals.len() > 20, "of many reasons: {refusals:?}");
     }

@@ -293,7 +293,7 @@ fn judge(seed: u64, seen: &mut BTreeMap<String, usize>) {
 #[ignore = "slow"]
 fn every_mark_fits_the_messages_and_the_states_whether_played_or_jumped_to() {
     let mut seen = BTreeMap::new();
-    for seed in 0..scale::count(600).max(120) {
+    for seed in 0..test_scale::count(600).max(120) {
         judge(seed, &mut seen);
     }
     assert!(seen.len() >= 18, "{seen:?}");

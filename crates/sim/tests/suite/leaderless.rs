@@ -58,7 +58,7 @@ fn expected(script: &Script, end: Time) -> u64 {
 #[test]
 fn the_time_without_a_leader_is_that_in_which_no_leader_reaches_a_majority() {
     let mut outages = 0;
-    for seed in 0..scale::count(200) {
+    for seed in 0..test_scale::count(200) {
         let mut timeline = random_run(seed);
         let end = timeline.now();
         for time in [end, Time(end.0 / 30), Time(end.0 / 2)] {

@@ -68,7 +68,7 @@ fn rare_fault(leader: NodeId, any: NodeId, dice: &mut Dice) -> Act {
 #[ignore = "slow"]
 fn a_write_has_as_many_effects_as_the_state_machine_shows() {
     let [mut lost, mut saved_by_retry, mut repeated, mut skipped] = [0; 4];
-    for seed in 0..scale::count(600).max(150) {
+    for seed in 0..test_scale::count(600).max(150) {
         let timeline = random_run(seed);
         let world = timeline.world();
         let story = timeline.branch().history().story(timeline.record());

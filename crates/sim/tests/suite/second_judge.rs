@@ -185,7 +185,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
 #[test]
 #[ignore = "slow"]
 fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
-    let seeds = scale::count(1_500).max(500);
+    let seeds = test_scale::count(1_500).max(500);
     let mut runs: BTreeMap<Option<Property>, u64> = BTreeMap::new();
     for seed in 0..seeds {
         let (violated, ..) = judged_twice(seed, false);
@@ -214,7 +214,7 @@ fn the_simulator_and_the_oracle_find_the_same_violations_at_the_same_records() {
 #[ignore = "slow"]
 fn edits_among_all_other_faults_are_judged_alike() {
     let mut fields: BTreeMap<&str, u64> = BTreeMap::new();
-    for seed in 0..scale::count(500).max(400) {
+    for seed in 0..test_scale::count(500).max(400) {
         let (_, run) = judged_twice(seed, true);
         let world = run.world();
         for past in world.edits() {

@@ -20,7 +20,7 @@ const TIMEOUTS_TO_CONVERGE: u64 = 20;
 
 #[test]
 fn after_any_storm_every_property_held_and_a_healed_cluster_converges() {
-    let seeds = scale::count(SEEDS);
+    let seeds = test_scale::count(SEEDS);
     let all = storms(1..=seeds);
     // Rules of the paper, and those of mechanisms that are switched on now and then.
     let paper = Rule::ALL.iter().copied().filter(|rule| *rule <= Rule::Applies);
@@ -57,7 +57,7 @@ fn after_any_storm_every_property_held_and_a_healed_cluster_converges() {
     ];
     let missing: Vec<_> =
         paper.chain(mechanisms).filter(|rule| !all.rules.contains(rule)).collect();
-    if scale::is_full() {
+    if test_scale::is_full() {
         assert!(missing.is_empty(), "never fired: {missing:?}");
     }
     assert!(2 * seeds < all.leaders, "{} leaders", all.leaders);

@@ -158,7 +158,7 @@ pub(crate) fn random_run_with(seed: u64, adjust: impl Fn(&mut Settings)) -> Time
 fn the_story_has_exactly_the_elections_commits_and_overwrites_that_the_states_show() {
     let mut unused: BTreeSet<_> = Act::verbs().map(|verb| verb.number).collect();
     let mut counts = [0; 3];
-    for seed in 0..scale::count(600).max(220) {
+    for seed in 0..test_scale::count(600).max(220) {
         let timeline = random_run(seed);
         let script = timeline.branch().script();
         let expected = derived(script, timeline.now());
@@ -198,7 +198,7 @@ fn has_copy(server: &Server, entry: &Entry, is_paxos: bool, was_committed: bool)
 #[ignore = "slow"]
 fn a_write_is_called_lost_exactly_if_no_server_has_it() {
     let mut counts = [0; 2];
-    for seed in 0..scale::count(600).max(150) {
+    for seed in 0..test_scale::count(600).max(150) {
         let mut timeline = random_run(seed);
         for record in (0..timeline.record()).step_by(61) {
             timeline.seek_record(record);

@@ -36,7 +36,7 @@ fn settings(seed: u64, dice: &mut Dice) -> Settings {
 fn no_combination_of_switches_panics_or_hangs() {
     let verbs: Vec<_> = Act::verbs().collect();
     let mut decided = RuleSet::NONE;
-    for seed in 0..scale::count(3_000).max(300) {
+    for seed in 0..test_scale::count(3_000).max(300) {
         let dice = &mut Dice(seed);
         let script = Script { settings: settings(seed, dice), seed, acts: Vec::new() };
         let mut timeline = Timeline::new(script);

@@ -52,7 +52,7 @@ fn is_true(transition: &Transition, before: &Server, world: &World) -> bool {
 #[ignore = "slow"]
 fn every_box_balances_after_every_record_and_every_trigger_fits_the_states() {
     let mut seen = BTreeSet::new();
-    for seed in 0..scale::count(600).max(220) {
+    for seed in 0..test_scale::count(600).max(220) {
         let timeline = random_run_with(seed, |settings| {
             settings.raft.pre_vote = seed % 3 == 0;
             settings.raft.check_quorum = seed % 7 < 3;

@@ -97,7 +97,7 @@ fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
     let switches: Vec<Rule> = Rule::ALL.iter().copied().filter(|it| it.can_be_off()).collect();
     let mut stories = 0;
     let mut innocent = 0;
-    for seed in 0..scale::count(4_000).max(300) {
+    for seed in 0..test_scale::count(4_000).max(300) {
         let pick = |step: usize| switches[(seed as usize * step + step) % switches.len()];
         let off: RuleSet = [1, 3, 7, 11, 13, 17].map(pick).into_iter().collect();
         let names: Vec<&str> = off.iter().map(Rule::id).collect();

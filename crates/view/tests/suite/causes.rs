@@ -53,7 +53,7 @@ fn writes_commit_once_the_named_faults_alone_are_repaired() {
     let extra_faults =
         ["cut S2->S3", "partition S3", "link all network loss 90%", "link S2->S3 network loss 5%"];
     let mut counts = [0; 3];
-    for seed in 0..scale::count(400).max(200) {
+    for seed in 0..test_scale::count(400).max(200) {
         let extra = extra_faults[seed as usize % extra_faults.len()];
         let lines =
             random_cluster(seed).replace("put x 1; ", &format!("put x 1; at 400ms {extra}; "));

@@ -38,7 +38,7 @@ fn crash(number: u8) -> Msg {
 #[test]
 fn deferred_work_ends_in_the_same_page() {
     let mut sliced = 0;
-    for seed in 0..scale::count(200).max(3) {
+    for seed in 0..test_scale::count(200).max(3) {
         let lines = random_cluster(seed);
         let mut immediate = at_end(&lines);
         let mut deferred = deferring(&lines);
@@ -81,7 +81,7 @@ fn the_facts_come_before_the_forecast_and_offer_no_earlier_remedy() {
 #[test]
 fn a_forecast_adds_to_the_facts_and_replaces_none() {
     let mut added = 0;
-    for seed in 0..scale::count(400).max(60) {
+    for seed in 0..test_scale::count(400).max(60) {
         let lines = crate::support::clusters::random_cluster(seed);
         let mut store = deferring(&lines);
         let facts = Health::of(store.timeline().world());

@@ -121,7 +121,7 @@ fn a_random_run_first_differs_where_the_states_or_messages_do() {
 
     let rules = switches();
     let mut counts = [0, 0];
-    for seed in 0..scale::count(9_400).max(470) {
+    for seed in 0..test_scale::count(9_400).max(470) {
         let rule = rules[seed as usize % rules.len()];
         let features = FEATURES[seed as usize / rules.len() % FEATURES.len()];
         let switch = format!("rules off {}", rule.id());
@@ -177,7 +177,7 @@ fn the_first_difference_is_the_same_however_the_runs_are_played() {
         "heartbeat 140ms",
     ];
 
-    for seed in 0..scale::count(2_000).max(200) {
+    for seed in 0..test_scale::count(2_000).max(200) {
         let lines = format!(
             "seed {seed}; at 1ms timeout S1; at 300ms isolate S{}; at 1500ms heal; end 2500ms",
             1 + seed % 3

@@ -172,7 +172,7 @@ fn story(lines: &str) -> Vec<String> {
 fn every_folded_row_is_true_of_each_of_its_servers() {
     let mut reasons = BTreeSet::new();
     let mut shared_rows = 0;
-    for seed in 0..scale::count(400).max(80) {
+    for seed in 0..test_scale::count(400).max(80) {
         let lines = random_cluster(seed);
         // An edited term can repeat an election, and the oracle knows one for each term.
         if lines.contains("edit") || lines.contains("wipe") {

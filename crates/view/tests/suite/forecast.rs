@@ -59,7 +59,7 @@ fn clusters_that_are_called_healthy_work_and_those_that_work_are_called_healthy(
     let mut others = [0; 3];
     // The thresholds were chosen on the seeds below this one.
     let first_seed = 100_000;
-    for seed in first_seed..first_seed + scale::count(2_000).max(400) {
+    for seed in first_seed..first_seed + test_scale::count(2_000).max(400) {
         let mut store = at_end(&random_cluster(seed));
         let counts = if is_called_healthy(&mut store) { &mut healthy } else { &mut others };
         counts[truth(store.timeline().world()) as usize] += 1;

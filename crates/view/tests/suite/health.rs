@@ -255,7 +255,7 @@ fn judge(sentence: &str, world: &World) -> &'static str {
 #[test]
 fn every_sentence_is_true_of_its_state() {
     let mut kinds = BTreeSet::new();
-    for seed in 0..scale::count(200) {
+    for seed in 0..test_scale::count(200) {
         let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed.to_le_bytes(); 4].concat());
         let mut settings = Settings { servers: rng.random_range(1..=5), ..Settings::default() };
         if seed % 3 == 1 {
@@ -288,7 +288,7 @@ fn every_sentence_is_true_of_its_state() {
             }
         }
     }
-    assert!(12 <= kinds.len() || !scale::is_full(), "{kinds:?}");
+    assert!(12 <= kinds.len() || !test_scale::is_full(), "{kinds:?}");
 }
 
 fn open_at(text: &str, ms: u64) -> Store {

@@ -122,7 +122,7 @@ fn check_reload(tab: &mut Tab) {
 }
 
 proptest! {
-    #![proptest_config(Config { cases: scale::count(96) as u32, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
+    #![proptest_config(Config { cases: test_scale::count(96) as u32, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() })]
 
     #[test]
     #[ignore = "slow"]

@@ -189,7 +189,7 @@ fn add_texts(shape: &Shape, offset: f64, edges: &mut Vec<(f64, f64)>) {
 #[ignore = "slow"]
 fn no_text_overlaps_another_or_leaves_its_lane() {
     let mut crowded = 0;
-    for seed in 0..scale::count(120).max(24) {
+    for seed in 0..test_scale::count(120).max(24) {
         let mut store = if seed < 12 { repair() } else { at_end(&random_cluster(seed)) };
         store.dispatch(Msg::Speak(Language::ALL[seed as usize % 3]));
         store.dispatch(Msg::SetLogWidth([280, 350, 568, 900][seed as usize % 4]));

@@ -26,7 +26,7 @@ fn leader_with_majority(world: &World) -> Option<u8> {
 
 #[test]
 fn the_band_names_the_leader_with_a_majority_at_every_moment() {
-    for seed in 1..=scale::count(20) {
+    for seed in 1..=test_scale::count(20) {
         let store = &mut at_end(&format!("seed {seed}; {TWO_LEADERS}"));
         store.dispatch(Msg::Fit);
         let periods = Page::of(store, false).run.timeline.band.clone().unwrap().shown;

@@ -65,7 +65,7 @@ fn names(store: &mut Store, number: u8) -> [String; 2] {
 #[test]
 fn nobody_is_removed_without_a_committed_removal_and_each_server_has_one_name() {
     let mut seen = Vec::new();
-    for seed in 0..scale::count(400).max(80) {
+    for seed in 0..test_scale::count(400).max(80) {
         let lines = random_run(seed);
         let mut store = at_end(&lines);
         let shown = headline(&mut store);

@@ -121,7 +121,7 @@ fn no_level_has_a_solution_below_its_par() {
 #[test]
 fn a_game_with_detours_is_won_exactly_if_its_plain_run_violates_the_property() {
     let mut outcomes = [0; 2];
-    for seed in 0..scale::count(400).max(40) {
+    for seed in 0..test_scale::count(400).max(40) {
         let level = &LEVELS[seed as usize % LEVELS.len()];
         let mut session = at(level.name);
         let mut random = seed;
@@ -300,7 +300,7 @@ fn ask(session: &mut Session) -> Advice {
 #[test]
 fn following_the_hints_wins_from_any_position() {
     let mut undone = 0;
-    let games = scale::count(200).max(40);
+    let games = test_scale::count(200).max(40);
     for seed in 0..games {
         let mut session = at(LEVELS[seed as usize % LEVELS.len()].name);
         let mut rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed.to_le_bytes(); 4].concat());

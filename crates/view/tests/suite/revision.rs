@@ -26,7 +26,7 @@ fn revision(store: &Store) -> u32 {
 
 #[test]
 fn an_old_link_to_a_lesson_opens_inside_it_and_stays_there_after_a_reload() {
-    for lesson in scale::sample(scenario::lessons::ALL) {
+    for lesson in test_scale::sample(scenario::lessons::ALL) {
         for note in [0, lesson.scenario().notes.len() - 1] {
             let (link, digest) = old_link(lesson, note);
             let opened = open(&link);

@@ -115,7 +115,7 @@ fn named(text: &str) -> Option<NodeId> {
 #[test]
 #[ignore = "slow"]
 fn every_sentence_about_a_random_run_is_true() {
-    let runs = scale::count(100);
+    let runs = test_scale::count(100);
     let (mut dice, mut sentences) = (7_u64, 0);
     let mut below = |most: u64| {
         dice = dice.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -158,7 +158,7 @@ fn every_sentence_about_a_random_run_is_true() {
         let world = start.playback().timeline().world();
         assert_eq!(world.broken(), [], "run {run}");
     }
-    assert!(scale::count(1_000) < sentences, "{sentences}");
+    assert!(test_scale::count(1_000) < sentences, "{sentences}");
 }
 
 fn check(start: &Start, view: &View) {

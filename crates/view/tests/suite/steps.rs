@@ -100,7 +100,7 @@ fn a_retried_write_is_no_loss_of_the_outcome() {
 #[ignore = "slow"]
 fn the_text_of_a_random_step_names_its_voters_and_its_marked_writes() {
     let mut counts = [0; 2];
-    for seed in 0..scale::count(150).max(30) {
+    for seed in 0..test_scale::count(150).max(30) {
         for (text, stage) in steps(&random_cluster(seed)) {
             for actor in &stage.servers {
                 if let Some((_, candidate)) = actor.note().split_once("voted ") {

@@ -143,7 +143,7 @@ fn the_replay_of_every_example_names_a_difference_before_the_violation() {
 fn random_runs_without_some_rules_have_a_story_and_a_replay() {
     let switches: Vec<Rule> = Rule::ALL.iter().copied().filter(|it| it.can_be_off()).collect();
     let mut explained = 0;
-    for seed in 0..scale::count(600).max(200) {
+    for seed in 0..test_scale::count(600).max(200) {
         let (first, others) = switches.split_at(14);
         let pick = |rules: &[Rule]| rules[seed as usize % rules.len()].id();
         let lines = random_cluster(seed).replacen(

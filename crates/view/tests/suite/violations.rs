@@ -307,7 +307,7 @@ fn the_explanation_of_a_violation_agrees_with_the_run() {
     for rule in Rule::ALL.iter().copied().filter(|it| it.can_be_off()) {
         let known = scenario::parse(corpus::run_without(rule).unwrap()).unwrap();
         let mut runs = vec![(known.script, known.end)];
-        for seed in 0..scale::count(4) {
+        for seed in 0..test_scale::count(4) {
             let mut settings = Settings::default();
             settings.raft.off = RuleSet::NONE.with(rule);
             let wanted =
@@ -321,7 +321,7 @@ fn the_explanation_of_a_violation_agrees_with_the_run() {
             counts = [counts[0] + confirmed, counts[1] + unchecked];
         }
     }
-    assert!(scale::count(150) < counts[0] as u64 && 10 * counts[1] < counts[0], "{counts:?}");
+    assert!(test_scale::count(150) < counts[0] as u64 && 10 * counts[1] < counts[0], "{counts:?}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Translates the log table to HTML. `picture/src/logs` does the same for pictures.
+//! Translates the log table to HTML. `render-picture/src/logs` does the same for pictures.
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, on_key_press};

@@ -199,7 +199,7 @@ fn no_address_and_no_query_breaks_the_page() {
             number.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (number >> 33) as usize % below
     };
-    for turn in 0..scale::count(3_000) as usize {
+    for turn in 0..test_scale::count(3_000) as usize {
         let mut letters: Vec<char> = SEEDS[turn % SEEDS.len()].chars().collect();
         for _ in 0..draw(5) {
             let at = draw(letters.len().max(1)).min(letters.len());

@@ -20,7 +20,7 @@ pub(super) fn native(plan: &Plan, counts: &mut Counts) -> Outcome {
 
     let packages: Vec<&str> = plan.packages.iter().map(String::as_str).collect();
     let mut test = workspace::cargo("test", &packages);
-    test.arg("--no-fail-fast").env(scale::VARIABLE, plan.scale.to_string());
+    test.arg("--no-fail-fast").env(test_scale::VARIABLE, plan.scale.to_string());
 
     if plan.has_slow_tests {
         test.args(["--", "--include-ignored"]);

@@ -5,7 +5,7 @@
 
 extern crate alloc;
 
-#[path = "../../scenario/src/language/anchor.rs"]
+#[path = "../../../scenario/src/language/anchor.rs"]
 #[allow(dead_code, reason = "xtask only writes the short form")]
 mod anchor;
 mod command;

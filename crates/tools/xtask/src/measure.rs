@@ -126,7 +126,7 @@ fn in_chromium(script: &str, arguments: &[PathBuf]) -> Outcome {
 /// Every `crates/*/benches/*.rs` is a benchmark. That of etcd is a part of its own.
 fn benches() -> Outcome {
     let mut outcome = Ok(());
-    let crates = entries(&project::root().join("crates"));
+    let crates = project::crate_folders();
     for folder in crates.iter().filter(|folder| !folder.ends_with("peers")) {
         let mut bench = cargo(&["bench", "--manifest-path"]);
         bench.arg(folder.join("Cargo.toml"));

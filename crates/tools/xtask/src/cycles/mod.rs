@@ -6,8 +6,8 @@ mod layers;
 mod modules;
 mod source;
 
-use crate::Outcome;
-use modules::{Module, absolute, crates, defined, modules, name};
+use crate::{Outcome, project};
+use modules::{Module, absolute, defined, modules, name};
 use source::Source;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -19,7 +19,8 @@ type Edges = BTreeMap<(Module, Module), BTreeSet<String>>;
 pub(crate) fn check() -> Outcome {
     let mut count = 0;
     let mut longest = (String::new(), Vec::new());
-    for source in crates()? {
+    let sources = project::crate_folders().into_iter().map(|folder| folder.join("src"));
+    for source in sources.filter(|source| source.is_dir()) {
         let files = edges(&modules(&source)?);
         let mut folders = folders(&files);
         // The store holds the state of the tools that use it, so the folder `tools` is on both sides. Its files are not.

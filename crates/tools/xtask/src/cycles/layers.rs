@@ -5,8 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-/// The folders in which crates stand. The page is one by itself.
-const PAGE: &str = "web";
 const FILE: &str = "ARCHITECTURE.md";
 /// The fence around the layers in that file.
 const FENCE: &str = "```";
@@ -16,7 +14,7 @@ type Imports = BTreeMap<String, BTreeSet<String>>;
 
 /// Compares the first block of ARCHITECTURE.md with the imports between the crates.
 pub(super) fn check() -> Outcome {
-    let expected = diagram(&imports(&project::root())?);
+    let expected = diagram(&imports()?);
     let file = project::root().join(FILE);
     let text = fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
     let found = text.split(FENCE).nth(1).unwrap_or_default();
@@ -26,17 +24,15 @@ pub(super) fn check() -> Outcome {
     Err(format!("expected the layers as they are in the first block of {FILE}:\n{expected}"))
 }
 
-fn imports(root: &Path) -> Outcome<Imports> {
-    let describe_error = |why: std::io::Error| format!("{}: {why}", root.display());
-    let entries = fs::read_dir(root.join("crates")).map_err(describe_error)?;
-    let mut folders: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
-    folders.push(root.join(PAGE));
+fn imports() -> Outcome<Imports> {
+    let folders = project::crate_folders();
     let named = |folder: &Path| folder.file_name().map(|it| it.to_string_lossy().into_owned());
     let names: BTreeSet<String> = folders.iter().filter_map(|folder| named(folder)).collect();
     let mut imports = Imports::new();
     for folder in &folders {
-        // A folder without a manifest is left over from a crate that is gone.
-        let Ok(manifest) = fs::read_to_string(folder.join("Cargo.toml")) else { continue };
+        let file = folder.join("Cargo.toml");
+        let manifest =
+            fs::read_to_string(&file).map_err(|why| format!("{}: {why}", file.display()))?;
         let imported = dependencies(&manifest).into_iter().filter(|name| names.contains(name));
         imports.extend(named(folder).map(|name| (name, imported.collect())));
     }

@@ -33,16 +33,16 @@ impl Plan {
         }
 
         let is_only_files = !request.files.is_empty() && !steps.contains(&Step::Native);
-        let scale = match std::env::var(scale::VARIABLE) {
-            Ok(text) => scale::parse(&text)?,
-            Err(_) if is_only_files => scale::FULL,
+        let scale = match std::env::var(test_scale::VARIABLE) {
+            Ok(text) => test_scale::parse(&text)?,
+            Err(_) if is_only_files => test_scale::FULL,
             Err(_) => request.default_scale,
         };
-        let scale = if request.is_strict { scale.max(scale::FULL) } else { scale };
+        let scale = if request.is_strict { scale.max(test_scale::FULL) } else { scale };
 
         // Slow tests write generated files too.
         let is_update = std::env::var_os("UPDATE").is_some();
-        let has_slow_tests = scale >= scale::FULL || is_update || !packages.is_empty();
+        let has_slow_tests = scale >= test_scale::FULL || is_update || !packages.is_empty();
 
         let steps = Step::in_order(&steps);
         Ok(Plan { steps, packages, files, scale, has_slow_tests, is_strict: request.is_strict })
@@ -59,16 +59,16 @@ impl Plan {
         if self.has(Step::Native) && !self.has_slow_tests {
             lines.push("the slow tests; `cargo xtask test native CRATE` and `.ci/run --strict` include them".into());
         }
-        if self.has(Step::Native) && self.scale < scale::FULL {
-            let percent = scale::FULL - self.scale;
-            let variable = scale::VARIABLE;
+        if self.has(Step::Native) && self.scale < test_scale::FULL {
+            let percent = test_scale::FULL - self.scale;
+            let variable = test_scale::VARIABLE;
             lines.push(format!("{percent}% of the work of heavy tests; {variable}=100 does all"));
         }
-        if self.has(Step::Browser) && self.scale < scale::FULL {
+        if self.has(Step::Browser) && self.scale < test_scale::FULL {
             lines.push(format!(
                 "about {}% of the lessons, languages, themes and sizes in repeated browser tests; \
                  `cargo xtask test browser --strict` and `.ci/run --strict` run all",
-                scale::FULL - self.scale
+                test_scale::FULL - self.scale
             ));
         }
         if self.has(Step::Smoke) && !self.has(Step::Browser) {

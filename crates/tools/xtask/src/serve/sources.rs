@@ -84,6 +84,6 @@ mod tests {
         let seen = Sources::look();
         let below = |place: &str| seen.0.contains_key(&project::root().join(place));
         assert!(below("web/Cargo.toml") && below("crates/raft/Cargo.toml") && below("Cargo.lock"));
-        assert!(!below("crates/xtask/Cargo.toml"));
+        assert!(!below("crates/tools/xtask/Cargo.toml"));
     }
 }

@@ -27,7 +27,7 @@ impl Request {
             steps: Vec::new(),
             crates: Vec::new(),
             files: Vec::new(),
-            default_scale: scale::QUICK,
+            default_scale: test_scale::QUICK,
             is_strict,
         };
         match names[..] {
@@ -35,7 +35,7 @@ impl Request {
             ["release"] => request.steps = release_tier(is_strict),
             ["all"] => {
                 request.steps = [Step::QUICK, &release_tier(is_strict)].concat();
-                request.default_scale = scale::FULL;
+                request.default_scale = test_scale::FULL;
             }
             _ => request.add_named(&names)?,
         }
@@ -103,7 +103,7 @@ mod tests {
         assert_eq!(Step::names(&omitted), "reproducible, others, peers, planted, sites, browsers");
 
         assert_eq!(steps("all"), plain);
-        assert_eq!(parse("all").unwrap().default_scale, scale::FULL);
+        assert_eq!(parse("all").unwrap().default_scale, test_scale::FULL);
     }
 
     #[test]

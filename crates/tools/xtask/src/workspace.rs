@@ -11,7 +11,7 @@ pub(crate) const BUILD_TOOLS: [&str; 2] = ["bindgen", "splitter"];
 /// The comparison with other implementations. Like the build tools, it has large dependencies of its own.
 const PEERS: &str = "peers";
 /// The package that gives a smaller selection the features of the whole one.
-const FEATURES: &str = "features";
+const FEATURES: &str = "shared-features";
 
 const ARTICLES_LOCK: &str = "articles";
 const WAITING_FOR_ARTICLES: &str = "waiting for `cargo xtask serve` or `build`, which is compiling the \
@@ -50,7 +50,8 @@ pub(crate) fn wait_for_site_renderer() -> Outcome {
 
 /// The package that a contributor means: by its name, its folder's name, or its folder.
 pub(crate) fn package_named(word: &str) -> Outcome<String> {
-    let wanted = word.trim_end_matches('/').trim_start_matches("crates/");
+    let wanted =
+        word.trim_end_matches('/').trim_start_matches("crates/").trim_start_matches("tools/");
     let crates = tested_crates()?;
     if let Some(found) = crates.iter().find(|it| it.folder == wanted || it.package == wanted) {
         return Ok(found.package.clone());
@@ -62,7 +63,7 @@ pub(crate) fn package_named(word: &str) -> Outcome<String> {
 /// A member of the workspace.
 struct Crate {
     package: String,
-    /// The name of its folder in `crates`.
+    /// The name of its folder.
     folder: String,
 }
 
@@ -106,7 +107,10 @@ mod tests {
         for Crate { package, .. } in tested_crates().unwrap() {
             different.extend(features(&[&package]).difference(&whole).cloned());
         }
-        assert!(different.is_empty(), "add what these lack to crates/features: {different:#?}");
+        assert!(
+            different.is_empty(),
+            "add what these lack to crates/tools/shared-features: {different:#?}"
+        );
     }
 
     #[test]
@@ -123,6 +127,7 @@ mod tests {
         for word in ["raft", "raft-core", "crates/raft/"] {
             assert_eq!(package_named(word), Ok("raft-core".into()));
         }
+        assert_eq!(package_named("crates/tools/parity"), Ok("parity".into()));
         let why = package_named("veiw").unwrap_err();
         assert!(why.contains(" view, ") && why.ends_with("found \"veiw\""), "{why}");
     }

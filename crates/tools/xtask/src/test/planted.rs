@@ -153,14 +153,14 @@ pub(crate) fn find(counts: &mut Counts) -> Outcome {
     let copy = project::root().join("target/planted");
     plant(&copy)?;
     for test in [&SEARCH, &STORMS] {
-        if fails(&copy, test, None, scale::FULL)? {
+        if fails(&copy, test, None, test_scale::FULL)? {
             return Err(format!("{} fails without a fault", test.name));
         }
     }
     for (number, fault) in all() {
         let is_of_paxos = FAULTS.len() <= number;
         let (test, percent) =
-            if is_of_paxos { (&STORMS, scale::FULL) } else { (&SEARCH, LONG_SEARCH) };
+            if is_of_paxos { (&STORMS, test_scale::FULL) } else { (&SEARCH, LONG_SEARCH) };
         if fails(&copy, test, Some(number), percent)? {
             counts.passed += 1;
         } else {
@@ -177,14 +177,17 @@ pub(crate) fn find(counts: &mut Counts) -> Outcome {
     Ok(())
 }
 
+/// The crates that the search needs.
+const ENGINE_CRATES: [&str; 4] =
+    ["crates/raft", "crates/sim", "crates/sim-search", "crates/tools/test-scale"];
+
 /// Makes a workspace of the engine alone, with all faults in it.
 fn plant(copy: &Path) -> Outcome {
     let mut tree = Tree::read(&project::root())?;
     tree.keep(|place| {
-        let crates = ["crates/raft", "crates/sim", "crates/sim-search", "crates/scale"];
-        ["Cargo.toml", "Cargo.lock"].iter().chain(&crates).any(|it| place.starts_with(it))
+        ["Cargo.toml", "Cargo.lock"].iter().chain(&ENGINE_CRATES).any(|it| place.starts_with(it))
     });
-    tree.edit("Cargo.toml", |manifest| Ok(alone(manifest)))?;
+    tree.edit("Cargo.toml", |manifest| Ok(engine_manifest(manifest)))?;
     for (number, fault) in all() {
         let place = format!("crates/raft/src/{}", fault.file);
         tree.edit(&place, |source| with_fault(source, number, fault))?;
@@ -193,14 +196,14 @@ fn plant(copy: &Path) -> Outcome {
     tree.write(copy)
 }
 
-/// The manifest of the workspace, with only these crates and a profile that is built soon.
-fn alone(manifest: &str) -> String {
-    let lines = manifest.lines().take_while(|line| *line != "[profile.dev]");
-    let lines = lines.filter(|line| !line.starts_with("default-members"));
-    let lines: Vec<&str> = lines
-        .map(|it| if it.starts_with("members") { "members = [\"crates/*\"]" } else { it })
-        .collect();
-    lines.join("\n") + "\n[profile.dev]\nopt-level = 2\ndebug = false\n"
+/// The manifest of the workspace, with only the engine's crates and a profile that builds quickly.
+fn engine_manifest(manifest: &str) -> String {
+    let (_, shared) = manifest.split_once("[workspace.package]").unwrap_or_default();
+    let (shared, _) = shared.split_once("[profile.dev]").unwrap_or_default();
+    format!(
+        "[workspace]\nresolver = \"3\"\nmembers = {ENGINE_CRATES:?}\n[workspace.package]{shared}\
+         [profile.dev]\nopt-level = 2\ndebug = false\n"
+    )
 }
 
 /// The source with an expression that is wrong if this number is chosen.
@@ -220,7 +223,7 @@ fn fails(copy: &Path, test: &Test, fault: Option<usize>, percent: u64) -> Outcom
     let mut cargo = run::cargo(&["test", "--package", SEARCH.package, "--package", STORMS.package]);
     cargo.args(["--test", test.file, "--", "--include-ignored", "--exact", test.name]);
     cargo.current_dir(copy).env_remove("CARGO_TARGET_DIR").env("RUSTFLAGS", "-Awarnings");
-    cargo.env(scale::VARIABLE, percent.to_string()).env_remove("PLANTED");
+    cargo.env(test_scale::VARIABLE, percent.to_string()).env_remove("PLANTED");
     if let Some(number) = fault {
         cargo.env("PLANTED", number.to_string());
     }

@@ -9,8 +9,22 @@ pub(crate) fn root() -> PathBuf {
     // Cargo says at run time where this crate is. The place known at compile time serves a program
     // that is started without cargo; it is wrong when the build folder is shared or was moved.
     let here = env::var("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
-    let root = Path::new(&here).ancestors().nth(2);
-    root.expect("crates/xtask is two folders below the workspace").to_path_buf()
+    let root = Path::new(&here).ancestors().nth(3);
+    root.expect("crates/tools/xtask is three folders below the workspace").to_path_buf()
+}
+
+/// The folder of each crate, including the page's.
+pub(crate) fn crate_folders() -> Vec<PathBuf> {
+    let mut folders = vec![root().join("web")];
+    for parent in ["crates", "crates/tools"] {
+        let entries = fs::read_dir(root().join(parent)).into_iter().flatten().flatten();
+        folders.extend(entries.map(|entry| entry.path()));
+    }
+
+    // `crates/tools` has no manifest, and neither has what is left of a deleted crate.
+    folders.retain(|folder| folder.join("Cargo.toml").is_file());
+    folders.sort();
+    folders
 }
 
 /// True if the network must not be used.

@@ -1,27 +1,16 @@
 //! The modules of each crate, and the one that defines an item.
 
 use super::source::Source;
-use crate::{Outcome, project};
+use crate::Outcome;
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// The path of a module below its crate: empty for the crate itself.
 pub(super) type Module = Vec<String>;
 
 pub(super) fn name(module: &Module) -> String {
     if module.is_empty() { "lib".into() } else { module.join("::") }
-}
-
-/// The `src` folder of every crate.
-pub(super) fn crates() -> Outcome<Vec<PathBuf>> {
-    let folder = project::root().join("crates");
-    let entries = fs::read_dir(&folder).map_err(|why| format!("{}: {why}", folder.display()))?;
-    let mut all: Vec<PathBuf> = entries.flatten().map(|entry| entry.path().join("src")).collect();
-    all.push(project::root().join("web/src"));
-    all.retain(|src| src.is_dir());
-    all.sort();
-    Ok(all)
 }
 
 pub(super) fn modules(src: &Path) -> Outcome<BTreeMap<Module, Source>> {

@@ -31,7 +31,7 @@ pub(super) fn page(
     counts: &mut Counts,
 ) -> Outcome {
     let mut node = prepare(files, profile)?;
-    node.env(scale::VARIABLE, percent.to_string());
+    node.env(test_scale::VARIABLE, percent.to_string());
     run::read(node.args(files), |line| counts.read_node(line))
 }
 
