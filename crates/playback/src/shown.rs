@@ -77,7 +77,7 @@ impl Playback {
     fn of_run(&self) -> Observed<'_> {
         let world = self.timeline.world();
         let configuration = world.configuration().0;
-        let voters = configuration.voters.or(configuration.outgoing);
+        let voters = configuration.voters.union(configuration.outgoing);
         Observed {
             servers: world.servers().iter().map(seen).collect(),
             majority: (votes_needed(&configuration, NodeSet::EMPTY), voters.len()),

@@ -4,9 +4,9 @@
 // `replication`, `membership`, `read` and `snapshot.rs`, and the paper-to-code map (`docs/map.md`)
 // finds each section of the paper.
 //
-// A disabled rule is never skipped silently. The algorithm calls `Config::disregards` at the
+// A disabled rule is never skipped silently. The algorithm calls `Config::skips_rule` at the
 // decision, which also reports the skip; rules without such a check are reported through
-// `Out::passed_over`. `node/disabled_rules.rs` has the quantities that change when a rule is
+// `Out::skipped`. `node/disabled_rules.rs` has the quantities that change when a rule is
 // disabled.
 //
 // # Invariants
@@ -45,16 +45,16 @@ mod types;
 mod variants;
 
 pub use config::Config;
-pub use io::message::{Body, Conflict, Message, SnapshotInfo, Verdict};
+pub use io::message::{AppendResult, Body, Conflict, Message, SnapshotInfo};
 pub use io::{Answer, Effect, Input, Out, Output, ReadMode, Request, Timer};
 pub use log::chunked::Chunked;
 pub use log::{Entries, Entry, Log, Payload};
 pub use node::Node;
-pub use node::mirror::{Acting, Mirror};
+pub use node::mirror::{ExternalRole, ExternalState};
 pub use node::progress::Progress;
 pub use node::role::{Candidate, Follower, Leader, PreCandidate, Role, Tally, Transfer};
 pub use quorum::configuration::{Change, ChangeError, Configuration, MemberChange};
-pub use quorum::{Sum, Sums, VoteResult, committed_index};
+pub use quorum::{JointCount, QuorumCount, VoteResult, committed_index};
 pub use rule::{Fired, Guarantee, Operand, Rule, RuleSet};
 pub use storage::{Persistent, Snapshot, Write, WriteId};
 pub use types::hash::StableHash;

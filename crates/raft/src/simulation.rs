@@ -42,10 +42,10 @@ pub const fn back_off(progress: &Progress) -> &BackOff {
 }
 
 /// Tells a leader the followers whose hosts refuse its connections now.
-pub fn report_refusals(node: &mut Node, refusing: NodeSet) {
+pub fn report_refused_connections(node: &mut Node, refusing: NodeSet) {
     let Role::Leader(leader) = &mut node.role else { return };
     for peer in &mut leader.peers {
-        peer.back_off.is_refused = refusing.contains(peer.id);
+        peer.back_off.is_connection_refused = refusing.contains(peer.id);
     }
 }
 

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 
 impl Snapshot {
     /// The maximum size of a state, in bytes, that is saved or accepted from a leader.
-    pub const LONGEST: u64 = 1 << 26;
+    pub const MAX_BYTES: u64 = 1 << 26;
 }
 
 impl Node {
@@ -30,7 +30,7 @@ impl Node {
     }
 
     /// True if the last state passed as [`crate::Input::SnapshotTaken`] was dropped, because it exceeds
-    /// [`Snapshot::LONGEST`]. The log is then not compacted, and grows until a state fits again.
+    /// [`Snapshot::MAX_BYTES`]. The log is then not compacted, and grows until a state fits again.
     #[must_use]
     pub const fn is_snapshot_too_large(&self) -> bool {
         self.is_snapshot_too_large
@@ -64,9 +64,9 @@ impl Node {
         let Some((configured_at, configuration)) = self.configurations.as_of(index) else { return };
 
         let bytes = state.len() as u64;
-        self.is_snapshot_too_large = bytes > Snapshot::LONGEST;
+        self.is_snapshot_too_large = bytes > Snapshot::MAX_BYTES;
         if self.is_snapshot_too_large {
-            out.fired(Fired::SnapshotTooLong { last, bytes, most: Snapshot::LONGEST });
+            out.fired(Fired::SnapshotTooLarge { last, bytes, most: Snapshot::MAX_BYTES });
             return;
         }
 
@@ -151,15 +151,15 @@ impl Node {
 
         let wanted = bytes.len() as u64;
         let exceeds_limits =
-            wanted + data.len() as u64 > Snapshot::LONGEST || last.index > Index::MAX;
+            wanted + data.len() as u64 > Snapshot::MAX_BYTES || last.index > Index::MAX;
         if offset == wanted && !exceeds_limits {
-            out.fired(Fired::TakesChunk { last, offset, done });
+            out.fired(Fired::AcceptsChunk { last, offset, done });
             bytes.extend_from_slice(data);
             if done {
                 return Some(bytes);
             }
         } else {
-            out.fired(Fired::RefusesChunk { last, offset, wanted });
+            out.fired(Fired::RejectsChunk { last, offset, wanted });
         }
 
         let next_offset = bytes.len() as u64;
@@ -175,11 +175,11 @@ impl Node {
 
         // Figure 13, steps 6 and 7: the log stays only if it has the snapshot's last entry. Both rules can be disabled.
         let keeps_log = if self.log().position(last.index) == Some(last) {
-            !self.config.disregards(Rule::KeepsSuffix, out)
+            !self.config.skips_rule(Rule::KeepsSuffix, out)
         } else {
             // This is false in Raft. With the rule disabled, a longer log stays although it conflicts with the
             // snapshot.
-            last.index < last_index && self.config.disregards(Rule::DropsLog, out)
+            last.index < last_index && self.config.skips_rule(Rule::DropsLog, out)
         };
         if keeps_log {
             out.fired(Fired::KeepsSuffix { last });
@@ -233,7 +233,7 @@ impl Node {
             return false;
         }
 
-        if self.config.disregards(Rule::CompactedMatches, out) {
+        if self.config.skips_rule(Rule::CompactedMatches, out) {
             let index = compacted.index.next();
             if let Some(ours) = self.log().term_at(index) {
                 self.delete_conflict(index, ours, previous.term, out);

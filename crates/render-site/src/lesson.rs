@@ -165,7 +165,7 @@ fn still(mut scene: Scene) -> Scene {
     let accepting =
         stage.servers.iter().filter(|server| server.log.iter().any(|entry| entry.is_writing));
     stage.flights.retain(|flight| {
-        flight.kind != MessageKind::Refusal || accepting.clone().all(|it| it.id != flight.id.from)
+        flight.kind != MessageKind::Rejection || accepting.clone().all(|it| it.id != flight.id.from)
     });
 
     // Messages on one path would cover each other. A heartbeat says the least, and the newest the most.

@@ -4,7 +4,7 @@ use crate::row::{Row, State};
 use crate::text::Handler;
 use crate::walk::{Sent, Variables, Walk, messages};
 use raft::simulation::Inspect;
-use raft::{Body, Effect, Fired, Index, NodeId, Role, Rule, Timer, Verdict};
+use raft::{AppendResult, Body, Effect, Fired, Index, NodeId, Role, Rule, Timer};
 use sim::RoleKind;
 use sim::replay::StepResult;
 
@@ -19,8 +19,8 @@ const IMPLIED: [Rule; 10] = [
     Rule::HasEntries,
     Rule::Applies,
     Rule::OldTermNotCounted,
-    Rule::Disregards,
-    Rule::TakesChunk,
+    Rule::SkipsDisabledRule,
+    Rule::AcceptsChunk,
     Rule::KeepsSuffix,
 ];
 
@@ -35,9 +35,9 @@ pub(crate) const FOLLOWING: [Rule; 18] = [
     Rule::EndsCatchUpRound,
     Rule::FailsToCatchUp,
     Rule::SavesSnapshot,
-    Rule::SnapshotTooLong,
+    Rule::SnapshotTooLarge,
     Rule::SendsSnapshot,
-    Rule::RefusesChunk,
+    Rule::RejectsChunk,
     Rule::ReadsAfterOwnCommit,
     Rule::ConfirmsLeadership,
     Rule::CountsRound,
@@ -55,7 +55,7 @@ pub(crate) fn evidence(handler: Handler, row: &Row) -> Option<Rule> {
         (_, "grant" | "ack", State::Waits) => Some(Rule::WaitsForDisk),
         (_, "ack" | "early", _) => Some(Rule::Acknowledges),
         (_, "shorter", _) => Some(Rule::LogNotUpToDate),
-        (_, "transfer", _) => Some(Rule::RefusesClient),
+        (_, "transfer", _) => Some(Rule::RejectsClient),
         (Handler::AppendEntries | Handler::InstallSnapshot, "yield", _) => {
             Some(Rule::RecognizesLeader)
         }
@@ -108,9 +108,9 @@ const fn require(agrees: bool, subject: &'static str) -> Agreement {
 
 /// Checks that each disabled rule that decided has a struck line.
 fn compare_disabled_rules(rows: &[Row], real: &StepResult) -> Agreement {
-    let mut decisive = real.passed_over;
+    let mut decisive = real.skipped;
     for fired in &real.rules {
-        if let Fired::Disregards { rule } = fired {
+        if let Fired::SkipsDisabledRule { rule } = fired {
             decisive = decisive.with(*rule);
         }
     }
@@ -146,7 +146,7 @@ const fn decision(body: &Body) -> Option<Sent> {
         Body::RequestVoteResponse { granted } => Some(Sent::Vote(granted)),
         Body::PreVoteRequest { .. } => Some(Sent::PreVoteRequest),
         Body::PreVoteResponse { granted } => Some(Sent::PreVote(granted)),
-        Body::AppendEntriesResponse { verdict: Verdict::Success { match_index }, .. } => {
+        Body::AppendEntriesResponse { result: AppendResult::Success { match_index }, .. } => {
             Some(Sent::Acknowledgement(match_index))
         }
         Body::AppendEntriesResponse { .. } => Some(Sent::Rejection),

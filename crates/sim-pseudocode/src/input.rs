@@ -2,7 +2,7 @@
 
 use crate::text::Handler;
 use crate::value::{Value, joined};
-use raft::{Body, Change, Input, MemberChange, Message, ReadMode, Role, Timer, Verdict};
+use raft::{AppendResult, Body, Change, Input, MemberChange, Message, ReadMode, Role, Timer};
 use sim::replay::ServerStep;
 
 type Fields = Vec<(&'static str, Value)>;
@@ -22,14 +22,14 @@ impl Handler {
             Input::Timeout(Timer::Heartbeat) if is_leader => Some(Self::HeartbeatTimeout),
             Input::Receive(message) => Self::of_message(&message.body),
             Input::Persisted(_) => Some(Self::DiskDone),
-            Input::Client(_) | Input::Clients(_) => Some(Self::ClientRequest),
+            Input::Client(_) | Input::ClientBatch(_) => Some(Self::ClientRequest),
             Input::Read(..) => Some(Self::Read),
             Input::Change(..) if is_leader => Some(Self::ChangeMembers),
             Input::Timeout(_)
             | Input::Change(..)
             | Input::Transfer(_)
             | Input::Compact
-            | Input::Settings(_)
+            | Input::SetConfig(_)
             | Input::SnapshotTaken(..) => None,
         }
     }
@@ -87,10 +87,10 @@ fn message_fields(message: &Message) -> Fields {
             ("entries", Value::Terms(entries.as_slice().iter().map(|entry| entry.term).collect())),
             ("leaderCommit", (*leader_commit).into()),
         ],
-        Body::AppendEntriesResponse { verdict: Verdict::Success { match_index }, .. } => {
+        Body::AppendEntriesResponse { result: AppendResult::Success { match_index }, .. } => {
             vec![("success", true.into()), ("match", (*match_index).into())]
         }
-        Body::AppendEntriesResponse { verdict: Verdict::Refused { previous, .. }, .. } => {
+        Body::AppendEntriesResponse { result: AppendResult::Rejected { previous, .. }, .. } => {
             vec![("success", false.into()), ("rejected", (*previous).into())]
         }
         Body::InstallSnapshotRequest { about, .. } => {

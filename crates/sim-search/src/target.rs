@@ -101,7 +101,7 @@ impl Target {
             Some(wanted) => {
                 log.entry(position.index).is_some_and(|entry| operation(entry) == wanted)
             }
-            None => log.holds(position.index, position.term),
+            None => log.contains(position.index, position.term),
         };
 
         let mut up =
@@ -125,6 +125,6 @@ impl Target {
         // The entries of the new term, such as its no-op, do not count.
         let log = server.node().log();
         let end = log.last_not_after(log.last_index(), Term(change.term.0.saturating_sub(1)));
-        end == self.last.index && log.holds(end, self.last.term)
+        end == self.last.index && log.contains(end, self.last.term)
     }
 }

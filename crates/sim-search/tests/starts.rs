@@ -51,7 +51,8 @@ fn servers_converge_and_reads_are_linearizable_from_every_start_that_can_occur()
         let leader = quiet.world().leader().and_then(|id| quiet.world().server(id));
         let leaders_log = leader.expect("a leader").node().log();
         for server in quiet.world().servers() {
-            let has_all = server.node().log().begins_as(leaders_log, leaders_log.last_index());
+            let has_all =
+                server.node().log().has_same_prefix(leaders_log, leaders_log.last_index());
             assert!(has_all, "{rows:?}\n{}", report(&script));
         }
         let get = || ask(Target::Leader, Command::Get { key: "x".into() });

@@ -221,7 +221,7 @@ const LATER_SWITCHES: [Rule; 12] = [
     Rule::GrantsVote,
     Rule::CountsVote,
     Rule::WinsElection,
-    Rule::RefusesEntries,
+    Rule::RejectsEntries,
     Rule::DeletesConflict,
     Rule::CountsAcknowledgement,
     Rule::HasSnapshot,

@@ -16,7 +16,7 @@ pub type Note = Arc<str>;
 
 /// A program that runs servers.
 pub trait Program: Sync + Debug {
-    /// Handles an input, as [`Node::step`] does, and shows the new state by [`Node::mirror`]. `note` is the
+    /// Handles an input, as [`Node::step`] does, and shows the new state by [`Node::load_external_state`]. `note` is the
     /// text that the sender of a received message added.
     fn step(
         &self,

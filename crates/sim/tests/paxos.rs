@@ -177,7 +177,7 @@ fn storm(seed: u64, off: &[Rule]) -> Judged<(usize, u32)> {
             return Err(storm.wrong(&"different state machines"));
         }
     }
-    Ok((storm.committed.len(), storm.run.world().fired(Rule::TakesOverEntries)))
+    Ok((storm.committed.len(), storm.run.world().fired(Rule::AdoptsEntries)))
 }
 
 #[test]

@@ -90,7 +90,7 @@ fn keyed_blame(sim_js::Blame { suspect, line, knew }: sim_js::Blame, votes: usiz
         (Part::Disk("votedFor"), _, 2) => "forgot",
         (Part::Answer, Rule::LogNotUpToDate, 1) => "lacks",
         (Part::Log, Rule::HasEntries, _) => "cuts",
-        (Part::Answer, Rule::RefusesEntries, _) => "unchecked",
+        (Part::Answer, Rule::RejectsEntries, _) => "unchecked",
         (Part::Commit, Rule::OldTermNotCounted, _) => "old-term",
         _ => "",
     };

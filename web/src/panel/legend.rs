@@ -57,7 +57,7 @@ fn shapes(marks: &[Mark], has_snapshots: bool, language: Language) -> Html {
         MessageKind::Heartbeat,
         MessageKind::Entries,
         MessageKind::Acknowledgement,
-        MessageKind::Refusal,
+        MessageKind::Rejection,
     ];
 
     html! {

@@ -67,10 +67,10 @@ fn could_lead(world: &World, id: NodeId) -> bool {
         let peer = other.node().id();
         is_in_long_sync(other) && passes(world, id, peer) && passes(world, peer, id)
     });
-    let mut followers = reached_by(world, id).or(syncing);
+    let mut followers = reached_by(world, id).union(syncing);
 
     // A server with a wiped disk takes no part, unless that rule is off.
-    if !world.settings().raft.off.contains(Rule::LostItsIdentity) {
+    if !world.settings().raft.off.contains(Rule::DiskReplaced) {
         followers = followers.without(servers_where(world, |it| it.disk().durable().replaced));
     }
     is_healthy(server)

@@ -42,7 +42,7 @@ impl Progress {
     pub(super) fn on_performed(&mut self, world: &World) {
         let followed = &world.record().followed;
         for fired in &followed.rules {
-            if let Fired::RefusesTransfer { .. } = fired {
+            if let Fired::RejectsTransfer { .. } = fired {
                 self.without_effect.push(self.next);
             } else if let Fired::BeginsTransfer { target } = *fired {
                 self.fail_transfer();

@@ -29,10 +29,10 @@ impl Plan {
     }
 
     fn for_site(&self, site: Site, settings: &Settings, members: Configuration) -> Option<Self> {
-        if site.servers().and(members.members()).is_empty() {
+        if site.servers().intersection(members.members()).is_empty() {
             return None;
         }
-        let own_voters = site.servers().and(members.voters);
+        let own_voters = site.servers().intersection(members.voters);
         let leader = own_voters.iter().chain(members.voters.iter()).next()?;
 
         let mut acts = self.initial_link_settings(settings.all());

@@ -84,7 +84,7 @@ pub fn removed_servers(world: &World) -> NodeSet {
 
     let mut former = world.settings().all();
     for (_, configuration) in committed {
-        former = former.or(configuration.members());
+        former = former.union(configuration.members());
     }
 
     // A leader may be adding one of them again.

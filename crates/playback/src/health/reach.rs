@@ -13,7 +13,7 @@ pub fn is_cut_off(world: &World, server: &Server) -> bool {
     let configuration = server.node().configuration().0;
     let reached = reached_by(world, id);
     let running_voters =
-        servers_where(world, runs).and(configuration.voters.or(configuration.outgoing));
+        servers_where(world, runs).intersection(configuration.voters.union(configuration.outgoing));
     let misses_a_voter = !running_voters.without(reached).is_empty();
     misses_a_voter && !Count::of(world, configuration, reached).is_majority()
 }

@@ -41,7 +41,7 @@ impl Repair {
             sites.retain(|site| site.servers().without(survey.absent()).is_empty());
             let servers =
                 survey.absent().iter().flat_map(|id| [Self::Unfreeze(id), Self::Restart(id)]);
-            let blocked = servers_where(world, Server::is_frozen).and(survey.absent());
+            let blocked = servers_where(world, Server::is_frozen).intersection(survey.absent());
             let disks = blocked.iter().map(Self::Disk);
             sites.into_iter().map(Self::RestartSite).chain(servers).chain(disks).find(is_possible)
         };

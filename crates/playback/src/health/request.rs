@@ -113,7 +113,7 @@ pub(super) fn is_doomed(world: &World, request: &RequestLife) -> bool {
 
 /// The servers whose logs hold this entry, without those whose disks cannot store it.
 pub(super) fn copies(world: &World, entry: LogPosition) -> NodeSet {
-    let holds = |log: &raft::Log| log.holds(entry.index, entry.term);
+    let holds = |log: &raft::Log| log.contains(entry.index, entry.term);
     let can_store = |it: &Server| !is_stalled(it) || holds(&it.disk().durable().log);
     servers_where(world, |it| holds(it.node().log()) && can_store(it))
 }

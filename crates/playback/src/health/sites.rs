@@ -39,8 +39,9 @@ pub(super) fn awaited_sites(
     }
 
     let round_trip = |site: &Site| sites.round_trip(home.position(), site.position());
-    let has_majority =
-        |servers: NodeSet| Count::of(world, configuration, servers.and(able)).is_majority();
+    let has_majority = |servers: NodeSet| {
+        Count::of(world, configuration, servers.intersection(able)).is_majority()
+    };
 
     let mut remote = sites.among(world.all());
     let own = remote.remove(home.position());
@@ -48,12 +49,14 @@ pub(super) fn awaited_sites(
         return Some((vec![own], round_trip(&own)));
     }
 
-    remote.retain(|site| site.servers().and(able).iter().any(|id| configuration.is_voter(id)));
+    remote.retain(|site| {
+        site.servers().intersection(able).iter().any(|id| configuration.is_voter(id))
+    });
     sim::ascend(&mut remote, round_trip);
 
     let mut servers = own.servers();
     for equally_far in remote.chunk_by(|one, next| round_trip(one) == round_trip(next)) {
-        servers = equally_far.iter().fold(servers, |all, site| all.or(site.servers()));
+        servers = equally_far.iter().fold(servers, |all, site| all.union(site.servers()));
         if !has_majority(servers) {
             continue;
         }

@@ -27,14 +27,14 @@ pub(super) struct Survey<'a> {
 impl<'a> Survey<'a> {
     pub(super) fn of(world: &'a World) -> Self {
         let running = servers_where(world, runs);
-        let abstains_if_wiped = !world.settings().raft.off.contains(Rule::LostItsIdentity);
+        let abstains_if_wiped = !world.settings().raft.off.contains(Rule::DiskReplaced);
         let is_wiped = |it: &Server| abstains_if_wiped && it.disk().durable().replaced;
         let leaders = world.servers().iter().filter(|it| leads(it));
         let mut survey = Self {
             world,
             running,
-            stalled: servers_where(world, is_stalled).and(running),
-            wiped: servers_where(world, is_wiped).and(running),
+            stalled: servers_where(world, is_stalled).intersection(running),
+            wiped: servers_where(world, is_wiped).intersection(running),
             leader: leaders.max_by_key(|it| it.node().current_term()),
             configuration: world.configuration().0,
         };
@@ -90,7 +90,7 @@ impl<'a> Survey<'a> {
         let mut seen: Vec<(Index, NodeId, NodeSet)> = Vec::new();
         for id in self.running.iter() {
             let (configuration, index) = self.world.server(id)?.node().configuration();
-            let members = configuration.voters.or(configuration.outgoing);
+            let members = configuration.voters.union(configuration.outgoing);
             if members.is_empty() {
                 continue;
             }
@@ -105,7 +105,7 @@ impl<'a> Survey<'a> {
     /// The conditions that follow from the newest configuration.
     fn counted_conditions(&self) -> Vec<Condition> {
         let mut clusters: Vec<NodeSet> =
-            clusters(self.world).into_iter().map(|it| it.and(self.running)).collect();
+            clusters(self.world).into_iter().map(|it| it.intersection(self.running)).collect();
         clusters.retain(|it| !it.is_empty());
         if 1 < clusters.len() {
             let newest_leader = |cluster: &NodeSet| {
@@ -174,14 +174,14 @@ impl<'a> Survey<'a> {
             return conditions;
         }
 
-        let emptied = self.emptied(server).and(self.able(reached));
+        let emptied = self.emptied(server).intersection(self.able(reached));
         if !self.count(self.able(reached).without(emptied)).is_majority() {
             conditions.push(Condition::Emptied(emptied));
             return conditions;
         }
 
         let backed_off: NodeSet = self.world.back_offs(server).map(|(id, _)| id).collect();
-        let backed_off = backed_off.and(reached);
+        let backed_off = backed_off.intersection(reached);
         let served = self.able(reached).without(emptied).without(backed_off);
         let is_needed = !self.count(served).is_majority();
 
@@ -195,7 +195,7 @@ impl<'a> Survey<'a> {
         if !emptied.is_empty() {
             conditions.push(Condition::Emptied(emptied));
         }
-        let apart = self.configuration.members().and(self.running).without(reached);
+        let apart = self.configuration.members().intersection(self.running).without(reached);
         if !apart.is_empty() {
             conditions.push(Condition::Apart { leader, servers: apart });
         }
@@ -255,13 +255,13 @@ impl<'a> Survey<'a> {
     }
 
     fn disk_faults(&self, among: NodeSet) -> Vec<Condition> {
-        let voters = self.voters().and(among);
+        let voters = self.voters().intersection(among);
         let mut conditions = Vec::new();
-        if !self.stalled.and(voters).is_empty() {
-            conditions.push(Condition::Stalled(self.stalled.and(voters)));
+        if !self.stalled.intersection(voters).is_empty() {
+            conditions.push(Condition::Stalled(self.stalled.intersection(voters)));
         }
-        if !self.wiped.and(voters).is_empty() {
-            conditions.push(Condition::Wiped(self.wiped.and(voters)));
+        if !self.wiped.intersection(voters).is_empty() {
+            conditions.push(Condition::Wiped(self.wiped.intersection(voters)));
         }
         conditions
     }
@@ -284,7 +284,7 @@ impl<'a> Survey<'a> {
     }
 
     fn absence(&self) -> Condition {
-        let frozen = servers_where(self.world, Server::is_frozen).and(self.absent());
+        let frozen = servers_where(self.world, Server::is_frozen).intersection(self.absent());
         let down = self.absent().without(frozen);
 
         let mut sites = self.world.settings().sites.among(self.world.all());
@@ -307,17 +307,17 @@ impl<'a> Survey<'a> {
     }
 
     fn voters(&self) -> NodeSet {
-        self.configuration.voters.or(self.configuration.outgoing)
+        self.configuration.voters.union(self.configuration.outgoing)
     }
 
     /// The running voters that reach a majority.
     fn well_connected(&self) -> NodeSet {
-        let voters = self.voters().and(self.running).iter();
+        let voters = self.voters().intersection(self.running).iter();
         voters.filter(|id| self.count(self.reached_by(*id)).is_majority()).collect()
     }
 
     fn reached_by(&self, server: NodeId) -> NodeSet {
-        reached_by(self.world, server).and(self.running)
+        reached_by(self.world, server).intersection(self.running)
     }
 
     /// True if some server reaches a majority of any server's configuration. Otherwise nothing can commit.
@@ -334,7 +334,7 @@ impl<'a> Survey<'a> {
     fn supporters(&self, candidate: &Server) -> NodeSet {
         let last = candidate.node().log().last_position();
         let not_newer = servers_where(self.world, |it| it.node().log().last_position() <= last);
-        self.able(self.reached_by(candidate.node().id())).and(not_newer)
+        self.able(self.reached_by(candidate.node().id())).intersection(not_newer)
     }
 
     /// Those of these servers that can vote and acknowledge entries.

@@ -166,7 +166,7 @@ fn entries(
             Some(held) => {
                 let entry = entry::label(node, index, &held.payload, entry::short);
                 let term = held.term;
-                if disk.log.holds(index, term) {
+                if disk.log.contains(index, term) {
                     say!(
                         language,
                         "broke-entry",

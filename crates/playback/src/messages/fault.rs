@@ -61,7 +61,7 @@ pub fn network_labels(world: &World, server: Option<NodeId>, language: Language)
 
         let sites = sites_with(world, fault);
         for (one, other) in &sites {
-            if server.is_none_or(|id| one.servers().or(other.servers()).contains(id)) {
+            if server.is_none_or(|id| one.servers().union(other.servers()).contains(id)) {
                 labels.push(format!("{one} ↔ {other} {label}"));
             }
         }

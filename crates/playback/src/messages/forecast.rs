@@ -304,7 +304,7 @@ impl Wording<'_> {
         let down = servers_where(self.world, |server| server.running().is_none());
         let servers = removed_servers(self.world);
         match servers.len() {
-            _ if servers.and(down).is_empty() => String::new(),
+            _ if servers.intersection(down).is_empty() => String::new(),
             1 => say!(self.language, "forecast-was-removed", servers = servers),
             _ => {
                 say!(self.language, "forecast-were-removed", servers = list(servers, self.language))
@@ -391,9 +391,9 @@ fn implies(condition: &Condition, fault: Fault) -> bool {
         (
             Condition::Absent { down, frozen, .. },
             Fault::Server(id, ServerFault::Down | ServerFault::Frozen | ServerFault::Blocked),
-        ) => down.or(*frozen).contains(id),
+        ) => down.union(*frozen).contains(id),
         (Condition::Absent { down, frozen, .. }, Fault::Site(site, _)) => {
-            site.servers().without(down.or(*frozen)).is_empty()
+            site.servers().without(down.union(*frozen)).is_empty()
         }
         (Condition::Stalled(servers), Fault::Server(id, fault)) => {
             fault.blocks_disk() && servers.contains(id)

@@ -152,7 +152,7 @@ pub fn assumptions(question: &Question<'_>, answer: &Occurrence, language: Langu
 /// The remark of a run whose unknown logs start empty.
 #[must_use]
 pub fn unknown_logs(settings: &Settings, language: Language) -> Option<String> {
-    let unknown = settings.start.unknown().and(settings.all());
+    let unknown = settings.start.unknown().intersection(settings.all());
     (!unknown.is_empty()).then(|| say!(language, "table-unknown-badge", servers = names(unknown)))
 }
 
@@ -326,7 +326,7 @@ pub fn fate(
                     }
                 }
             };
-            let has_unknown = !question.unknown().and(question.up).is_empty();
+            let has_unknown = !question.unknown().intersection(question.up).is_empty();
             let first =
                 if has_unknown { join([&first, say!(language, "fate-if-empty")]) } else { first };
             (first, witness.skips_noop.then(|| say!(language, "fate-no-noop")))
@@ -417,7 +417,7 @@ pub fn narrated(
 #[must_use]
 pub fn server_assumptions(world: &World, language: Language) -> Vec<String> {
     let down = world.stay_down();
-    let unknown = world.settings().start.unknown().and(world.all());
+    let unknown = world.settings().start.unknown().intersection(world.all());
     let line = |(line, servers): (_, NodeSet)| {
         (!servers.is_empty()).then(|| language.say_of(line, &[("servers", &names(servers))]))
     };

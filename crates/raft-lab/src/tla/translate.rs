@@ -165,6 +165,6 @@ const fn is_in_spec(kind: MessageKind) -> bool {
             | MessageKind::Entries
             | MessageKind::Heartbeat
             | MessageKind::Acknowledgement
-            | MessageKind::Refusal
+            | MessageKind::Rejection
     )
 }

@@ -32,7 +32,7 @@ impl Node {
             return;
         }
         if !self.may_campaign(out) {
-            out.fired(Fired::DoesNotStand { term: self.current_term() });
+            out.fired(Fired::DoesNotCampaign { term: self.current_term() });
             if let Role::Follower(follower) = &mut self.role {
                 follower.following = None;
             }

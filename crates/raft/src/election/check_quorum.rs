@@ -29,7 +29,7 @@ impl Node {
             }
             out.effect(Effect::Reset(Timer::Election));
         } else {
-            let heard = active.and(quorum.voters).len() as u32;
+            let heard = active.intersection(quorum.voters).len() as u32;
             quorum.report_quorum_counts(Rule::LosesQuorum, active, heard, out);
             out.fired(Fired::LosesQuorum { term, heard, needed: quorum.majority() });
             self.become_follower(None, out);

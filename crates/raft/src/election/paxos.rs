@@ -114,7 +114,7 @@ impl Node {
 
         let last = Index(previous.0 + paxos_entries.len() as u64);
         if !paxos_entries.is_empty() {
-            out.fired(Fired::TakesOverEntries { first: previous.next(), last, term });
+            out.fired(Fired::AdoptsEntries { first: previous.next(), last, term });
             self.overwrite(previous, &paxos_entries.into());
         }
         previous.next()
@@ -150,6 +150,6 @@ impl Node {
     /// Replaces the entries after `previous` in memory, each in its place. Later ones stay.
     fn overwrite(&mut self, previous: Index, entries: &Entries) {
         self.durable.replaced_after(previous);
-        self.persistent.log.replace_places(previous, entries);
+        self.persistent.log.replace_in_place(previous, entries);
     }
 }

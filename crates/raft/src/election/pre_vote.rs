@@ -15,7 +15,7 @@ impl Node {
     /// one. Unlike in etcd, the request carries the current term, which a receiver that is behind adopts.
     pub(crate) fn become_pre_candidate(&mut self, out: &mut impl Out) {
         let term = self.next_term();
-        out.fired(Fired::AsksForPreVotes { term });
+        out.fired(Fired::RequestsPreVotes { term });
         self.reject_waiting_reads(out);
 
         let mut candidate = PreCandidate::default();
@@ -61,7 +61,7 @@ impl Node {
     ) {
         // With its rule disabled, a late pre-vote is mistaken for a vote.
         let is_late_grant = granted && matches!(self.role, Role::Candidate(_));
-        if is_late_grant && self.config.disregards(Rule::PreVoteIsNoVote, out) {
+        if is_late_grant && self.config.skips_rule(Rule::PreVoteIsNoVote, out) {
             return self.on_request_vote_response(from, self.current_term(), true, out);
         }
 

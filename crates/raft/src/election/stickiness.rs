@@ -55,7 +55,7 @@ impl Node {
             && !self.config.variants.early_vote
             && self.now.is_within(self.config.election_timeout, started);
         if waits_after_start && !may_disrupt {
-            out.fired(Fired::MayHaveHeard { candidate });
+            out.fired(Fired::WaitsAfterRestart { candidate });
             self.send(candidate, denial, out);
             return true;
         }

@@ -18,7 +18,7 @@ impl Node {
         let leader = match &mut self.role {
             Role::Leader(leader) if is_eligible && leader.transfer.is_none() => leader,
             Role::Leader(_) | Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => {
-                out.fired(Fired::RefusesTransfer { target });
+                out.fired(Fired::RejectsTransfer { target });
                 return;
             }
         };
@@ -26,8 +26,12 @@ impl Node {
         out.fired(Fired::BeginsTransfer { target });
         let delayed_since =
             if self.config.variants.transfer_delay.0 > 0 { Some(self.now) } else { None };
-        leader.transfer =
-            Some(Transfer { target, told: false, has_skipped_timeout: false, delayed_since });
+        leader.transfer = Some(Transfer {
+            target,
+            has_sent_timeout_now: false,
+            has_skipped_timeout: false,
+            delayed_since,
+        });
 
         // With check-quorum the timer runs already, and resetting it would delay the check.
         if !self.config.check_quorum {
@@ -57,14 +61,14 @@ impl Node {
         let last_index = self.persistent.log.last_index();
         let leader = self.role.expect_leader_mut();
         let Some(transfer) = &mut leader.transfer else { return };
-        if transfer.told || transfer.delayed_since.is_some() {
+        if transfer.has_sent_timeout_now || transfer.delayed_since.is_some() {
             return;
         }
 
         let target = transfer.target;
         let mut peers = leader.peers.iter();
         if peers.any(|peer| peer.id == target && peer.match_index == last_index) {
-            transfer.told = true;
+            transfer.has_sent_timeout_now = true;
             leader.reads.sent_timeout_now = true;
             out.fired(Fired::SendsTimeoutNow { target });
             self.send(target, Body::TimeoutNow, out);
@@ -101,7 +105,7 @@ impl Node {
             // This server is a candidate or the leader already.
             Role::Candidate(_) | Role::Leader(_) => {}
             Role::Follower(_) | Role::PreCandidate(_) if !self.may_campaign(out) => {
-                out.fired(Fired::DoesNotStand { term: ours });
+                out.fired(Fired::DoesNotCampaign { term: ours });
             }
             Role::Follower(_) | Role::PreCandidate(_) => {
                 out.effect(Effect::Reset(Timer::Election));

@@ -48,7 +48,7 @@ impl Node {
     fn deny_vote(&self, candidate: NodeId, reason: Fired, out: &mut impl Out) {
         out.fired(reason);
         if matches!(self.role, Role::Follower(_))
-            && self.config.disregards(Rule::RefusalKeepsTimer, out)
+            && self.config.skips_rule(Rule::DenialKeepsTimer, out)
         {
             out.effect(Effect::Reset(Timer::Election));
         }

@@ -1,6 +1,6 @@
 //! The stable encodings of inputs, effects and everything in them.
 
-use crate::io::message::{Body, Message, Verdict};
+use crate::io::message::{AppendResult, Body, Message};
 use crate::io::{Answer, Effect, Request, Timer};
 use crate::log::{Entries, Entry, Payload};
 use crate::quorum::configuration::{ChangeError, Configuration};
@@ -14,7 +14,7 @@ impl StableHash for ChangeError {
             Self::Joint => 0,
             Self::NotJoint => 1,
             Self::NoVoters => 2,
-            Self::SeveralVoters => 3,
+            Self::MultipleVoters => 3,
         });
     }
 }
@@ -85,12 +85,15 @@ impl StableHash for Message {
                 leader_commit.words(sink);
                 words_of_round(*round, sink);
             }
-            Body::AppendEntriesResponse { verdict: Verdict::Success { match_index }, round } => {
+            Body::AppendEntriesResponse {
+                result: AppendResult::Success { match_index },
+                round,
+            } => {
                 match_index.words(sink);
                 words_of_round(*round, sink);
             }
             Body::AppendEntriesResponse {
-                verdict: Verdict::Refused { previous, conflict },
+                result: AppendResult::Rejected { previous, conflict },
                 round,
             } => {
                 previous.words(sink);
@@ -126,11 +129,11 @@ impl Body {
             Self::RequestVoteResponse { .. } => 1,
             Self::AppendEntriesRequest { round: Round::NONE, .. } => 2,
             Self::AppendEntriesResponse {
-                verdict: Verdict::Success { .. },
+                result: AppendResult::Success { .. },
                 round: Round::NONE,
             } => 3,
             Self::AppendEntriesResponse {
-                verdict: Verdict::Refused { .. },
+                result: AppendResult::Rejected { .. },
                 round: Round::NONE,
             } => 4,
             Self::RequestVoteRequest { disrupt: true, .. } => 5,
@@ -140,8 +143,8 @@ impl Body {
             Self::InstallSnapshotRequest { .. } => 9,
             Self::InstallSnapshotResponse { .. } => 10,
             Self::AppendEntriesRequest { .. } => 11,
-            Self::AppendEntriesResponse { verdict: Verdict::Success { .. }, .. } => 12,
-            Self::AppendEntriesResponse { verdict: Verdict::Refused { .. }, .. } => 13,
+            Self::AppendEntriesResponse { result: AppendResult::Success { .. }, .. } => 12,
+            Self::AppendEntriesResponse { result: AppendResult::Rejected { .. }, .. } => 13,
             Self::ReadIndexRequest { .. } => 14,
             Self::ReadIndexResponse { .. } => 15,
             Self::PaxosVoteRequest { .. } => 16,

@@ -50,7 +50,8 @@ pub enum Body {
     /// The answer to an AppendEntries request.
     AppendEntriesResponse {
         /// The result.
-        verdict: Verdict,
+        #[cfg_attr(feature = "serde", serde(rename = "verdict"))]
+        result: AppendResult,
         /// The last round that the follower received from this leader.
         round: Round,
     },
@@ -181,14 +182,16 @@ pub struct SnapshotInfo {
 /// The result of an AppendEntries request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum Verdict {
+#[cfg_attr(feature = "serde", serde(rename = "Verdict"))]
+pub enum AppendResult {
     /// The follower's log on disk agrees with the leader's up to an index.
     Success {
         /// The index, raft.tla's `mmatchIndex`.
         match_index: Index,
     },
     /// The consistency check failed.
-    Refused {
+    #[cfg_attr(feature = "serde", serde(rename = "Refused"))]
+    Rejected {
         /// The refused `prevLogIndex`, which tells the leader which request this answers.
         previous: Index,
         /// The place where the leader should look next.

@@ -9,7 +9,7 @@ mod serde;
 
 use crate::config::Config;
 use crate::io::message::Message;
-use crate::quorum::Sums;
+use crate::quorum::JointCount;
 use crate::quorum::configuration::Change;
 use crate::rule::{Fired, Rule};
 use crate::storage::{Write, WriteId};
@@ -40,7 +40,7 @@ pub enum Input {
     Client(Request),
     /// Clients sent these commands, which are handled together: one write, and one request for each
     /// peer (thesis §10.2).
-    Clients(Vec<Request>),
+    ClientBatch(Vec<Request>),
     /// A client wants to read from the state machine without a log entry. The read sees every write
     /// acknowledged before it was asked for (thesis §6.4).
     Read(RequestId, ReadMode),
@@ -51,7 +51,7 @@ pub enum Input {
     /// An operator asks for a snapshot now (§7).
     Compact,
     /// An operator changes the settings. The voters stay as they are.
-    Settings(Config),
+    SetConfig(Config),
     /// The requested state of the state machine after this entry.
     SnapshotTaken(Index, Arc<[u8]>),
 }
@@ -134,14 +134,14 @@ pub trait Out {
     fn effect(&mut self, effect: Effect);
     /// Receives a rule that decided, in the order in which they fired.
     fn fired(&mut self, rule: Fired);
-    /// Receives a disabled rule that would have decided otherwise, if [`Fired::Disregards`] does not report it.
-    fn passed_over(&mut self, rule: Rule) {
+    /// Receives a disabled rule that would have decided otherwise, if [`Fired::SkipsDisabledRule`] does not report it.
+    fn skipped(&mut self, rule: Rule) {
         let _ = rule;
     }
     /// Receives the sums behind the next fired rule, if its own numbers do not explain it: two
     /// configurations decide together, or a server does not count itself.
-    fn counted(&mut self, rule: Rule, sums: Sums) {
-        let _ = (rule, sums);
+    fn counted(&mut self, rule: Rule, counts: JointCount) {
+        let _ = (rule, counts);
     }
 }
 

@@ -24,7 +24,7 @@ impl<'de> Deserialize<'de> for NodeId {
 impl Serialize for NodeSet {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         // Binary formats need the length in advance.
-        let servers: Vec<NodeId> = self.and(Self::first(NodeId::MAX)).iter().collect();
+        let servers: Vec<NodeId> = self.intersection(Self::first(NodeId::MAX)).iter().collect();
         servers.serialize(serializer)
     }
 }

@@ -124,7 +124,7 @@ impl<T: PartialEq> Chunked<T> {
     /// True if both lists have at least `len` elements and the first `len` are equal. Shared chunks
     /// are not compared.
     #[must_use]
-    pub fn begins_as(&self, other: &Self, len: usize) -> bool {
+    pub fn has_same_prefix(&self, other: &Self, len: usize) -> bool {
         if self.len < len || other.len < len {
             return false;
         }
@@ -219,16 +219,18 @@ mod tests {
             other.truncate(differs);
             (differs..len).for_each(|number| other.push(number + 1));
             for (one, other) in [(&list, &other), (&other, &list)] {
-                let same = (0..=len + 1).filter(|count| one.begins_as(other, *count)).max();
+                let same = (0..=len + 1).filter(|count| one.has_same_prefix(other, *count)).max();
                 assert_eq!(same, Some(differs));
             }
             let (mut one, mut other) = (list.clone(), other);
             one.drop_front(1);
             other.drop_front(1);
-            assert!(one.begins_as(&other, differs.saturating_sub(1)));
-            assert!(!one.begins_as(&other, differs.max(1)));
+            assert!(one.has_same_prefix(&other, differs.saturating_sub(1)));
+            assert!(!one.has_same_prefix(&other, differs.max(1)));
         }
-        assert!(list.begins_as(&numbers(len + 7), len) && !list.begins_as(&list, len + 1));
+        assert!(
+            list.has_same_prefix(&numbers(len + 7), len) && !list.has_same_prefix(&list, len + 1)
+        );
     }
 
     /// Random operations over several chunks, with copies kept meanwhile.
@@ -265,7 +267,10 @@ mod tests {
             assert_eq!(list.len(), plain.len());
             if let Some((other, of)) = kept.get(below(kept.len() + 1)) {
                 let count = below(plain.len().min(of.len()) + 1);
-                assert_eq!(list.begins_as(other, count), plain.get(..count) == of.get(..count));
+                assert_eq!(
+                    list.has_same_prefix(other, count),
+                    plain.get(..count) == of.get(..count)
+                );
                 assert_eq!(list == *other, plain == *of);
             }
         }

@@ -168,7 +168,7 @@ impl Log {
     }
 
     /// Replaces the entries after `previous`, each in its place. What follows them stays.
-    pub fn replace_places(&mut self, previous: Index, entries: &Entries) {
+    pub fn replace_in_place(&mut self, previous: Index, entries: &Entries) {
         let next = Index(previous.next().0.saturating_add(entries.len() as u64));
         let rest = self.entries_from(next, usize::MAX);
         self.replace_after(previous, entries);
@@ -243,17 +243,17 @@ impl Log {
     /// True if the log has an entry with this index and term, or a snapshot that covers the index.
     /// A snapshot covers committed entries, which are the same everywhere.
     #[must_use]
-    pub fn holds(&self, index: Index, term: Term) -> bool {
+    pub fn contains(&self, index: Index, term: Term) -> bool {
         index < self.compacted.index || self.term_at(index) == Some(term)
     }
 
     /// True if both logs are equal up to `index` and neither is compacted.
     #[must_use]
-    pub fn begins_as(&self, other: &Self, index: Index) -> bool {
+    pub fn has_same_prefix(&self, other: &Self, index: Index) -> bool {
         let are_uncompacted =
             self.compacted == LogPosition::default() && other.compacted == self.compacted;
         let count = usize::try_from(index.0).unwrap_or(usize::MAX);
-        are_uncompacted && self.entries.begins_as(&other.entries, count)
+        are_uncompacted && self.entries.has_same_prefix(&other.entries, count)
     }
 
     /// At most `max_entries` entries from `first` on.

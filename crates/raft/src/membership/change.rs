@@ -18,7 +18,7 @@ impl Node {
     pub(crate) fn on_change(&mut self, id: RequestId, change: &Change, out: &mut impl Out) {
         let leader = self.leader_hint();
         if !matches!(self.role, Role::Leader(Leader { transfer: None, .. })) {
-            out.fired(Fired::RefusesClient { leader });
+            out.fired(Fired::RejectsClient { leader });
             out.effect(Effect::Reply(id, Answer::NotLeader { leader }));
             return;
         }
@@ -49,18 +49,18 @@ impl Node {
     ) -> Result<Configuration, Fired> {
         let index = self.configurations.index;
         let term = self.current_term();
-        if index > self.commit_index && !self.config.disregards(Rule::OneChangeAtATime, out) {
+        if index > self.commit_index && !self.config.skips_rule(Rule::OneChangeAtATime, out) {
             return Err(Fired::OneChangeAtATime { index });
         }
 
         // Otherwise two leaders could each change the same configuration to ones whose majorities do not overlap.
         // The thesis was corrected in 2015.
         let has_own_commit = self.log().term_at(self.commit_index) == Some(term);
-        if !has_own_commit && !self.config.disregards(Rule::ChangesAfterOwnCommit, out) {
+        if !has_own_commit && !self.config.skips_rule(Rule::ChangesAfterOwnCommit, out) {
             return Err(Fired::ChangesAfterOwnCommit { term });
         }
 
-        self.configurations.latest.changed(change).map_err(|error| Fired::RefusesChange { error })
+        self.configurations.latest.changed(change).map_err(|error| Fired::RejectsChange { error })
     }
 
     /// "The new configuration takes effect on each server as soon as it is added to that server's
@@ -83,8 +83,8 @@ impl Node {
         }
 
         // A new voter has had no time to respond to check-quorum (thesis §6.2).
-        let added = configuration.voters.without(before.voters.or(before.outgoing));
-        leader.recent_active = leader.recent_active.or(added);
+        let added = configuration.voters.without(before.voters.union(before.outgoing));
+        leader.recent_active = leader.recent_active.union(added);
 
         // Each new member becomes a peer. A removed one stays a peer until the change is committed, so that it learns
         // of its removal.
@@ -110,7 +110,7 @@ impl Node {
     /// the latest.
     pub(crate) fn roll_back_configuration(&mut self, index: Index, out: &mut impl Out) {
         let configured = self.configurations.index;
-        if configured < index || self.config.disregards(Rule::RollsBackConfiguration, out) {
+        if configured < index || self.config.skips_rule(Rule::RollsBackConfiguration, out) {
             return;
         }
 
@@ -165,7 +165,7 @@ impl Node {
 
         if self.config.variants.early_step_down {
             out.fired(Fired::RemovedLeaderStepsDown { index });
-        } else if !self.config.disregards(Rule::RemovedLeaderStepsDown, out) {
+        } else if !self.config.skips_rule(Rule::RemovedLeaderStepsDown, out) {
             return;
         }
         self.become_follower(None, out);
@@ -211,6 +211,6 @@ impl Node {
 
         let mut deciding = self.configurations.since(self.commit_index);
         let is_needed = deciding.any(|configuration| configuration.is_voter(self.id));
-        is_needed && !self.config.disregards(Rule::StandsThoughRemoved, out)
+        is_needed && !self.config.skips_rule(Rule::CampaignsThoughRemoved, out)
     }
 }

@@ -29,7 +29,7 @@ pub struct BackOff {
     /// The time at which that phase began.
     since: LocalTime,
     /// True if the follower's host refuses connections, so that an attempt fails at once.
-    pub(crate) is_refused: bool,
+    pub(crate) is_connection_refused: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,7 +45,7 @@ enum Phase {
 
 impl BackOff {
     pub(crate) const IDLE: Self =
-        Self { failures: 0, phase: Phase::Idle, since: LocalTime(0), is_refused: false };
+        Self { failures: 0, phase: Phase::Idle, since: LocalTime(0), is_connection_refused: false };
 
     /// True if the follower gets no entries.
     #[must_use]
@@ -93,7 +93,7 @@ impl BackOff {
 
         let is_waiting = self.phase == Phase::Waiting;
         let has_timed_out = is_waiting && !now.is_within(REQUEST_TIMEOUT, self.since);
-        if self.is_refused || has_timed_out {
+        if self.is_connection_refused || has_timed_out {
             self.failures = MAX_FAILURES.min(self.failures + 1);
             self.phase = Phase::Sleeping { responses: 0 };
             self.since = now;

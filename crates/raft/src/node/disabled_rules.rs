@@ -1,7 +1,7 @@
 //! The behaviour of a server whose rules are disabled, for teaching. With all rules enabled, each function here
 //! gives the paper's answer.
 //!
-//! Invariant: a disabled rule that changes a decision is reported, by `Config::disregards` or `Out::passed_over`.
+//! Invariant: a disabled rule that changes a decision is reported, by `Config::skips_rule` or `Out::skipped`.
 
 use crate::config::Config;
 use crate::io::Out;
@@ -18,10 +18,10 @@ use crate::types::{Index, LogPosition, NodeId, Term};
 impl Config {
     /// True if `rule` is disabled, which this also reports. Call it only where the rule would decide.
     #[inline]
-    pub(crate) fn disregards(&self, rule: Rule, out: &mut impl Out) -> bool {
+    pub(crate) fn skips_rule(&self, rule: Rule, out: &mut impl Out) -> bool {
         let off = self.is_off(rule);
         if off {
-            out.fired(Fired::Disregards { rule });
+            out.fired(Fired::SkipsDisabledRule { rule });
         }
         off
     }
@@ -37,13 +37,13 @@ impl Node {
     /// False in Raft. With [`Rule::NewerTerm`] disabled, a server takes its vote along into a new term.
     #[cold]
     pub(crate) fn keeps_old_vote(&self, out: &mut impl Out) -> bool {
-        self.voted_for().is_some() && self.config.disregards(Rule::NewerTerm, out)
+        self.voted_for().is_some() && self.config.skips_rule(Rule::NewerTerm, out)
     }
 
     /// False in Raft. With [`Rule::RevertsToFollower`] disabled, a leader goes on in a term that it has not won.
     #[cold]
     pub(crate) fn stays_leader(&self, out: &mut impl Out) -> bool {
-        self.never_reverts() && self.config.disregards(Rule::RevertsToFollower, out)
+        self.never_reverts() && self.config.skips_rule(Rule::RevertsToFollower, out)
     }
 
     /// True if this server is such a leader.
@@ -54,7 +54,7 @@ impl Node {
     /// True if a request from an older term is refused.
     #[cold]
     pub(crate) fn enforces_request_term(&self, out: &mut impl Out) -> bool {
-        !self.config.disregards(Rule::StaleRequest, out)
+        !self.config.skips_rule(Rule::StaleRequest, out)
     }
 
     /// True if the variant `ignore_stale` drops a request from an older term.
@@ -67,7 +67,7 @@ impl Node {
     #[inline]
     pub(crate) fn response_term(&self, term: Term, awaits: bool, out: &mut impl Out) -> Term {
         let is_stale = term < self.current_term();
-        if is_stale && awaits && self.config.disregards(Rule::StaleResponse, out) {
+        if is_stale && awaits && self.config.skips_rule(Rule::StaleResponse, out) {
             return self.current_term();
         }
         term
@@ -76,10 +76,10 @@ impl Node {
 
 /// Logs and snapshots.
 impl Node {
-    /// False in Raft. With [`Rule::RefusesEntries`] disabled, any entry at prevLogIndex passes the consistency check.
+    /// False in Raft. With [`Rule::RejectsEntries`] disabled, any entry at prevLogIndex passes the consistency check.
     #[cold]
     pub(crate) fn ignores_previous_term(&self, ours: Option<Term>, out: &mut impl Out) -> bool {
-        ours.is_some() && self.config.disregards(Rule::RefusesEntries, out)
+        ours.is_some() && self.config.skips_rule(Rule::RejectsEntries, out)
     }
 
     /// The position of the first of these entries that a follower writes: `missing`, the first one that its log lacks
@@ -93,7 +93,7 @@ impl Node {
         out: &mut impl Out,
     ) -> Option<LogPosition> {
         let last_index = self.log().last_index();
-        if missing.index > last_index || !self.config.disregards(Rule::DeletesConflict, out) {
+        if missing.index > last_index || !self.config.skips_rule(Rule::DeletesConflict, out) {
             return Some(missing);
         }
 
@@ -103,7 +103,7 @@ impl Node {
 
     /// True if a follower ignores a snapshot of entries that it knows to be committed.
     pub(crate) fn ignores_old_snapshot(&self, last: Index, out: &mut impl Out) -> bool {
-        last == self.commit_index || !self.config.disregards(Rule::HasSnapshot, out)
+        last == self.commit_index || !self.config.skips_rule(Rule::HasSnapshot, out)
     }
 
     /// True if `commitIndex` can fall, because an old snapshot is installed.
@@ -116,7 +116,7 @@ impl Config {
     /// Lowers `matchIndex` for a late response if [`Rule::CountsAcknowledgement`] is disabled. Raft never does.
     #[inline]
     pub(crate) fn lower_match_index(&self, peer: &mut Progress, index: Index, out: &mut impl Out) {
-        if index < peer.match_index && self.disregards(Rule::CountsAcknowledgement, out) {
+        if index < peer.match_index && self.skips_rule(Rule::CountsAcknowledgement, out) {
             peer.match_index = index;
             out.fired(Fired::CountsAcknowledgement { from: peer.id, match_index: index });
         }
@@ -134,14 +134,14 @@ impl Node {
         out: &mut impl Out,
     ) -> bool {
         if theirs.term == ours.term {
-            return !self.config.disregards(Rule::GrantsVote, out);
+            return !self.config.skips_rule(Rule::GrantsVote, out);
         }
-        theirs.index < ours.index || !self.config.disregards(Rule::LogNotUpToDate, out)
+        theirs.index < ours.index || !self.config.skips_rule(Rule::LogNotUpToDate, out)
     }
 
     /// True if a server that has voted denies every other candidate of that term.
     pub(crate) fn enforces_one_vote(&self, out: &mut impl Out) -> bool {
-        !self.config.disregards(Rule::VotedForAnother, out)
+        !self.config.skips_rule(Rule::VotedForAnother, out)
     }
 
     /// True if a server may give two candidates its vote in one term.
@@ -153,7 +153,7 @@ impl Node {
     /// has just granted its vote, and is not yet in the tally.
     pub(crate) fn count_repeated_vote(&mut self, from: NodeId, out: &mut impl Out) -> u32 {
         let Role::Candidate(candidate) = &mut self.role else { return 0 };
-        if candidate.tally.votes.contains(from) && self.config.disregards(Rule::CountsVote, out) {
+        if candidate.tally.votes.contains(from) && self.config.skips_rule(Rule::CountsVote, out) {
             candidate.repeated_votes = candidate.repeated_votes.saturating_add(1);
         }
         candidate.repeated_votes
@@ -165,30 +165,30 @@ impl Node {
         let Role::Candidate(candidate) = &self.role else { return None };
         let Configuration { voters, outgoing, .. } = self.quorum();
         let count = |voters: NodeSet| {
-            voters.and(candidate.tally.votes).len() + candidate.repeated_votes as usize
+            voters.intersection(candidate.tally.votes).len() + candidate.repeated_votes as usize
         };
 
         let sets = [voters, outgoing];
         let has_majority = sets.iter().all(|set| set.is_empty() || count(*set) >= set.majority());
         let has_half = sets.iter().all(|set| count(*set) >= set.len() / 2);
-        if has_majority || has_half && self.config.disregards(Rule::WinsElection, out) {
+        if has_majority || has_half && self.config.skips_rule(Rule::WinsElection, out) {
             return Some(count(voters) as u32);
         }
         None
     }
 
-    /// None in Raft. With [`Rule::VotesForStrangers`] disabled, a vote is denied unless both servers are voters in
+    /// None in Raft. With [`Rule::VotesForNonMembers`] disabled, a vote is denied unless both servers are voters in
     /// this server's configuration.
     pub(crate) fn denial_by_disabled_rule(
         &self,
         candidate: NodeId,
         out: &mut impl Out,
     ) -> Option<Fired> {
-        let rule = Rule::VotesForStrangers;
+        let rule = Rule::VotesForNonMembers;
         let latest = self.configurations.latest;
         let are_voters = latest.is_voter(candidate) && latest.is_voter(self.id);
-        if !are_voters && self.config.disregards(rule, out) {
-            return Some(Fired::Disregards { rule });
+        if !are_voters && self.config.skips_rule(rule, out) {
+            return Some(Fired::SkipsDisabledRule { rule });
         }
         None
     }
@@ -196,10 +196,9 @@ impl Node {
     /// True if this server takes no part, which this also reports: with its disk replaced, it may have forgotten promises.
     #[inline]
     pub(crate) fn abstains_after_wipe(&self, out: &mut impl Out) -> bool {
-        let abstains =
-            self.persistent.replaced && !self.config.disregards(Rule::LostItsIdentity, out);
+        let abstains = self.persistent.replaced && !self.config.skips_rule(Rule::DiskReplaced, out);
         if abstains {
-            out.fired(Fired::LostItsIdentity { server: self.id });
+            out.fired(Fired::DiskReplaced { server: self.id });
         }
         abstains
     }
@@ -216,7 +215,7 @@ impl Node {
         out: &mut impl Out,
     ) -> Index {
         let is_unchecked =
-            last_new < leader_commit && self.config.disregards(Rule::LearnsCommit, out);
+            last_new < leader_commit && self.config.skips_rule(Rule::LearnsCommit, out);
         if is_unchecked { self.log().last_index() } else { last_new }
     }
 
@@ -224,7 +223,7 @@ impl Node {
     #[inline]
     pub(crate) fn claimed_match_index(&self, last_new: Index, out: &mut impl Out) -> Index {
         let last_index = self.log().last_index();
-        let overstates = last_new < last_index && self.config.disregards(Rule::Acknowledges, out);
+        let overstates = last_new < last_index && self.config.skips_rule(Rule::Acknowledges, out);
         if overstates { last_index } else { last_new }
     }
 
@@ -242,9 +241,9 @@ impl Node {
             return Some(index);
         }
 
-        if !quorum.is_voter(self.id) && off.contains(Rule::LeavesItselfOut) {
+        if !quorum.is_voter(self.id) && off.contains(Rule::ExcludesItself) {
             // The bug: a removed leader counts its own copy.
-            let counted = quorum.voters.or([self.id].into_iter().collect());
+            let counted = quorum.voters.union([self.id].into_iter().collect());
             let matches = matches.filter(|(id, _)| counted.contains(*id)).map(|(_, index)| index);
             return Some(quorum_index(majority, matches));
         }
@@ -274,7 +273,7 @@ impl Node {
     pub(crate) fn quorum_with_disabled(&self, off: RuleSet) -> Configuration {
         let latest = self.configurations.latest;
         if latest.is_joint() && off.contains(Rule::BothMajorities) {
-            Configuration::of(latest.voters.or(latest.outgoing))
+            Configuration::of(latest.voters.union(latest.outgoing))
         } else {
             latest
         }
@@ -308,19 +307,19 @@ impl Configuration {
         count: u32,
         out: &mut impl Out,
     ) {
-        let sums = self.sums(agree);
-        if sums.old.is_some() || sums.new.agree != count {
-            out.counted(rule, sums);
+        let counts = self.counts(agree);
+        if counts.old.is_some() || counts.new.votes != count {
+            out.counted(rule, counts);
         }
     }
 }
 
-/// Reports of disabled rules that have no call to `disregards`.
+/// Reports of disabled rules that have no call to `skips_rule`.
 impl Node {
     /// Reports if the vote of this term is sent before it is on disk.
     pub(crate) fn report_if_vote_not_durable(&self, out: &mut impl Out) {
         if !self.vote_is_durable() {
-            out.passed_over(Rule::VoteOnDisk);
+            out.skipped(Rule::VoteOnDisk);
         }
     }
 
@@ -328,19 +327,18 @@ impl Node {
     #[inline]
     pub(crate) fn report_if_entries_not_durable(&self, index: Index, out: &mut impl Out) {
         if self.config.is_off(Rule::EntriesOnDisk) && index > self.durable.last_index() {
-            out.passed_over(Rule::EntriesOnDisk);
+            out.skipped(Rule::EntriesOnDisk);
         }
     }
 
     /// Reports if this index would not be committed yet if a disabled rule were enabled.
     pub(crate) fn report_if_commit_premature(&self, index: Index, out: &mut impl Out) {
         let off = self.config.off;
-        let rules =
-            [Rule::CountsItself, Rule::Commits, Rule::BothMajorities, Rule::LeavesItselfOut];
+        let rules = [Rule::CountsItself, Rule::Commits, Rule::BothMajorities, Rule::ExcludesItself];
         for rule in rules.into_iter().filter(|rule| off.contains(*rule)) {
             let with_rule = self.majority_match_index(off.without(rule));
             if with_rule.is_none_or(|committable| committable < index) {
-                out.passed_over(rule);
+                out.skipped(rule);
             }
         }
     }
@@ -349,7 +347,7 @@ impl Node {
     pub(crate) fn report_if_joint_majority_missing(&self, tally: Tally, out: &mut impl Out) {
         let rule = Rule::BothMajorities;
         if self.config.is_off(rule) && tally.winning_votes(self.configurations.latest).is_none() {
-            out.passed_over(rule);
+            out.skipped(rule);
         }
     }
 }

@@ -18,7 +18,7 @@ impl<'a> Inspect<'a> {
 
     /// True if an acknowledgement waits, and has something to tell once the disk has reached this index.
     #[must_use]
-    pub fn owes_acknowledgement(self, durable: Index) -> bool {
+    pub fn has_pending_acknowledgement(self, durable: Index) -> bool {
         let due = self.following().and_then(|following| following.due_acknowledgement(durable));
         due.is_some_and(|due| due.is_fully_durable || due.is_new)
     }
@@ -31,7 +31,7 @@ impl<'a> Inspect<'a> {
 
     /// True if a granted vote has not been sent yet.
     #[must_use]
-    pub const fn owes_vote(self) -> bool {
+    pub const fn has_pending_vote(self) -> bool {
         self.0.durable.vote_response_pending
     }
 

@@ -36,7 +36,7 @@ impl Checkpoint {
         }
         if let Input::Receive(message) = input {
             self.is_correct = has_ordered_terms(message);
-        } else if let Input::Settings(config) = input {
+        } else if let Input::SetConfig(config) = input {
             self.is_correct = config.off.is_empty();
         }
     }

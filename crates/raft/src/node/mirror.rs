@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 
 /// The role of such a server, with what can be shown of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Acting {
+pub enum ExternalRole {
     /// A follower of this leader, if it knows one.
     Follower(Option<NodeId>),
     /// A candidate with these votes.
@@ -26,7 +26,7 @@ pub enum Acting {
 
 /// The state of such a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mirror {
+pub struct ExternalState {
     /// `currentTerm`.
     pub term: Term,
     /// `votedFor`.
@@ -34,7 +34,7 @@ pub struct Mirror {
     /// The entries after this index, if the log changed there.
     pub log: Option<(Index, Entries)>,
     /// The role.
-    pub acting: Acting,
+    pub role: ExternalRole,
     /// `commitIndex`.
     pub commit_index: Index,
     /// `lastApplied`.
@@ -45,20 +45,20 @@ pub struct Mirror {
 
 impl Node {
     /// Makes this node show the given state.
-    pub fn mirror(&mut self, shown: Mirror) {
+    pub fn load_external_state(&mut self, shown: ExternalState) {
         self.persistent.current_term = shown.term;
         self.persistent.voted_for = shown.voted_for;
         if let Some((previous, entries)) = shown.log {
-            self.mirror_log(previous, &entries);
+            self.load_external_log(previous, &entries);
         }
 
-        self.role = match shown.acting {
-            Acting::Follower(leader) => Role::Follower(Follower::of(leader)),
-            Acting::Candidate(votes) => {
+        self.role = match shown.role {
+            ExternalRole::Follower(leader) => Role::Follower(Follower::of(leader)),
+            ExternalRole::Candidate(votes) => {
                 let tally = Tally { votes, denied: NodeSet::EMPTY };
                 Role::Candidate(Candidate { tally, ..Candidate::default() })
             }
-            Acting::Leader(others) => {
+            ExternalRole::Leader(others) => {
                 let progress = |(id, next_index, match_index)| Progress {
                     match_index,
                     ..Progress::new(id, next_index)
@@ -77,7 +77,7 @@ impl Node {
     }
 
     /// Replaces the entries after `previous`, and reads the configurations again if they may have changed.
-    fn mirror_log(&mut self, previous: Index, entries: &Entries) {
+    fn load_external_log(&mut self, previous: Index, entries: &Entries) {
         let mut new = entries.as_slice().iter();
         let adds_configuration =
             new.any(|entry| matches!(entry.payload, Payload::Configuration(_)));
@@ -92,7 +92,7 @@ impl Node {
 
     /// A node of the built-in Raft in the same state, with all of it on disk. Stepping it shows what Raft would do.
     #[must_use]
-    pub fn in_its_place(&self) -> Self {
+    pub fn reference_node(&self) -> Self {
         let mut built_in = self.clone();
         built_in.config = Config::new(self.config.voters);
         built_in.durable = Durable::of(&built_in.persistent);

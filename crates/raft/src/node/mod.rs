@@ -119,7 +119,7 @@ impl Node {
     pub(crate) fn other_voters(&self) -> impl Iterator<Item = NodeId> + use<> {
         let id = self.id;
         let Configuration { voters, outgoing, .. } = self.configurations.latest;
-        voters.or(outgoing).iter().filter(move |other| *other != id)
+        voters.union(outgoing).iter().filter(move |other| *other != id)
     }
 
     /// The server's identity.

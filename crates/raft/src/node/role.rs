@@ -192,7 +192,7 @@ impl Tally {
     /// The number of votes that count, if the election is won.
     pub(crate) fn winning_votes(self, quorum: Configuration) -> Option<u32> {
         let is_won = quorum.vote_result(self.votes, self.denied) == VoteResult::Won;
-        if is_won { Some(self.votes.and(quorum.voters).len() as u32) } else { None }
+        if is_won { Some(self.votes.intersection(quorum.voters).len() as u32) } else { None }
     }
 }
 
@@ -244,7 +244,7 @@ pub struct Transfer {
     /// The server that shall lead.
     pub target: NodeId,
     /// True if TimeoutNow was sent to the target.
-    pub told: bool,
+    pub has_sent_timeout_now: bool,
     /// True if an election timeout has begun since the transfer did.
     pub(crate) has_skipped_timeout: bool,
     /// The start of the variant's `transfer_delay`, until that has passed.

@@ -65,7 +65,7 @@ impl Node {
             Input::Receive(message) => self.receive(message, out),
             Input::Persisted(write) => self.on_persisted(write, out),
             Input::Client(request) => self.propose(request, out),
-            Input::Clients(requests) => {
+            Input::ClientBatch(requests) => {
                 for request in requests {
                     self.propose(request, out);
                 }
@@ -74,7 +74,7 @@ impl Node {
             Input::Transfer(target) => self.start_transfer(target, out),
             Input::Change(id, change) => self.on_change(id, &change, out),
             Input::Compact => self.request_snapshot(out),
-            Input::Settings(config) => self.set_config(config, out),
+            Input::SetConfig(config) => self.set_config(config, out),
             Input::SnapshotTaken(index, state) => self.save_snapshot(index, state, out),
         }
     }
@@ -125,7 +125,7 @@ impl Node {
                     AppendEntries { leader, term, previous, entries, leader_commit, round };
                 self.on_append_entries(request, out);
             }
-            Body::AppendEntriesResponse { verdict, round } => {
+            Body::AppendEntriesResponse { result: verdict, round } => {
                 self.on_append_entries_response(from, term, verdict, out);
                 if term == self.current_term() {
                     self.on_round_acknowledged(from, round, out);
@@ -177,7 +177,7 @@ impl Node {
     /// switches to the election timer, and tells its clients that their outcomes are unknown.
     pub(crate) fn become_follower(&mut self, leader: Option<NodeId>, out: &mut impl Out) {
         // A deliberate bug, only with this rule disabled: a server that forgets its vote can vote twice.
-        if self.persistent.voted_for.is_some() && self.config.disregards(Rule::KeepsVote, out) {
+        if self.persistent.voted_for.is_some() && self.config.skips_rule(Rule::KeepsVote, out) {
             self.persistent.voted_for = None;
         }
         self.reject_waiting_reads(out);

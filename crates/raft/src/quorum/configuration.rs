@@ -1,6 +1,6 @@
 //! Configurations: the voters and learners of a cluster (thesis §4).
 
-use crate::quorum::{self, Sum, Sums, VoteResult};
+use crate::quorum::{self, JointCount, QuorumCount, VoteResult};
 use crate::types::node_set::NodeSet;
 use crate::types::{Index, NodeId};
 use alloc::vec::Vec;
@@ -59,7 +59,7 @@ pub enum ChangeError {
     /// The new configuration would have no voter.
     NoVoters,
     /// More than one voter would change at a time.
-    SeveralVoters,
+    MultipleVoters,
 }
 
 impl ChangeError {
@@ -70,7 +70,7 @@ impl ChangeError {
             Self::Joint => "joint",
             Self::NotJoint => "not-joint",
             Self::NoVoters => "no-voters",
-            Self::SeveralVoters => "several-voters",
+            Self::MultipleVoters => "several-voters",
         }
     }
 }
@@ -102,7 +102,7 @@ impl Configuration {
                 let added = new.voters.without(self.voters);
                 let removed = self.voters.without(new.voters);
                 if added.len() + removed.len() > 1 {
-                    Err(ChangeError::SeveralVoters)
+                    Err(ChangeError::MultipleVoters)
                 } else {
                     Ok(new)
                 }
@@ -113,7 +113,7 @@ impl Configuration {
                 joint.with(changes)
             }
             Change::LeaveJoint if self.is_joint() => Ok(Self {
-                learners: self.learners.or(self.learners_next),
+                learners: self.learners.union(self.learners_next),
                 outgoing: NodeSet::EMPTY,
                 learners_next: NodeSet::EMPTY,
                 auto_leave: false,
@@ -163,20 +163,20 @@ impl Configuration {
     /// All servers to which the leader replicates.
     #[must_use]
     pub const fn members(&self) -> NodeSet {
-        self.voters.or(self.outgoing).or(self.learners)
+        self.voters.union(self.outgoing).union(self.learners)
     }
 
     /// True if `id` votes in the new configuration or the old one.
     #[must_use]
     pub const fn is_voter(&self, id: NodeId) -> bool {
-        self.voters.or(self.outgoing).contains(id)
+        self.voters.union(self.outgoing).contains(id)
     }
 
     /// The sums by which it decides, if these servers agree.
     #[must_use]
-    pub fn sums(&self, agree: NodeSet) -> Sums {
-        let old = if self.is_joint() { Some(Sum::of(self.outgoing, agree)) } else { None };
-        Sums { old, new: Sum::of(self.voters, agree) }
+    pub fn counts(&self, agree: NodeSet) -> JointCount {
+        let old = if self.is_joint() { Some(QuorumCount::of(self.outgoing, agree)) } else { None };
+        JointCount { old, new: QuorumCount::of(self.voters, agree) }
     }
 
     /// The result of an election so far. A joint configuration needs both majorities.

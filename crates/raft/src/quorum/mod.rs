@@ -20,35 +20,35 @@ pub enum VoteResult {
 
 /// The number of voters that agree, and the majority that they must reach.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Sum {
+pub struct QuorumCount {
     /// The voters that agree.
-    pub agree: u32,
+    pub votes: u32,
     /// The voters that must.
     pub needed: u32,
 }
 
-impl Sum {
+impl QuorumCount {
     /// Counts those of `voters` that agree. Nobody else counts.
     #[must_use]
     pub const fn of(voters: NodeSet, agree: NodeSet) -> Self {
         let needed = if voters.is_empty() { 0 } else { voters.majority() };
-        Self { agree: voters.and(agree).len() as u32, needed: needed as u32 }
+        Self { votes: voters.intersection(agree).len() as u32, needed: needed as u32 }
     }
 
     /// True if a majority agrees.
     #[must_use]
     pub const fn is_enough(self) -> bool {
-        self.agree >= self.needed
+        self.votes >= self.needed
     }
 }
 
 /// The sums by which a configuration decides (thesis §4.3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Sums {
+pub struct JointCount {
     /// The sum of the old configuration, while both decide together.
-    pub old: Option<Sum>,
+    pub old: Option<QuorumCount>,
     /// The sum of the latest configuration.
-    pub new: Sum,
+    pub new: QuorumCount,
 }
 
 impl VoteResult {
@@ -56,9 +56,9 @@ impl VoteResult {
     #[must_use]
     pub const fn of(voters: NodeSet, granted: NodeSet, denied: NodeSet) -> Self {
         let needed = voters.majority();
-        if Sum::of(voters, granted).is_enough() {
+        if QuorumCount::of(voters, granted).is_enough() {
             Self::Won
-        } else if voters.len() < needed + voters.and(denied).len() {
+        } else if voters.len() < needed + voters.intersection(denied).len() {
             Self::Lost
         } else {
             Self::Pending

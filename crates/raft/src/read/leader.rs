@@ -51,7 +51,7 @@ impl Node {
                 self.send(leader, Body::ReadIndexRequest { id }, out);
             }
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) | Role::Leader(_) => {
-                out.fired(Fired::RefusesClient { leader });
+                out.fired(Fired::RejectsClient { leader });
                 out.effect(Effect::Reply(id, Answer::NotLeader { leader }));
             }
         }
@@ -80,7 +80,7 @@ impl Node {
     fn start_read(&mut self, reader: Reader, out: &mut impl Out) {
         let term = self.current_term();
         let knows_commit_index =
-            self.has_committed_in_term() || self.config.disregards(Rule::ReadsAfterOwnCommit, out);
+            self.has_committed_in_term() || self.config.skips_rule(Rule::ReadsAfterOwnCommit, out);
         let index = self.commit_index;
         let reads = &mut self.role.expect_leader_mut().reads;
 
@@ -92,7 +92,7 @@ impl Node {
         } else if !knows_commit_index {
             reads.deferred.push(reader);
             out.fired(Fired::ReadsAfterOwnCommit { term });
-        } else if self.config.disregards(Rule::ConfirmsLeadership, out) {
+        } else if self.config.skips_rule(Rule::ConfirmsLeadership, out) {
             self.serve_read(reader, index, out);
         } else {
             let round = reads.round.next();
@@ -142,7 +142,7 @@ impl Node {
 
         // Only with the rule disabled has an earlier round counted for the current one.
         if counted > round {
-            out.passed_over(Rule::CountsRound);
+            out.skipped(Rule::CountsRound);
         }
         out.fired(Fired::CountsRound { from, round: counted });
         self.confirm_reads(out);

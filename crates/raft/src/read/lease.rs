@@ -19,14 +19,14 @@ impl Node {
             return false;
         }
 
-        // `disregards` reports its rule, so it is called only where the rule decides.
+        // `skips_rule` reports its rule, so it is called only where the rule decides.
         if !self.now.is_within(self.lease_length(), round_start) {
             let is_within_timeout = self.now.is_within(self.config.election_timeout, round_start);
-            if !is_within_timeout || !self.config.disregards(Rule::LeaseAllowsForDrift, out) {
+            if !is_within_timeout || !self.config.skips_rule(Rule::LeaseAllowsForDrift, out) {
                 return false;
             }
         }
-        !reads.sent_timeout_now || self.config.disregards(Rule::LeaseEndsWithTransfer, out)
+        !reads.sent_timeout_now || self.config.skips_rule(Rule::LeaseEndsWithTransfer, out)
     }
 
     /// The time for which the lease lasts from now, with all rules; none without a lease.

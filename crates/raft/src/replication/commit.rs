@@ -25,7 +25,7 @@ impl Node {
         // "… and log[N].term == currentTerm: …" A smaller N cannot help, because terms only grow along a log.
         let entry_term = self.log().term_at(index).unwrap_or_default();
         let current_term = self.current_term();
-        if entry_term != current_term && !self.config.disregards(Rule::OldTermNotCounted, out) {
+        if entry_term != current_term && !self.config.skips_rule(Rule::OldTermNotCounted, out) {
             return out.fired(Fired::OldTermNotCounted {
                 index,
                 theirs: entry_term,
@@ -72,7 +72,7 @@ impl Node {
         let replicas: NodeSet =
             matches.filter(|(_, matched)| *matched >= index).map(|(id, _)| id).collect();
 
-        let copies = replicas.and(quorum.voters).len() as u32;
+        let copies = replicas.intersection(quorum.voters).len() as u32;
         if quorum.is_joint() {
             quorum.report_quorum_counts(Rule::Commits, replicas, copies, out);
         }

@@ -2,7 +2,7 @@
 //!
 //! Invariant: a follower acknowledges only entries that match the leader's log and are on its disk.
 
-use crate::io::message::{AppendEntries, Body, Conflict, Verdict};
+use crate::io::message::{AppendEntries, AppendResult, Body, Conflict};
 use crate::io::{Effect, Out, Timer};
 use crate::log::Entries;
 use crate::node::Node;
@@ -35,7 +35,7 @@ impl Node {
             || self.check_compacted_match(previous, out)
             || self.ignores_previous_term(ours, out);
         if !is_consistent {
-            out.fired(Fired::RefusesEntries {
+            out.fired(Fired::RejectsEntries {
                 previous,
                 ours,
                 last_index: self.log().last_index(),
@@ -131,7 +131,7 @@ impl Node {
         let Some(ours) = self.log().term_at(index) else { return true };
         if ours == theirs {
             // Only a server with this rule disabled truncates entries that match.
-            out.fired(Fired::Disregards { rule: Rule::HasEntries });
+            out.fired(Fired::SkipsDisabledRule { rule: Rule::HasEntries });
         } else if index <= self.commit_index {
             out.fired(Fired::ConflictsWithCommitted { index, ours, theirs });
             return false;
@@ -177,7 +177,7 @@ impl Node {
         };
         self.send_append_response(
             leader,
-            Verdict::Refused { previous: previous.index, conflict },
+            AppendResult::Rejected { previous: previous.index, conflict },
             out,
         );
     }
@@ -217,10 +217,14 @@ impl Node {
         let leader = following.leader;
         out.fired(Fired::Acknowledges { leader, match_index });
         self.report_if_entries_not_durable(match_index, out);
-        self.send_append_response(leader, Verdict::Success { match_index }, out);
+        self.send_append_response(leader, AppendResult::Success { match_index }, out);
     }
 
-    fn send_append_response(&self, leader: NodeId, verdict: Verdict, out: &mut impl Out) {
-        self.send(leader, Body::AppendEntriesResponse { verdict, round: self.round() }, out);
+    fn send_append_response(&self, leader: NodeId, verdict: AppendResult, out: &mut impl Out) {
+        self.send(
+            leader,
+            Body::AppendEntriesResponse { result: verdict, round: self.round() },
+            out,
+        );
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Invariant (Leader Append-Only): a leader never overwrites or deletes entries in its log.
 
-use crate::io::message::{Conflict, Verdict};
+use crate::io::message::{AppendResult, Conflict};
 use crate::io::{Answer, Effect, Out, Request, Timer};
 use crate::log::{Entry, Payload};
 use crate::node::Node;
@@ -22,7 +22,7 @@ impl Node {
         let term = self.current_term();
         let leader = self.leader_hint();
         let Role::Leader(Leader { proposals, transfer: None, .. }) = &mut self.role else {
-            out.fired(Fired::RefusesClient { leader });
+            out.fired(Fired::RejectsClient { leader });
             out.effect(Effect::Reply(request.id, Answer::NotLeader { leader }));
             return;
         };
@@ -98,7 +98,7 @@ impl Node {
         &mut self,
         from: NodeId,
         term: Term,
-        verdict: Verdict,
+        verdict: AppendResult,
         out: &mut impl Out,
     ) {
         let repairs_losses = self.repairs_losses;
@@ -110,7 +110,7 @@ impl Node {
 
         match verdict {
             // "If successful: update nextIndex and matchIndex for follower".
-            Verdict::Success { match_index } => {
+            AppendResult::Success { match_index } => {
                 // A follower can only match what this leader has.
                 let match_index = match_index.min(sender.log.last_index());
                 let has_match_risen = match_index > peer.match_index;
@@ -126,7 +126,7 @@ impl Node {
                     self.pending.send_to.insert(from);
                 }
             }
-            Verdict::Refused { previous, conflict }
+            AppendResult::Rejected { previous, conflict }
                 if repairs_losses && previous == peer.match_index =>
             {
                 // The follower rejects an entry that it acknowledged, so it has lost data, which Raft assumes away,
@@ -134,10 +134,10 @@ impl Node {
                 peer.match_index = Index::ZERO;
                 self.retry_after_rejection(from, previous, conflict, out);
             }
-            Verdict::Refused { previous, .. } if peer.is_stale_rejection(previous) => {
+            AppendResult::Rejected { previous, .. } if peer.is_stale_rejection(previous) => {
                 out.fired(Fired::StaleResponse { from, theirs: term });
             }
-            Verdict::Refused { previous, conflict } => {
+            AppendResult::Rejected { previous, conflict } => {
                 self.retry_after_rejection(from, previous, conflict, out);
             }
         }
@@ -172,8 +172,8 @@ impl Node {
         conflict: Conflict,
         out: &mut impl Out,
     ) {
-        // With `Rule::StepsBack` disabled, the leader retries the same index.
-        let is_backtracking_off = self.config.disregards(Rule::StepsBack, out);
+        // With `Rule::Backtracks` disabled, the leader retries the same index.
+        let is_backtracking_off = self.config.skips_rule(Rule::Backtracks, out);
         let earlier = self.backtrack_index(previous, conflict);
         let (sender, leader) = self.split_leader();
         let peer = leader.peers.iter_mut().find(|peer| peer.id == follower);
@@ -185,12 +185,12 @@ impl Node {
             earlier.max(peer.match_index.next())
         };
         peer.become_probe(next_index, sender.config.batch);
-        out.fired(Fired::StepsBack { follower, next_index });
+        out.fired(Fired::Backtracks { follower, next_index });
         sender.send_probe(peer, out);
 
         // A rejection proves no match. With that rule disabled, the leader wrongly counts the entries before the
         // follower's hint as matched.
-        if sender.config.disregards(Rule::RefusalMatchesNothing, out) {
+        if sender.config.skips_rule(Rule::RejectionMatchesNothing, out) {
             let claimed = conflict.first.previous().min(sender.log.last_index());
             peer.match_index = peer.match_index.max(claimed);
             self.pending.check_commit = true;

@@ -129,7 +129,7 @@ impl Sender<'_> {
     pub(crate) fn send_heartbeat(&self, peer: &mut Progress, out: &mut impl Out) {
         if peer.next_index <= self.log.compacted().index
             && !peer.back_off.is_sleeping()
-            && !self.config.disregards(Rule::SnapshotWhenBehind, out)
+            && !self.config.skips_rule(Rule::SnapshotWhenBehind, out)
         {
             // The chunk may have been lost, and it resets the follower's election timer too.
             if let Some(outgoing) = &mut peer.outgoing {

@@ -25,8 +25,8 @@ macro_rules! rules {
         #[allow(missing_docs, reason = "the operands are explained where the rule is")]
         pub enum Fired { $($(#[$doc])* $name { $($field: $type),* }),* }
 
-        $(const _: () = assert!($number < ROOM, "the number outgrows a set of rules");)*
-        $(const _: () = assert!($silent_number < ROOM, "the number outgrows a set of rules");)*
+        $(const _: () = assert!($number < CAPACITY, "the number outgrows a set of rules");)*
+        $(const _: () = assert!($silent_number < CAPACITY, "the number outgrows a set of rules");)*
 
         impl Rule {
             /// All rules: those that fire, in the order of the paper, then those that only show
@@ -128,7 +128,7 @@ mod tests {
         let numbers: BTreeSet<_> = Rule::ALL.iter().map(|rule| *rule as u64).collect();
         assert_eq!(numbers.len(), Rule::ALL.len());
         for rule in Rule::ALL {
-            assert!(rule.section().contains('§') || *rule == Rule::Disregards, "{rule:?}");
+            assert!(rule.section().contains('§') || *rule == Rule::SkipsDisabledRule, "{rule:?}");
             assert!(rule.sentence().trim_end_matches('”').ends_with('.'), "{rule:?}");
         }
     }

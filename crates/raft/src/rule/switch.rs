@@ -1,12 +1,12 @@
 //! Rules that can be switched off.
 
-use super::table::{ROOM, Rule};
+use super::table::{CAPACITY, Rule};
 
-const _: () = assert!(ROOM <= u128::BITS, "there are more numbers than places in a set");
+const _: () = assert!(CAPACITY <= u128::BITS, "there are more numbers than places in a set");
 
 impl Rule {
     /// An upper bound for the numbers of rules.
-    pub const ROOM: usize = ROOM as usize;
+    pub const CAPACITY: usize = CAPACITY as usize;
 
     /// True if the rule can be switched off.
     #[must_use]
@@ -48,7 +48,7 @@ impl RuleSet {
 
     /// The rules that are in one of the two sets.
     #[must_use]
-    pub const fn or(self, other: Self) -> Self {
+    pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 

@@ -7,7 +7,7 @@ use crate::types::hash::StableHash;
 use crate::types::{Index, LogPosition, NodeId, Round, Term};
 
 /// An upper bound for the numbers of rules, which is the size of a set of rules.
-pub(super) const ROOM: u32 = 128;
+pub(super) const CAPACITY: u32 = 128;
 
 rules! {
     /// A message shows a newer term, which this server takes over.
@@ -83,11 +83,11 @@ rules! {
     "“The leader appends the command to its log as a new entry, then issues AppendEntries RPCs in parallel to each of the other servers to replicate the entry.”"
 
     /// A server that does not lead refuses a client and names the leader.
-    RefusesClient = 18 { leader: Option<NodeId> } "refuses-client" "§8"
+    RejectsClient = 18 { leader: Option<NodeId> } "refuses-client" "§8"
     "If the client's first choice is not the leader, that server will reject the client's request and supply information about the most recent leader it has heard from."
 
     /// The entry before the new ones is missing or differs.
-    RefusesEntries = 19 { previous: LogPosition, ours: Option<Term>, last_index: Index } "consistency-check" "§5.3"
+    RejectsEntries = 19 { previous: LogPosition, ours: Option<Term>, last_index: Index } "consistency-check" "§5.3"
     "“If the follower does not find an entry in its log with the same index and term, then it refuses the new entries.”" => LogMatching
 
     /// Entries that conflict with the leader's are deleted.
@@ -115,7 +115,7 @@ rules! {
     "If successful: update nextIndex and matchIndex for follower."
 
     /// The leader moves back to find where the logs agree.
-    StepsBack = 26 { follower: NodeId, next_index: Index } "steps-back" "§5.3"
+    Backtracks = 26 { follower: NodeId, next_index: Index } "steps-back" "§5.3"
     "After a rejection, the leader decrements nextIndex and retries the AppendEntries RPC." => Liveness
 
     /// The leader counts its own copy once its own disk has it.
@@ -139,7 +139,7 @@ rules! {
     "“Once a follower learns that a log entry is committed, it applies the entry to its local state machine (in log order).”"
 
     /// A server asks whether the others would vote for it, before it starts an election.
-    AsksForPreVotes = 32 { term: Term } "pre-vote" "thesis §9.6"
+    RequestsPreVotes = 32 { term: Term } "pre-vote" "thesis §9.6"
     "“In the Pre-Vote algorithm, a candidate only increments its term if it first learns from a majority of the cluster that they would be willing to grant the candidate their votes.”"
 
     /// No rule would forbid the vote.
@@ -175,7 +175,7 @@ rules! {
     "The prior leader stops accepting new client requests, and fully updates the target server's log to match its own, using the normal log replication mechanism."
 
     /// A server cannot hand over to the target now.
-    RefusesTransfer = 41 { target: NodeId } "refuses-transfer" "thesis §3.10"
+    RejectsTransfer = 41 { target: NodeId } "refuses-transfer" "thesis §3.10"
     "Only a leader can transfer leadership, and only to another voter."
 
     /// The target has the whole log, and is told to start an election.
@@ -191,7 +191,7 @@ rules! {
     "“If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer and resumes accepting client requests.”"
 
     /// A rule that is switched off would have decided differently here.
-    Disregards = 45 { rule: Rule } "disregards" "not in Raft"
+    SkipsDisabledRule = 45 { rule: Rule } "disregards" "not in Raft"
     "A rule that is switched off does not decide."
 
     /// A configuration change waits until the previous one is committed.
@@ -203,7 +203,7 @@ rules! {
     "A leader may not append a new configuration entry until it has committed an entry from its current term." => LeaderCompleteness
 
     /// The requested change gives no valid configuration.
-    RefusesChange = 54 { error: ChangeError } "refuses-change" "thesis §4.1"
+    RejectsChange = 54 { error: ChangeError } "refuses-change" "thesis §4.1"
     "If another server is to be added or removed, one at a time; more complex changes are implemented as a series of single-server changes, or by joint consensus."
 
     /// The leader appends a new configuration.
@@ -223,7 +223,7 @@ rules! {
     "A leader that is removed from the configuration steps down once the new configuration entry is committed." => Liveness
 
     /// A server that does not vote does not become a candidate.
-    DoesNotStand = 59 { term: Term } "does-not-stand" "thesis §4.2.1"
+    DoesNotCampaign = 59 { term: Term } "does-not-stand" "thesis §4.2.1"
     "A new server is added to the cluster as a non-voting member: it is not yet counted towards majorities for voting or commitment purposes."
 
     /// A new voter first receives the log.
@@ -243,7 +243,7 @@ rules! {
     "Once a server completes writing a snapshot, it may delete all log entries up through the last included index, as well as any prior snapshot."
 
     /// The state is longer than a follower accepts, so it does not replace the log.
-    SnapshotTooLong = 85 { last: LogPosition, bytes: u64, most: u64 } "snapshot-too-long" "§7, our limit"
+    SnapshotTooLarge = 85 { last: LogPosition, bytes: u64, most: u64 } "snapshot-too-long" "§7, our limit"
     "A state that is too long to be sent as a snapshot does not replace the log."
 
     /// The leader no longer has the entries that the follower lacks.
@@ -251,11 +251,11 @@ rules! {
     "The leader must occasionally send snapshots to followers that lag behind. This happens when the leader has already discarded the next log entry that it needs to send to a follower."
 
     /// A follower accepts a chunk of a snapshot.
-    TakesChunk = 68 { last: LogPosition, offset: u64, done: bool } "takes-chunk" "§7"
+    AcceptsChunk = 68 { last: LogPosition, offset: u64, done: bool } "takes-chunk" "§7"
     "Write data into snapshot file at given offset. Reply and wait for more data chunks if done is false."
 
     /// The chunk is not the next one.
-    RefusesChunk = 69 { last: LogPosition, offset: u64, wanted: u64 } "refuses-chunk" "§7"
+    RejectsChunk = 69 { last: LogPosition, offset: u64, wanted: u64 } "refuses-chunk" "§7"
     "Leaders always send chunks in order. Create new snapshot file if first chunk (offset is 0)."
 
     /// The snapshot covers the beginning of this log; later entries stay.
@@ -299,7 +299,7 @@ rules! {
     "The follower could issue a request to the leader that just asked for a current read index; the leader would execute steps 1 to 3, and the follower steps 4 and 5 on its own state machine."
 
     /// A server that restarted may have heard from a leader before, and does not vote yet.
-    MayHaveHeard = 81 { candidate: NodeId } "may-have-heard" "thesis §6.4.1, our addition"
+    WaitsAfterRestart = 81 { candidate: NodeId } "may-have-heard" "thesis §6.4.1, our addition"
     "A server that has just started may have heard from a leader before, so it votes only after an election timeout."
 
     /// The leader's entry differs from one that this server knows to be committed. A correct
@@ -313,7 +313,7 @@ rules! {
 
     /// A server with a replaced disk takes part in nothing: it may have voted and acknowledged
     /// entries that it no longer knows. It can return as a new member (thesis §4).
-    LostItsIdentity = 87 { server: NodeId } "lost-its-identity" "thesis §3.8"
+    DiskReplaced = 87 { server: NodeId } "lost-its-identity" "thesis §3.8"
     "A server that lost any persistent state must not return with its old identity." => LeaderCompleteness
 
     /// The leader holds too many uncommitted bytes, so it refuses a request. Without a majority
@@ -343,7 +343,7 @@ rules! {
     "In Paxos any server can become leader: a voter promises to take part in no older term, and sends its log entries after the candidate's commit index."
 
     /// In Paxos, a new leader takes over what the voters have, in its own term.
-    TakesOverEntries = 96 { first: Index, last: Index, term: Term } "takes-over-entries" "Howard §3.3"
+    AdoptsEntries = 96 { first: Index, last: Index, term: Term } "takes-over-entries" "Howard §3.3"
     "In Paxos the new leader takes for each index the entry with the greatest term that it or its voters have, and writes it again with its own term."
 
     /// In Paxos, an entry takes the place of another one, and what follows stays.
@@ -373,7 +373,7 @@ rules! {
     "“Each server also persists new log entries before they are counted towards the entries' commitment; this prevents committed entries from being lost or uncommitted when servers restart.”" => LeaderCompleteness
 
     /// A refusal shows where the logs may agree, and counts as no copy.
-    RefusalMatchesNothing = 49 "refusal-matches-nothing" "§5.3"
+    RejectionMatchesNothing = 49 "refusal-matches-nothing" "§5.3"
     "If successful: update nextIndex and matchIndex for follower; if AppendEntries fails because of log inconsistency: decrement nextIndex and retry." => LeaderCompleteness
 
     /// A granted pre-vote is not counted as a vote.
@@ -381,7 +381,7 @@ rules! {
     "A granted pre-vote is not a vote: it binds no server, and no candidate counts it in the election." => ElectionSafety
 
     /// A denied vote does not reset the voter's election timer.
-    RefusalKeepsTimer = 51 "refusal-keeps-timer" "§5.2"
+    DenialKeepsTimer = 51 "refusal-keeps-timer" "§5.2"
     "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to candidate: convert to candidate." => Liveness
 
     /// In a joint configuration both the old and the new majority must agree.
@@ -389,16 +389,16 @@ rules! {
     "“Agreement (for elections and entry commitment) requires separate majorities from both the old and new configurations.”" => LeaderCompleteness
 
     /// A leader that is no longer a voter does not count its own copies.
-    LeavesItselfOut = 94 "leaves-itself-out" "thesis §4.2.2"
+    ExcludesItself = 94 "leaves-itself-out" "thesis §4.2.2"
     "While a leader manages a cluster that does not include itself, it replicates log entries but does not count itself in majorities." => LeaderCompleteness
 
     /// A server that is not in its own latest configuration can still start an election.
-    StandsThoughRemoved = 64 "stands-though-removed" "thesis §4.2.2"
+    CampaignsThoughRemoved = 64 "stands-though-removed" "thesis §4.2.2"
     "A server that is not part of its own latest configuration should still start new elections, as it might still be needed until the new configuration entry is committed." => Liveness
 
     /// A server votes without checking whether its own configuration has the candidate or itself as
     /// a voter.
-    VotesForStrangers = 65 "votes-for-strangers" "thesis §4.1"
+    VotesForNonMembers = 65 "votes-for-strangers" "thesis §4.1"
     "Servers process incoming RPC requests without consulting their current configurations; a server grants its vote to a candidate that is not part of its latest configuration." => Liveness
 
     /// A follower that lags receives a snapshot with the next heartbeat, even if nothing is

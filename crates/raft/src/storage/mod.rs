@@ -43,7 +43,7 @@ pub struct Snapshot {
 impl Persistent {
     /// An empty disk that replaces another one.
     #[must_use]
-    pub fn in_place_of_another() -> Self {
+    pub fn replacement() -> Self {
         Self { replaced: true, ..Self::default() }
     }
 
@@ -55,7 +55,7 @@ impl Persistent {
                 self.voted_for = *voted_for;
             }
             Write::Entries { previous, entries } => self.log.replace_after(*previous, entries),
-            Write::Places { previous, entries } => self.log.replace_places(*previous, entries),
+            Write::Places { previous, entries } => self.log.replace_in_place(*previous, entries),
             Write::Snapshot { snapshot, keeps, compact } => {
                 if *keeps {
                     self.log.compact(*compact);

@@ -96,12 +96,12 @@ fn an_old_snapshot_is_acknowledged() {
 #[test]
 fn a_snapshot_that_is_too_long_is_not_taken() {
     let mut s2 = Server::new(S2, 3).in_term(3);
-    let most = vec![0; Snapshot::LONGEST as usize];
+    let most = vec![0; Snapshot::MAX_BYTES as usize];
     let sent = s2.receive(chunk(S1, 3, at(7, 2), (0, &most, false)));
-    assert_eq!(sent, [wants(S2, 3, at(7, 2), Snapshot::LONGEST).to(S1)]);
-    let sent = s2.receive(chunk(S1, 3, at(7, 2), (Snapshot::LONGEST, &[0], true)));
-    assert!(s2.fired(Rule::RefusesChunk) && s2.node.snapshot().is_none());
-    assert_eq!(sent, [wants(S2, 3, at(7, 2), Snapshot::LONGEST).to(S1)]);
+    assert_eq!(sent, [wants(S2, 3, at(7, 2), Snapshot::MAX_BYTES).to(S1)]);
+    let sent = s2.receive(chunk(S1, 3, at(7, 2), (Snapshot::MAX_BYTES, &[0], true)));
+    assert!(s2.fired(Rule::RejectsChunk) && s2.node.snapshot().is_none());
+    assert_eq!(sent, [wants(S2, 3, at(7, 2), Snapshot::MAX_BYTES).to(S1)]);
 }
 
 /// §7: "The leader must occasionally send snapshots to followers that lag behind." Nobody would take
@@ -111,9 +111,9 @@ fn for_a_snapshot_that_no_follower_takes_no_entry_is_thrown_away() {
     let mut s1 = Server::new(S1, 3).with_log(&[1, 1, 2]).in_term(2);
     s1.receive(append(S2, 2, at(3, 2), &[], 3));
     let log = s1.disk.log.clone();
-    let state = vec![0; Snapshot::LONGEST as usize + 1];
+    let state = vec![0; Snapshot::MAX_BYTES as usize + 1];
     s1.act(Input::SnapshotTaken(Index(3), state.clone().into()));
-    assert!(s1.fired(Rule::SnapshotTooLong) && s1.node.snapshot().is_none());
+    assert!(s1.fired(Rule::SnapshotTooLarge) && s1.node.snapshot().is_none());
     assert_eq!((&s1.disk.log, &s1.disk.snapshot), (&log, &None));
     assert!(s1.node.is_snapshot_too_large());
     let state = state[1..].into();

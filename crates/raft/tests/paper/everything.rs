@@ -366,7 +366,7 @@ const RARE: [(Rule, &str); 12] = [
     (Rule::RemovedLeaderStepsDown, "leader removed"),
     (Rule::EndsCatchUpRound, "caught up"),
     (Rule::DropsLog, "log dropped"),
-    (Rule::RefusesChunk, "chunk refused"),
+    (Rule::RejectsChunk, "chunk refused"),
     (Rule::DeletesConflict, "overwritten"),
     (Rule::LosesQuorum, "quorum lost"),
     (Rule::TooMuchUncommitted, "too much waited"),

@@ -93,6 +93,6 @@ fn figure_7_counts_of_refused_requests() {
 fn is_refusal(message: &raft::Message) -> bool {
     matches!(
         message.body,
-        raft::Body::AppendEntriesResponse { verdict: raft::Verdict::Refused { .. }, .. }
+        raft::Body::AppendEntriesResponse { result: raft::AppendResult::Rejected { .. }, .. }
     )
 }

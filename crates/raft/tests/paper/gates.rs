@@ -36,7 +36,7 @@ fn a_voter_that_became_a_learner_stands_until_that_is_committed() {
     s1.receive(success(S2, 3, 3));
     assert_eq!((s1.commit(), s1.role()), (3, "follower"));
     s1.time_out();
-    assert!(s1.fired(Rule::DoesNotStand), "now it is settled");
+    assert!(s1.fired(Rule::DoesNotCampaign), "now it is settled");
 }
 
 /// §4.3: a voter of the old configuration alone may still be needed, and stands.
@@ -190,7 +190,7 @@ fn a_learner_is_no_target() {
     s1.change_one(MemberChange::Learner(S4));
     s1.receive(success(S4, 1, 2));
     s1.act(Input::Transfer(S4));
-    assert!(s1.fired(Rule::RefusesTransfer) && s1.sent().is_empty());
+    assert!(s1.fired(Rule::RejectsTransfer) && s1.sent().is_empty());
 }
 
 /// Thesis §6.2: "if an election timeout elapses without a successful round of heartbeats to a

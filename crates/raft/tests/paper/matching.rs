@@ -34,7 +34,7 @@ fn a_refused_request_changes_neither_log_nor_commit_index() {
     s1.receive(append(S2, 2, at(2, 1), &[2, 2], 4));
     assert_eq!((s1.log(), s1.commit()), (vec![1, 2], 0));
     assert_eq!(s1.written(), []);
-    assert!(s1.fired(Rule::RefusesEntries));
+    assert!(s1.fired(Rule::RejectsEntries));
 }
 
 /// §5.3: "Conflicting entries in follower logs will be overwritten with entries from the leader's
@@ -122,7 +122,8 @@ fn requests_in_any_order_and_repeated_bring_the_same_log() {
 
 fn matched(answer: &Message) -> Option<usize> {
     let raft::Body::AppendEntriesResponse {
-        verdict: raft::Verdict::Success { match_index }, ..
+        result: raft::AppendResult::Success { match_index },
+        ..
     } = answer.body
     else {
         return None;

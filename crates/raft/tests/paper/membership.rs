@@ -89,7 +89,7 @@ fn a_change_that_cannot_be_is_refused() {
     let several = vec![MemberChange::Voter(S4), MemberChange::Voter(S5)];
     let all = [S1, S2, S3].map(MemberChange::Remove).to_vec();
     let rows = [
-        (Change::Simple(several), ChangeError::SeveralVoters),
+        (Change::Simple(several), ChangeError::MultipleVoters),
         (Change::Simple(all.clone()), ChangeError::NoVoters),
         (enter(all), ChangeError::NoVoters),
         (Change::LeaveJoint, ChangeError::NotJoint),
@@ -97,7 +97,7 @@ fn a_change_that_cannot_be_is_refused() {
     for (change, error) in rows {
         let mut s1 = settled_leader(3);
         assert_eq!(s1.change(change), []);
-        assert!(s1.rules.contains(&Fired::RefusesChange { error }) && refused(&s1, 2));
+        assert!(s1.rules.contains(&Fired::RejectsChange { error }) && refused(&s1, 2));
     }
     let mut s1 = follower(3);
     s1.receive(heartbeat(S2, 1));
@@ -107,7 +107,7 @@ fn a_change_that_cannot_be_is_refused() {
     let mut s1 = settled_leader(3);
     s1.act(Input::Transfer(S2));
     s1.change_one(MemberChange::Voter(S4));
-    assert!(s1.fired(Rule::RefusesClient), "a leader that hands over takes no requests");
+    assert!(s1.fired(Rule::RejectsClient), "a leader that hands over takes no requests");
 }
 
 /// §4.2.1: a non-voting member gets the log and is "not yet counted towards majorities".
@@ -125,7 +125,7 @@ fn a_learner_gets_the_log_and_is_not_counted() {
     let mut s4 = Server::new(S4, 0);
     s4.receive(append_these(S1, 1, at(0, 0), vec![configuration(1, learns)], 0).to(S4));
     assert_eq!(s4.time_out(), []);
-    assert!(s4.fired(Rule::DoesNotStand));
+    assert!(s4.fired(Rule::DoesNotCampaign));
     assert_eq!(s4.receive(timeout_now(S1, 1)), []);
     assert_eq!((s4.role(), s4.term()), ("follower", 1));
     // But its vote may be needed: the candidate knows who votes.
@@ -213,7 +213,7 @@ fn a_server_that_cannot_be_added_does_not_catch_up_for_ever() {
         }
         s1.propose("x");
     }
-    assert!(s1.fired(Rule::RefusesChange) && s1.fired(Rule::FailsToCatchUp), "{rounds} rounds");
+    assert!(s1.fired(Rule::RejectsChange) && s1.fired(Rule::FailsToCatchUp), "{rounds} rounds");
     assert_eq!((rounds, used(&s1).learners), (3, servers(&[4, 7])));
 }
 

@@ -1,8 +1,8 @@
 //! Messages and entries by short names.
 
 use raft::{
-    Body, Command, Configuration, Conflict, Entries, Entry, Index, LogPosition, Message, NodeId,
-    NodeSet, Payload, RequestId, Round, SnapshotInfo, Term, Verdict,
+    AppendResult, Body, Command, Configuration, Conflict, Entries, Entry, Index, LogPosition,
+    Message, NodeId, NodeSet, Payload, RequestId, Round, SnapshotInfo, Term,
 };
 
 pub(crate) const S1: NodeId = server(1);
@@ -155,8 +155,8 @@ pub(crate) fn heartbeat(from: NodeId, term: u64) -> Message {
 }
 
 pub(crate) fn success(from: NodeId, term: u64, match_index: u64) -> Message {
-    let verdict = Verdict::Success { match_index: Index(match_index) };
-    message(from, term, Body::AppendEntriesResponse { verdict, round: Round::NONE })
+    let verdict = AppendResult::Success { match_index: Index(match_index) };
+    message(from, term, Body::AppendEntriesResponse { result: verdict, round: Round::NONE })
 }
 
 /// A refusal of `previous`; the conflicting entry's term, if there is an entry, and where to look.
@@ -167,8 +167,8 @@ pub(crate) fn refusal(
     conflict: (Option<u64>, u64),
 ) -> Message {
     let conflict = Conflict { term: conflict.0.map(Term), first: Index(conflict.1) };
-    let verdict = Verdict::Refused { previous: Index(previous), conflict };
-    message(from, term, Body::AppendEntriesResponse { verdict, round: Round::NONE })
+    let verdict = AppendResult::Rejected { previous: Index(previous), conflict };
+    message(from, term, Body::AppendEntriesResponse { result: verdict, round: Round::NONE })
 }
 
 pub(crate) trait Address {

@@ -6,8 +6,8 @@
 
 use crate::support::*;
 use raft::{
-    Body, Change, Configuration, Conflict, Entries, Fired, Index, Input, LogPosition, MemberChange,
-    Message, NodeId, NodeSet, ReadMode, RequestId, Round, SnapshotInfo, Term, Timer, Verdict,
+    AppendResult, Body, Change, Configuration, Conflict, Entries, Fired, Index, Input, LogPosition,
+    MemberChange, Message, NodeId, NodeSet, ReadMode, RequestId, Round, SnapshotInfo, Term, Timer,
     WriteId,
 };
 
@@ -93,8 +93,8 @@ impl Dice {
                 round: Round(self.number()),
             },
             4 => {
-                let verdict = Verdict::Success { match_index: Index(self.number()) };
-                Body::AppendEntriesResponse { verdict, round: Round(self.number()) }
+                let verdict = AppendResult::Success { match_index: Index(self.number()) };
+                Body::AppendEntriesResponse { result: verdict, round: Round(self.number()) }
             }
             8 => Body::InstallSnapshotRequest {
                 about: SnapshotInfo {
@@ -120,8 +120,8 @@ impl Dice {
                 let term = self.chance().then(|| Term(self.number()));
                 let conflict = Conflict { term, first: Index(self.number()) };
                 let previous = Index(self.number());
-                let verdict = Verdict::Refused { previous, conflict };
-                Body::AppendEntriesResponse { verdict, round: Round(self.number()) }
+                let verdict = AppendResult::Rejected { previous, conflict };
+                Body::AppendEntriesResponse { result: verdict, round: Round(self.number()) }
             }
         }
     }

@@ -196,7 +196,7 @@ impl Tracked {
                 "can't make a zero-voter config joint"
             }
             ChangeError::NoVoters => "removed all voters",
-            ChangeError::SeveralVoters => {
+            ChangeError::MultipleVoters => {
                 "more than one voter changed without entering joint config"
             }
         }

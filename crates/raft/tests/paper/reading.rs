@@ -213,7 +213,7 @@ fn a_server_that_restarts_waits_before_it_votes() {
     let mut s1 = follower(3).in_term(1).with(both);
     s1.clock = 500;
     assert_eq!(s1.receive(vote_request(S2, 2, at(9, 9))), [vote(S1, 1, false).to(S2)]);
-    assert!(s1.fired(Rule::MayHaveHeard));
+    assert!(s1.fired(Rule::WaitsAfterRestart));
     s1.clock = 649;
     assert_eq!(s1.receive(vote_request(S2, 2, at(9, 9))), [vote(S1, 1, false).to(S2)]);
     s1.clock = 650;

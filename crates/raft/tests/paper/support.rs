@@ -118,7 +118,7 @@ impl Server {
     pub(crate) fn set(&mut self, change: impl FnOnce(&mut Config)) {
         let mut config = *self.node.config();
         change(&mut config);
-        self.act(Input::Settings(config));
+        self.act(Input::SetConfig(config));
     }
 
     /// The same server, elected, with its whole log on every server.
@@ -184,12 +184,12 @@ impl Server {
                 Input::Receive(_)
                 | Input::Persisted(_)
                 | Input::Client(_)
-                | Input::Clients(_)
+                | Input::ClientBatch(_)
                 | Input::Transfer(_)
                 | Input::Change(..)
                 | Input::Compact
                 | Input::Read(..)
-                | Input::Settings(_)
+                | Input::SetConfig(_)
                 | Input::SnapshotTaken(..) => {}
             }
         }
@@ -320,7 +320,7 @@ impl Server {
     pub(crate) fn elect(&mut self) -> Vec<Message> {
         self.time_out();
         let (id, configuration) = (self.node.id(), self.node.configuration().0);
-        let voters = configuration.voters.or(configuration.outgoing);
+        let voters = configuration.voters.union(configuration.outgoing);
         let others = voters.iter().filter(|voter| *voter != id);
         if self.role() == "pre-candidate" {
             let term = self.term();

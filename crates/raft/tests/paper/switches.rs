@@ -2,7 +2,8 @@
 
 use crate::support::*;
 use raft::{
-    Body, Configuration, Effect, Guarantee, MemberChange, ReadMode, Rule, RuleSet, Timer, Verdict,
+    AppendResult, Body, Configuration, Effect, Guarantee, MemberChange, ReadMode, Rule, RuleSet,
+    Timer,
 };
 use std::collections::BTreeSet;
 
@@ -11,7 +12,7 @@ fn with_and_without<T>(rule: Rule, s1: Server, happens: impl Fn(&mut Server) -> 
     assert!(rule.can_be_off(), "{rule:?}");
     let mut kept = s1.clone();
     let with = happens(&mut kept);
-    assert!(!kept.fired(Rule::Disregards), "{rule:?}");
+    assert!(!kept.fired(Rule::SkipsDisabledRule), "{rule:?}");
     let mut without = s1;
     without.set(|config| config.off = RuleSet::NONE.with(rule));
     (with, happens(&mut without))
@@ -135,7 +136,7 @@ fn stale_response() {
 #[test]
 fn consistency_check() {
     let s1 = follower(3).in_term(3).with_log(&[1, 1]);
-    let logs = with_and_without(Rule::RefusesEntries, s1, |s1| {
+    let logs = with_and_without(Rule::RejectsEntries, s1, |s1| {
         s1.receive(append(S2, 3, at(4, 2), &[3], 0));
         s1.receive(append(S2, 3, at(2, 2), &[3], 0));
         s1.log()
@@ -223,7 +224,7 @@ fn current_term_only() {
 fn refusal_matches_nothing() {
     let mut s1 = follower(3).in_term(2).with_log(&[1, 1, 1]);
     s1.elect();
-    let known = with_and_without(Rule::RefusalMatchesNothing, s1, |s1| {
+    let known = with_and_without(Rule::RejectionMatchesNothing, s1, |s1| {
         s1.receive(refusal(S2, 3, 3, (None, 5)));
         (s1.progress(S2).1, s1.commit())
     });
@@ -238,7 +239,8 @@ fn acknowledges_no_more_than_was_sent() {
         let answer = s1.receive(append(S2, 2, at(1, 1), &[], 0));
         match answer.first().map(|answer| answer.body.clone()) {
             Some(Body::AppendEntriesResponse {
-                verdict: Verdict::Success { match_index }, ..
+                result: AppendResult::Success { match_index },
+                ..
             }) => match_index.0,
             other => panic!("{other:?}"),
         }
@@ -248,7 +250,7 @@ fn acknowledges_no_more_than_was_sent() {
     let mut whole = follower(3).in_term(2).with_log(&[1, 1, 1]);
     whole.set(|config| config.off = RuleSet::NONE.with(Rule::Acknowledges));
     whole.receive(append(S2, 2, at(3, 1), &[], 0));
-    assert!(!whole.fired(Rule::Disregards));
+    assert!(!whole.fired(Rule::SkipsDisabledRule));
 }
 
 /// §5.3: entries that are there already are not cut.
@@ -275,7 +277,7 @@ fn learns_commit() {
     let mut known = follower(3).in_term(2).with_log(&[1, 1]);
     known.set(|config| config.off = RuleSet::NONE.with(Rule::LearnsCommit));
     known.receive(append(S2, 2, at(1, 1), &[], 1));
-    assert!(!known.fired(Rule::Disregards));
+    assert!(!known.fired(Rule::SkipsDisabledRule));
 }
 
 /// §5.4.1: the later term is more up-to-date, however short the log.
@@ -323,7 +325,7 @@ fn pre_vote_is_no_vote() {
 #[test]
 fn refusal_keeps_timer() {
     let s1 = follower(3).in_term(2).with_log(&[1, 2]);
-    let restarted = with_and_without(Rule::RefusalKeepsTimer, s1, |s1| {
+    let restarted = with_and_without(Rule::DenialKeepsTimer, s1, |s1| {
         s1.receive(vote_request(S2, 3, at(1, 1)));
         s1.asked(&Effect::Reset(Timer::Election))
     });
@@ -335,7 +337,7 @@ fn refusal_keeps_timer() {
 fn steps_back() {
     let mut s1 = follower(3).in_term(2).with_log(&[1, 1, 1]);
     s1.elect();
-    let next = with_and_without(Rule::StepsBack, s1, |s1| {
+    let next = with_and_without(Rule::Backtracks, s1, |s1| {
         let sent = s1.receive(refusal(S2, 3, 3, (None, 2)));
         sent.iter().find_map(carried)
     });
@@ -399,7 +401,7 @@ fn both_majorities() {
 fn leaves_itself_out() {
     let mut s1 = settled_leader(4);
     s1.change_one(MemberChange::Remove(S1));
-    let commit = with_and_without(Rule::LeavesItselfOut, s1, |s1| {
+    let commit = with_and_without(Rule::ExcludesItself, s1, |s1| {
         s1.receive(success(S2, 1, 2));
         s1.commit()
     });
@@ -432,7 +434,7 @@ fn stands_though_removed() {
     new.outgoing = servers(&[1]);
     let mut s1 = follower(1).in_term(1);
     s1.receive(append_these(S2, 1, at(0, 0), vec![configuration(1, new)], 0));
-    let sent = with_and_without(Rule::StandsThoughRemoved, s1, |s1| s1.time_out().len());
+    let sent = with_and_without(Rule::CampaignsThoughRemoved, s1, |s1| s1.time_out().len());
     assert_eq!(sent, (1, 0));
 }
 
@@ -440,7 +442,7 @@ fn stands_though_removed() {
 #[test]
 fn votes_for_strangers() {
     for (s1, candidate) in [(follower(3), S4), (follower(0), S2)] {
-        let voted = with_and_without(Rule::VotesForStrangers, s1, |s1| {
+        let voted = with_and_without(Rule::VotesForNonMembers, s1, |s1| {
             grants(s1, vote_request(candidate, 1, at(0, 0)))
         });
         assert_eq!(voted, (true, false));
@@ -568,7 +570,7 @@ fn lease_ends_with_transfer() {
 #[test]
 fn a_set_holds_only_rules_that_can_be_off() {
     let all: RuleSet = Rule::ALL.iter().copied().collect();
-    assert!(!all.contains(Rule::Applies) && !all.contains(Rule::Disregards));
+    assert!(!all.contains(Rule::Applies) && !all.contains(Rule::SkipsDisabledRule));
     let harmless: Vec<Rule> = all.iter().filter(|rule| rule.property().is_none()).collect();
     assert_eq!(harmless, [Rule::CountsAcknowledgement]);
     assert_eq!(all.iter().fold(all, RuleSet::without), RuleSet::NONE);
@@ -589,16 +591,16 @@ fn a_set_holds_only_rules_that_can_be_off() {
 #[test]
 fn lost_its_identity() {
     let mut s1 = follower(3).in_term(3);
-    s1.disk = raft::Persistent::in_place_of_another();
+    s1.disk = raft::Persistent::replacement();
     s1.crash();
-    let voted = with_and_without(Rule::LostItsIdentity, s1.clone(), |s1| {
+    let voted = with_and_without(Rule::DiskReplaced, s1.clone(), |s1| {
         grants(s1, vote_request(S3, 3, at(0, 0)))
     });
     assert_eq!(voted, (false, true));
-    let acknowledged = with_and_without(Rule::LostItsIdentity, s1.clone(), |s1| {
+    let acknowledged = with_and_without(Rule::DiskReplaced, s1.clone(), |s1| {
         s1.receive(append(S2, 3, at(0, 0), &[1], 0)) == [success(S1, 3, 1).to(S2)]
     });
     assert_eq!(acknowledged, (false, true));
-    let stood = with_and_without(Rule::LostItsIdentity, s1, |s1| !s1.time_out().is_empty());
+    let stood = with_and_without(Rule::DiskReplaced, s1, |s1| !s1.time_out().is_empty());
     assert_eq!(stood, (false, true));
 }

@@ -44,7 +44,7 @@ fn requests_that_arrive_together_are_one_write_and_one_request_for_each_follower
 fn requests_that_were_gathered_are_one_write_and_one_request_for_each_follower() {
     let (mut gathered, mut together) = (settled_leader(3), settled_leader(3));
     let request = |number| Request { id: RequestId(number), command: (*b"x").into() };
-    gathered.act(Input::Clients((2..=5).map(request).collect()));
+    gathered.act(Input::ClientBatch((2..=5).map(request).collect()));
     together.act_together((2..=5).map(asks).collect());
     assert_eq!((gathered.effects, gathered.rules), (together.effects, together.rules));
 }

@@ -117,7 +117,7 @@ fn a_transfer_that_cannot_be_is_refused() {
     for (mut s1, target) in rows {
         let before = s1.node.clone();
         assert_eq!(transfer(&mut s1, target), []);
-        assert!(s1.fired(Rule::RefusesTransfer));
+        assert!(s1.fired(Rule::RejectsTransfer));
         assert_eq!(s1.node, before);
     }
 }

@@ -58,7 +58,7 @@ const fn direction(kind: MessageKind) -> Direction {
         MessageKind::Entries | MessageKind::Heartbeat | MessageKind::Snapshot => {
             Direction::Request(Rpc::Replication)
         }
-        MessageKind::Acknowledgement | MessageKind::Refusal | MessageKind::SnapshotProgress => {
+        MessageKind::Acknowledgement | MessageKind::Rejection | MessageKind::SnapshotProgress => {
             Direction::Response(Rpc::Replication)
         }
         MessageKind::ReadIndexRequest => Direction::Request(Rpc::ReadIndex),

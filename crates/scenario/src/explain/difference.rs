@@ -66,7 +66,7 @@ fn detail(difference: &Difference, side: usize, language: Language) -> Option<St
     let server = difference.server;
     let record = difference.records[side].as_ref()?;
     if let Some(rule) = difference.rule_skipped_in(side) {
-        return Some(did_in(record, server, &Fired::Disregards { rule }, language));
+        return Some(did_in(record, server, &Fired::SkipsDisabledRule { rule }, language));
     }
 
     let messages = difference.messages_only_in(side);

@@ -10,7 +10,7 @@ use sim::Record;
 const REJECTIONS: [Rule; 4] = [
     Rule::OneChangeAtATime,
     Rule::ChangesAfterOwnCommit,
-    Rule::RefusesChange,
+    Rule::RejectsChange,
     Rule::FailsToCatchUp,
 ];
 

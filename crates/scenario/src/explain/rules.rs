@@ -8,7 +8,7 @@ use crate::language::Language;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use raft::{Body, Fired, Message, NodeId, Operand, Rule, Sum, Sums, Verdict};
+use raft::{AppendResult, Body, Fired, JointCount, Message, NodeId, Operand, QuorumCount, Rule};
 use sim::{Caveat, ClientOperation, ReadBy, Record};
 
 /// The reason why a rule fired, and its consequence.
@@ -45,13 +45,14 @@ fn explain_with(record: Option<&Record>, fired: &Fired, language: Language) -> E
 pub fn explain_in(record: &Record, fired: &Fired, language: Language) -> Explained {
     let rule = fired.rule();
     let counted = record.followed.counted.iter().find(|(of, _)| *of == rule);
-    let Some((_, sums)) = counted else { return explain_with(Some(record), fired, language) };
-    let Sums { old, new } = *sums;
-    let explained = explain_with(Some(record), &with_count(*fired, new.agree), language);
+    let Some((_, counts)) = counted else { return explain_with(Some(record), fired, language) };
+    let JointCount { old, new } = *counts;
+    let explained = explain_with(Some(record), &with_count(*fired, new.votes), language);
     let reason = match old {
         Some(old) => {
-            let describe =
-                |sum: Sum| crate::say!(language, "sum", agree = sum.agree, of = sum.needed);
+            let describe = |count: QuorumCount| {
+                crate::say!(language, "sum", agree = count.votes, of = count.needed)
+            };
             let line = language.part("both", rule.id(), 0);
             let values = template(None, fired, language).1;
             values.with("old", describe(old)).with("new", describe(new)).fill(line)
@@ -120,9 +121,9 @@ fn template(record: Option<&Record>, fired: &Fired, language: Language) -> (&'st
         }
         Operand::Change(error) => values.add(name, language.part("change", error.id(), 0)),
     });
-    if let Some(Message { body: Body::AppendEntriesResponse { verdict, .. }, .. }) =
+    if let Some(Message { body: Body::AppendEntriesResponse { result: verdict, .. }, .. }) =
         record.and_then(|record| record.followed.message.as_ref())
-        && let Verdict::Refused { previous, .. } = verdict
+        && let AppendResult::Rejected { previous, .. } = verdict
     {
         values.add("rejected", previous);
     }
@@ -196,7 +197,7 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
     {
         return Some(crate::say!(language, "no-lease"));
     }
-    if let Fired::Disregards { rule } = fired
+    if let Fired::SkipsDisabledRule { rule } = fired
         && !record.followed.decisive.contains(*rule)
     {
         return Some(crate::say!(language, "skipped-without-effect"));
@@ -208,7 +209,7 @@ fn special_line(record: &Record, fired: &Fired, language: Language) -> Option<&'
 fn exception_line(record: &Record, fired: &Fired, language: Language) -> Option<&'static str> {
     let rule = fired.rule();
     if record.is_about_lost_entries(fired) {
-        return Some(if rule == Rule::StepsBack {
+        return Some(if rule == Rule::Backtracks {
             crate::say!(language, "rejection-repaired")
         } else {
             crate::say!(language, "rejection-ignored")
@@ -216,7 +217,7 @@ fn exception_line(record: &Record, fired: &Fired, language: Language) -> Option<
     }
 
     let is_vote = matches!(rule, Rule::CountsVote | Rule::CountsPreVote);
-    let is_counted = record.followed.rules.contains(&Fired::Disregards { rule });
+    let is_counted = record.followed.rules.contains(&Fired::SkipsDisabledRule { rule });
     if !is_vote || !record.followed.caveats.contains(&Caveat::RepeatedVote) || is_counted {
         return None;
     }

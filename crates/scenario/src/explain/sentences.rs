@@ -179,7 +179,7 @@ fn served(server: NodeId, command: &str, rules: &[Fired], language: Language) ->
     rules.iter().find_map(|fired| {
         if let Fired::AppendsCommand { index, .. } = fired {
             Some(values.fill_with("index", index, line("appended", "")?))
-        } else if let Fired::RefusesClient { leader } = fired {
+        } else if let Fired::RejectsClient { leader } = fired {
             match leader {
                 Some(leader) => Some(values.fill_with("leader", leader, line("named", "")?)),
                 None => Some(values.fill(line("named", "none")?)),
@@ -472,14 +472,14 @@ const HIGH_PRIORITY: &[&[Rule]] = &[
     &[Rule::GrantsVote],
     &[Rule::VotedForAnother, Rule::LogNotUpToDate, Rule::HeardFromLeader],
     &[Rule::RevertsToFollower, Rule::RecognizesLeader],
-    &[Rule::StaleRequest, Rule::RefusesEntries],
+    &[Rule::StaleRequest, Rule::RejectsEntries],
     &[Rule::VotesForItself],
-    &[Rule::AppendsCommand, Rule::RefusesClient],
+    &[Rule::AppendsCommand, Rule::RejectsClient],
 ];
 
 /// The rules that make a headline only if no other fired, in descending importance.
 const LOW_PRIORITY: &[&[Rule]] = &[
-    &[Rule::StepsBack, Rule::OldTermNotCounted],
+    &[Rule::Backtracks, Rule::OldTermNotCounted],
     &[Rule::CountsVote, Rule::VoteDenied],
     &[Rule::LearnsCommit],
     &[Rule::FollowsLeader],

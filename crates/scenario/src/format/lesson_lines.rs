@@ -324,7 +324,7 @@ fn one_word_answers(words: &Words<'_>, servers: NodeSet) -> Result<Vec<Choice>, 
         } else if let Some(number) = value::number(word.text) {
             found.push(Choice::Number(number));
         } else if let Some(server) = value::server(word.text) {
-            if !servers.or(roles()).contains(server) {
+            if !servers.union(roles()).contains(server) {
                 return Err(words.error(Some(word), verb::a_server(servers)));
             }
             found.push(Choice::Server(server));

@@ -402,7 +402,7 @@ impl Reader {
         if self.progress.servers_unknown || self.sites.is_incomplete() {
             return Settings { servers: Setting::MAX_SERVERS, ..Settings::default() }.all();
         }
-        self.scenario.script.settings.all().or(self.joined)
+        self.scenario.script.settings.all().union(self.joined)
     }
 
     /// Checks the lines against each other, and returns the scenario or all its mistakes.

@@ -94,12 +94,12 @@ impl SiteReader {
             };
 
             for other in &self.sites {
-                if let Some(id) = other.servers.and(listed).iter().next() {
+                if let Some(id) = other.servers.intersection(listed).iter().next() {
                     let hint = phrase!("hint-other-site", server = id, site = other.name);
                     return Err(words.error(word, phrase!("wants-one-site")).with_hint(hint));
                 }
             }
-            servers = servers.or(listed);
+            servers = servers.union(listed);
         }
         Ok(servers)
     }
@@ -217,7 +217,7 @@ impl SiteReader {
 
     /// The name and the servers of each site so far.
     pub(crate) fn groups(&self) -> Vec<(&str, NodeSet)> {
-        self.sites.iter().map(|site| (&*site.name, site.servers.or(site.added))).collect()
+        self.sites.iter().map(|site| (&*site.name, site.servers.union(site.added))).collect()
     }
 
     /// The number of the highest server in any site.
@@ -331,7 +331,9 @@ fn corrected_site(name: &str, mut rest: Words<'_>) -> String {
     let mut servers = NodeSet::EMPTY;
     while let Some(word) = rest.item() {
         match listed_servers(word.text) {
-            Some(listed) => servers = servers.or(listed.and(NodeSet::first(Setting::MAX_SERVERS))),
+            Some(listed) => {
+                servers = servers.union(listed.intersection(NodeSet::first(Setting::MAX_SERVERS)))
+            }
             None if servers.is_empty() => joined = format!("{joined}-{}", word.text),
             None => {}
         }

@@ -144,7 +144,7 @@ fn members_of_all_clusters(world: &World) -> raft::NodeSet {
     for server in world.servers() {
         let node = server.node();
         if server.standing() == sim::RoleKind::Leader && !world.members().contains(node.id()) {
-            members = members.or(node.configuration().0.members());
+            members = members.union(node.configuration().0.members());
         }
     }
     members

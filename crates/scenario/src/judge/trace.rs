@@ -12,7 +12,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::{self, Write};
-use raft::{Body, Message, NodeId, RequestId, Timer, Verdict};
+use raft::{AppendResult, Body, Message, NodeId, RequestId, Timer};
 use sim::{
     Act, Action, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct,
     MessageId, Outcome, Record, Response,
@@ -341,11 +341,12 @@ fn write_message(f: &mut String, message: &Message) -> fmt::Result {
             let plural = if count == 1 { "entry" } else { "entries" };
             writeln!(f, "{count} {plural} after {previous}, commit {leader_commit}")
         }
-        Body::AppendEntriesResponse { verdict: Verdict::Success { match_index }, .. } => {
+        Body::AppendEntriesResponse { result: AppendResult::Success { match_index }, .. } => {
             writeln!(f, "success, match {match_index}")
         }
         Body::AppendEntriesResponse {
-            verdict: Verdict::Refused { previous, conflict }, ..
+            result: AppendResult::Rejected { previous, conflict },
+            ..
         } => {
             write!(f, "rejected at {previous}, ")?;
             match conflict.term {

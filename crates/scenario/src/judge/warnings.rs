@@ -89,7 +89,7 @@ fn actions_on_all(scenario: &Scenario) -> Vec<Range<usize>> {
     let mut servers = scenario.script.settings.all();
     let mut found = Vec::new();
     for (first, timed) in acts.iter().enumerate() {
-        servers = servers.or(timed.act.joins().into_iter().collect());
+        servers = servers.union(timed.act.joins().into_iter().collect());
         let same_moment = acts[first..].iter().take_while(|other| other.at == timed.at);
         let group = same_moment.take(servers.len()).map(|other| &other.act);
         if ServerVerb::ALL.iter().any(|verb| group.clone().eq(&verb.acts(servers))) {
@@ -107,7 +107,7 @@ pub fn stays_silent(act: &Act, world: &World, language: Language) -> Option<Stri
         return None;
     };
     let is_replaced = world.server(*id)?.disk().durable().replaced;
-    let is_silent = is_replaced && !world.settings().raft.off.contains(Rule::LostItsIdentity);
+    let is_silent = is_replaced && !world.settings().raft.off.contains(Rule::DiskReplaced);
     if !is_silent {
         return None;
     }

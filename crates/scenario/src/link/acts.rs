@@ -160,7 +160,7 @@ impl<'a> Acts<'a> {
             }
             None => return Err(bad("an action that does not match its verb")),
         };
-        self.servers = self.servers.or(act.joins().into_iter().collect());
+        self.servers = self.servers.union(act.joins().into_iter().collect());
         Ok(act)
     }
 
@@ -321,7 +321,7 @@ impl<'a> Acts<'a> {
     fn new_server(&mut self, known: Option<NodeId>) -> Result<NodeId, LinkError> {
         let existing = self.servers;
         let next: NodeSet = Setting::next_server(existing.without(roles())).into_iter().collect();
-        self.servers = existing.or(next);
+        self.servers = existing.union(next);
         let server = self.server(next, known);
         self.servers = existing;
         server

@@ -190,7 +190,7 @@ fn code_body(
 
     let acts = known.map(|link| link.script.acts.as_slice());
     let servers = settings.all();
-    let servers = if version == WITH_ROLES { servers.or(roles()) } else { servers };
+    let servers = if version == WITH_ROLES { servers.union(roles()) } else { servers };
     let acts = code_acts(coder, &mut number, servers, acts)?;
 
     let last_act_at = acts.last().map_or(Time::ZERO, |act| act.at);

@@ -74,7 +74,7 @@ impl Names<'_> {
         // Stored scenarios may have any list that starts with a site, or with a server and a comma.
         let is_released =
             first.is_some_and(|word| self.site(word.text).is_some()) || words.text().contains(',');
-        if !is_released && !servers.and(roles()).is_empty() {
+        if !is_released && !servers.intersection(roles()).is_empty() {
             // The links that leave the group depend on which server has the role.
             return Err(words.error(first, verb::a_server(self.servers)));
         }
@@ -88,7 +88,8 @@ impl Names<'_> {
 
     /// The servers of a site, a range of servers, or one.
     fn named(self, name: &str) -> Option<NodeSet> {
-        if let Some(id) = value::server(name).filter(|id| self.servers.or(roles()).contains(*id)) {
+        if let Some(id) = value::server(name).filter(|id| self.servers.union(roles()).contains(*id))
+        {
             return Some(NodeSet::from_iter([id]));
         }
 
@@ -129,10 +130,10 @@ impl Names<'_> {
             let word = words.item();
             let named = word.and_then(|word| self.named(word.text));
             let named = named.ok_or_else(|| self.unknown(words, word))?;
-            if let Some(role) = named.and(servers).and(roles()).iter().next() {
+            if let Some(role) = named.intersection(servers).intersection(roles()).iter().next() {
                 words.advise(self.repetition_warning(words, role));
             }
-            servers = servers.or(named);
+            servers = servers.union(named);
         }
         Ok(servers)
     }
@@ -173,7 +174,7 @@ impl Names<'_> {
         while groups.is_empty() || words.item().is_some() {
             let first = words.clone().item();
             let group = self.group(&mut words)?;
-            if groups.iter().any(|other| !other.and(group).is_empty()) {
+            if groups.iter().any(|other| !other.intersection(group).is_empty()) {
                 return Err(words.error(first, phrase!("wants-free-server")));
             }
             groups.push(group);

@@ -188,7 +188,7 @@ fn asks(words: &mut Words<'_>, servers: NodeSet) -> Result<Value, ParseError> {
 
 /// A server of the cluster.
 pub(crate) fn server(words: &mut Words<'_>, servers: NodeSet) -> Result<NodeId, ParseError> {
-    let within = |server: &NodeId| servers.or(roles()).contains(*server);
+    let within = |server: &NodeId| servers.union(roles()).contains(*server);
     words.value(&a_server(servers), |word| value::server(word).filter(within))
 }
 
@@ -219,7 +219,7 @@ pub(crate) fn text(words: &mut Words<'_>, expected: &Phrase) -> Result<String, P
 
 /// `S1->S3`.
 fn direction(words: &mut Words<'_>, servers: NodeSet) -> Result<(NodeId, NodeId), ParseError> {
-    let known = servers.or(roles());
+    let known = servers.union(roles());
     let within = |way: &(NodeId, NodeId)| known.contains(way.0) && known.contains(way.1);
     let (first, last) = ends(servers);
     let expected = phrase!("wants-direction", first = first, last = last);
@@ -238,7 +238,7 @@ fn message(words: &mut Words<'_>, servers: NodeSet) -> Result<MessageId, ParseEr
 /// `S1->S3` and the like.
 fn ways(words: &mut Words<'_>, servers: NodeSet) -> Result<LinkSelector, ParseError> {
     let expected = phrase!("wants-links");
-    let known = servers.or(roles());
+    let known = servers.union(roles());
     let within = |end: Option<NodeId>| end.is_none_or(|server| known.contains(server));
     let fits = |ways: &LinkSelector| within(ways.from) && within(ways.to);
     words.value(&expected, |word| value::ways(word).filter(fits))
@@ -282,7 +282,7 @@ fn target(words: &mut Words<'_>, servers: NodeSet) -> Result<Target, ParseError>
 
 /// The servers, and the next new one if the cluster can grow.
 fn with_next(servers: NodeSet) -> NodeSet {
-    servers.or(Setting::next_server(servers).into_iter().collect())
+    servers.union(Setting::next_server(servers).into_iter().collect())
 }
 
 /// Groups that partition the cluster.
@@ -308,7 +308,7 @@ fn members(words: &mut Words<'_>, servers: NodeSet) -> Result<Vec<NodeSet>, Pars
 
 /// `S1 S2 | S3 S4 S5`.
 fn groups(words: &mut Words<'_>, servers: NodeSet) -> Result<Vec<NodeSet>, ParseError> {
-    let mut free = servers.or(roles());
+    let mut free = servers.union(roles());
     let mut groups = Vec::new();
     let mut group = NodeSet::EMPTY;
     while let Some(word) = words.item() {
@@ -317,7 +317,7 @@ fn groups(words: &mut Words<'_>, servers: NodeSet) -> Result<Vec<NodeSet>, Parse
             continue;
         }
         let named = value::server(word.text);
-        match named.filter(|server| servers.or(roles()).contains(*server)) {
+        match named.filter(|server| servers.union(roles()).contains(*server)) {
             Some(server) if free.remove(server) => group.insert(server),
             Some(_) => return Err(words.error(Some(word), phrase!("wants-free-server"))),
             None => return Err(words.error(Some(word), a_server(servers))),

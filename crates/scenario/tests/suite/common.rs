@@ -110,7 +110,7 @@ fn groups(chance: &mut Chance, servers: u8) -> Vec<NodeSet> {
             group.insert(server);
         }
     }
-    let all = groups.iter().fold(NodeSet::EMPTY, |all, group| all.or(*group));
+    let all = groups.iter().fold(NodeSet::EMPTY, |all, group| all.union(*group));
     if count == 1 && all.len() == usize::from(servers) {
         groups[0].remove(NodeId::new(servers).unwrap());
     }

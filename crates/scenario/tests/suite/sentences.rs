@@ -193,7 +193,7 @@ fn the_sentences_are_those_that_were_read() {
         for fired in &record.followed.rules {
             let mut only = record.clone();
             only.followed.rules = vec![*fired];
-            let form = matches!(fired, Fired::RefusesClient { leader: None });
+            let form = matches!(fired, Fired::RejectsClient { leader: None });
             if !form {
                 rules.entry(fired.rule()).or_insert_with(|| told(&only, Some(fired)));
             }
@@ -205,7 +205,7 @@ fn the_sentences_are_those_that_were_read() {
     for fired in Fired::EXAMPLES {
         let mut only = first();
         only.followed.rules = vec![*fired];
-        if let Fired::Disregards { rule } = fired {
+        if let Fired::SkipsDisabledRule { rule } = fired {
             only.followed.decisive = raft::RuleSet::NONE.with(*rule);
         }
         rules.entry(fired.rule()).or_insert_with(|| told(&only, Some(fired)));

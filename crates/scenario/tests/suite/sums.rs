@@ -80,18 +80,18 @@ fn a_printed_sum_is_enough_exactly_where_it_decides() {
                 [(Rule::CountsVote, Rule::WinsElection), (Rule::CountsPreVote, Rule::WinsPreVote)]
             {
                 let Some(says) = said(record, counts) else { continue };
-                let sums = sums(&says);
-                assert!(!sums.is_empty(), "{says}");
-                let is_enough = sums.iter().all(|(agree, needed)| needed <= agree);
+                let counts = sums(&says);
+                assert!(!counts.is_empty(), "{says}");
+                let is_enough = counts.iter().all(|(agree, needed)| needed <= agree);
                 let has_won = record.followed.rules.iter().any(|fired| fired.rule() == wins);
                 assert_eq!(is_enough, has_won, "seed {seed}, {}: {says}", record.time);
-                (counted, joint) = (counted + 1, joint + usize::from(1 < sums.len()));
+                (counted, joint) = (counted + 1, joint + usize::from(1 < counts.len()));
             }
             for rule in DECISIONS {
                 let Some(says) = said(record, rule) else { continue };
-                let sums = sums(&says);
-                let is_enough = sums.iter().all(|(agree, needed)| needed <= agree);
-                assert!(!sums.is_empty(), "{says}");
+                let counts = sums(&says);
+                let is_enough = counts.iter().all(|(agree, needed)| needed <= agree);
+                assert!(!counts.is_empty(), "{says}");
                 assert_eq!(is_enough, rule != Rule::LosesQuorum, "seed {seed}: {says}");
                 decided.push(rule);
             }

@@ -8,13 +8,13 @@ use super::received::Received;
 use crate::js::engine::OnDisk;
 use crate::js::report::{self, Report};
 use raft::{
-    Body, Effect, Fired, Index, Input, LocalTime, Message, Node, Output, Progress, Role, Rule,
-    Term, Timer, Verdict,
+    AppendResult, Body, Effect, Fired, Index, Input, LocalTime, Message, Node, Output, Progress,
+    Role, Rule, Term, Timer,
 };
 
 /// The state and the output of the built-in Raft after an event, with all its disk writes completed.
 fn reference_step(before: &Node, input: &Input) -> (Node, Output) {
-    let mut node = before.in_its_place();
+    let mut node = before.reference_node();
     let mut output = Output::default();
     let mut inputs = vec![input.clone()];
 
@@ -163,7 +163,7 @@ impl Comparison<'_> {
             Rule::VotedForAnother,
             Rule::LogNotUpToDate,
             Rule::GrantsVote,
-            Rule::RefusesEntries,
+            Rule::RejectsEntries,
             Rule::ConflictsWithCommitted,
             Rule::Acknowledges,
         ];
@@ -232,7 +232,7 @@ impl Comparison<'_> {
             // Deleting the entry that failed the consistency check is allowed (§5.3).
             let deletes_only_mismatch =
                 first_difference >= previous.index && first_difference > actual.last_index();
-            if reply_rule == Rule::RefusesEntries && deletes_only_mismatch {
+            if reply_rule == Rule::RejectsEntries && deletes_only_mismatch {
                 return None;
             }
             reply_rule
@@ -307,7 +307,7 @@ impl Comparison<'_> {
             if has_won {
                 return None;
             }
-            let needed_stale_votes = votes.or(stale_votes).len() >= majority;
+            let needed_stale_votes = votes.union(stale_votes).len() >= majority;
             let rule = if needed_stale_votes { Rule::StaleResponse } else { Rule::CountsVote };
             let has_just_miscounted = is_stale && self.report.votes.len() >= majority;
             let part = if has_just_miscounted { Part::Votes } else { Part::Role };
@@ -354,7 +354,7 @@ impl Comparison<'_> {
         if message.from != old.id || self.received.is_stale {
             return None;
         }
-        let Body::AppendEntriesResponse { verdict: Verdict::Refused { previous, .. }, .. } =
+        let Body::AppendEntriesResponse { result: AppendResult::Rejected { previous, .. }, .. } =
             message.body
         else {
             return None;
@@ -367,7 +367,7 @@ impl Comparison<'_> {
             self.report.requests.iter().any(|request| request.position.index < previous);
         let steps_back = next_index <= previous || retries_earlier;
         if must_step_back && !steps_back {
-            Some(self.omitted(Part::NextIndex, Rule::StepsBack))
+            Some(self.omitted(Part::NextIndex, Rule::Backtracks))
         } else {
             None
         }
@@ -438,7 +438,7 @@ impl Comparison<'_> {
         let rule = match request.append {
             None => Rule::LogNotUpToDate,
             Some(append) if append.leader_commit > self.report.commit_index => Rule::LearnsCommit,
-            Some(_) => Rule::RefusesEntries,
+            Some(_) => Rule::RejectsEntries,
         };
         Some(self.forbidden(Part::Request, rule))
     }

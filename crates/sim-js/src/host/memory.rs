@@ -8,8 +8,9 @@ use crate::js::engine::OnDisk;
 use crate::js::process::{Process, Step};
 use crate::js::report::{self, NewEntry, Report};
 use raft::{
-    Acting, Answer, Body, Conflict, Effect, Entries, Entry, Index, Input, Message, Mirror, Node,
-    NodeId, Payload, RequestId, Role, Round, Term, Timer, Verdict, Write, WriteId,
+    Answer, AppendResult, Body, Conflict, Effect, Entries, Entry, ExternalRole, ExternalState,
+    Index, Input, Message, Node, NodeId, Payload, RequestId, Role, Round, Term, Timer, Write,
+    WriteId,
 };
 use sim::{Note, ProgramOut};
 use std::collections::VecDeque;
@@ -122,7 +123,7 @@ impl Memory {
 
     /// Copies the reported state into the node, switches its timers, and answers clients. `log` is a changed
     /// suffix of the log, with the index before it.
-    pub(crate) fn mirror(
+    pub(crate) fn external_state(
         &mut self,
         node: &mut Node,
         report: &Report,
@@ -135,7 +136,7 @@ impl Memory {
         };
         let was_leader = matches!(node.role(), Role::Leader(_));
         let is_leader = report.role == report::Role::Leader;
-        let acting = self.acting(node, report, last_index);
+        let role = self.external_role(node, report, last_index);
 
         let Report { term, voted_for, mut commit_index, .. } = *report;
         // A handler may assume that its writes are durable. A single server sends no message that waits for them, so
@@ -147,7 +148,15 @@ impl Memory {
         let applied_before = node.last_applied();
         let durable = self.durable;
         let last_applied = applied_before.max(commit_index.min(last_index));
-        node.mirror(Mirror { term, voted_for, log, acting, commit_index, last_applied, durable });
+        node.load_external_state(ExternalState {
+            term,
+            voted_for,
+            log,
+            role,
+            commit_index,
+            last_applied,
+            durable,
+        });
 
         if is_leader && !was_leader {
             out.effect(Effect::Stop(Timer::Election));
@@ -167,17 +176,17 @@ impl Memory {
     }
 
     /// The reported role, with its state. `last` is the last index of the reported log.
-    fn acting(&self, node: &Node, report: &Report, last: Index) -> Acting {
+    fn external_role(&self, node: &Node, report: &Report, last: Index) -> ExternalRole {
         match report.role {
-            report::Role::Follower => Acting::Follower(self.leader),
-            report::Role::Candidate => Acting::Candidate(report.votes),
+            report::Role::Follower => ExternalRole::Follower(self.leader),
+            report::Role::Candidate => ExternalRole::Candidate(report.votes),
             report::Role::Leader => {
                 let others = node.config().voters.iter().filter(|id| *id != node.id());
                 let peers = others.zip(&report.next_index).zip(&report.match_index);
                 let peers = peers.map(|((id, next), matched)| {
                     (id, next.unwrap_or(last.next()), matched.unwrap_or_default())
                 });
-                Acting::Leader(peers.collect())
+                ExternalRole::Leader(peers.collect())
             }
         }
     }
@@ -212,7 +221,7 @@ impl Memory {
             && let Ok(report) = &step.result
             && report.commit_index > node.commit_index()
         {
-            self.mirror(node, report, None, out);
+            self.external_state(node, report, None, out);
         }
     }
 
@@ -253,7 +262,7 @@ impl Memory {
             Body::RequestVoteResponse { granted: reply.is_granted }
         } else {
             Body::AppendEntriesResponse {
-                verdict: verdict(request, reply.is_granted),
+                result: append_result(request, reply.is_granted),
                 round: request.round,
             }
         };
@@ -274,11 +283,11 @@ impl Memory {
 }
 
 /// A user server's `success`, with the indexes that the built-in Raft expects in a reply to AppendEntries.
-fn verdict(request: &IncomingRequest, is_success: bool) -> Verdict {
+fn append_result(request: &IncomingRequest, is_success: bool) -> AppendResult {
     if is_success {
-        return Verdict::Success { match_index: Index(request.last_index) };
+        return AppendResult::Success { match_index: Index(request.last_index) };
     }
 
     let conflict = Conflict { term: None, first: Index(request.previous_index.max(1)) };
-    Verdict::Refused { previous: Index(request.previous_index), conflict }
+    AppendResult::Rejected { previous: Index(request.previous_index), conflict }
 }

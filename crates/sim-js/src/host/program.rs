@@ -201,7 +201,7 @@ impl OwnServer {
                 }
             }
             Input::Client(request) => self.serve(memory, node, request, out),
-            Input::Clients(requests) => {
+            Input::ClientBatch(requests) => {
                 for request in requests {
                     self.serve(memory, node, request, out);
                 }
@@ -209,8 +209,10 @@ impl OwnServer {
             Input::Read(id, _) | Input::Change(id, _) => {
                 out.effect(Effect::Reply(id, Answer::Refused));
             }
-            Input::Transfer(_) | Input::Compact | Input::Settings(_) | Input::SnapshotTaken(..) => {
-            }
+            Input::Transfer(_)
+            | Input::Compact
+            | Input::SetConfig(_)
+            | Input::SnapshotTaken(..) => {}
         }
     }
 
@@ -283,7 +285,7 @@ impl OwnServer {
         memory.last = Some(Arc::clone(&step));
         memory.record_leader(input, node.current_term(), report.term);
         let log = memory.persist(report, on_disk, &self.commands, out);
-        memory.mirror(node, report, log, out);
+        memory.external_state(node, report, log, out);
         memory.send_all(node, &event, report, out);
 
         let Some((before, request_term)) = &before else { return };

@@ -1,7 +1,7 @@
 //! The votes and acknowledgements that a user server has really received.
 
 use raft::simulation::quorum_index;
-use raft::{Body, Index, Input, Message, Node, NodeId, NodeSet, Term, Verdict};
+use raft::{AppendResult, Body, Index, Input, Message, Node, NodeId, NodeSet, Term};
 use sim::Sorted;
 
 /// The replies that a server has received to the requests of its current term.
@@ -32,8 +32,8 @@ impl Received {
         if *body == (Body::RequestVoteResponse { granted: true }) {
             let votes = if self.is_stale { &mut self.stale_votes } else { &mut self.votes };
             votes.insert(*from);
-        } else if let Body::AppendEntriesResponse { verdict, .. } = body
-            && let Verdict::Success { match_index } = verdict
+        } else if let Body::AppendEntriesResponse { result: verdict, .. } = body
+            && let AppendResult::Success { match_index } = verdict
             && !self.is_stale
         {
             self.acknowledged.insert(*from, self.matched(*from).max(*match_index));

@@ -1,6 +1,6 @@
 //! Messages and entries as a server in JavaScript reads them.
 
-use raft::{Body, Entry, Message, NodeId, Payload, Verdict};
+use raft::{AppendResult, Body, Entry, Message, NodeId, Payload};
 use sim::{Asked, Command};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -80,10 +80,10 @@ impl Commands {
             Body::RequestVoteResponse { granted } => {
                 format!(r#"{{"term":{term},"voteGranted":{granted}}},{{"term":{term}}}"#)
             }
-            Body::AppendEntriesResponse { verdict, .. } => {
+            Body::AppendEntriesResponse { result: verdict, .. } => {
                 let (success, index) = match verdict {
-                    Verdict::Success { match_index } => (true, match_index.0),
-                    Verdict::Refused { previous, .. } => (false, previous.0),
+                    AppendResult::Success { match_index } => (true, match_index.0),
+                    AppendResult::Rejected { previous, .. } => (false, previous.0),
                 };
                 let request = format!(r#"{{"term":{term},"prevLogIndex":{index},"entries":[]}}"#);
                 format!(r#"{{"term":{term},"success":{success}}},{request}"#)

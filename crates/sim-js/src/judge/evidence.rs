@@ -347,7 +347,7 @@ fn leads_to(cause: &Difference, effect: &Difference, index: Index) -> bool {
         }
         (Part::Votes, Part::Role) => is_same_server && effect.rule != Rule::RevertsToFollower,
         // The request has misdescribed the sender's log, which can corrupt the receiver's.
-        (Part::Request, Part::Log) => is_by_sender && cause.rule == Rule::RefusesEntries,
+        (Part::Request, Part::Log) => is_by_sender && cause.rule == Rule::RejectsEntries,
         // The receiver has handled AppendEntries from a server that does not lead the term.
         (Part::Sender, Part::Log | Part::Commit | Part::Answer) => {
             is_by_sender && effect.handler == "appendEntries"

@@ -40,9 +40,9 @@ const fn causes(stall: Stall) -> &'static [(Part, Rule, Frequency)] {
         ],
         Stall::NotCommitted => &[
             (Part::Log, Rule::AppendsCommand, Once),
-            (Part::Request, Rule::RefusesEntries, Persistent),
+            (Part::Request, Rule::RejectsEntries, Persistent),
             (Part::Answer, Rule::Acknowledges, Persistent),
-            (Part::NextIndex, Rule::StepsBack, Persistent),
+            (Part::NextIndex, Rule::Backtracks, Persistent),
             (Part::Commit, Rule::Commits, Persistent),
             (Part::Commit, Rule::LearnsCommit, Persistent),
             (Part::Omission, Rule::AppendsEntries, Constant(Timer::Heartbeat)),

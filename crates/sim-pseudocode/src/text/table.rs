@@ -22,7 +22,7 @@ pub(super) enum Item {
 
 #[rustfmt::skip]
 const WIPED: &[Line] = &[
-    Line::new("wiped", "if the disk was replaced: return", Rule::LostItsIdentity).rare().switch(),
+    Line::new("wiped", "if the disk was replaced: return", Rule::DiskReplaced).rare().switch(),
 ];
 
 #[rustfmt::skip]
@@ -81,8 +81,8 @@ const ACKNOWLEDGE: &[Line] = &[
 pub(super) const ELECTION_TIMEOUT: &[Item] = &[
     Own(Line::new("timer", "reset election timer", Rule::ElectionTimeout)),
     Part(WIPED),
-    Own(Line::new("outsider", "if it may not stand: return", Rule::DoesNotStand).rare()),
-    Own(Line::new("poll", "become pre-candidate; votes ← {self}; request pre-votes", Rule::AsksForPreVotes).when(When::PreVote)),
+    Own(Line::new("outsider", "if it may not stand: return", Rule::DoesNotCampaign).rare()),
+    Own(Line::new("poll", "become pre-candidate; votes ← {self}; request pre-votes", Rule::RequestsPreVotes).when(When::PreVote)),
     Own(Line::new("alone", "if votes are a majority:", Rule::WinsPreVote).when(When::PreVote).rare()),
     NestedWithPreVote(CAMPAIGN),
 ];
@@ -90,7 +90,7 @@ pub(super) const ELECTION_TIMEOUT: &[Item] = &[
 #[rustfmt::skip]
 pub(super) const REQUEST_VOTE: &[Item] = &[
     Part(WIPED),
-    Own(Line::new("fresh", "if it has just started: deny", Rule::MayHaveHeard).when(When::StickyLeases)),
+    Own(Line::new("fresh", "if it has just started: deny", Rule::WaitsAfterRestart).when(When::StickyLeases)),
     Own(Line::new("sticky", "if a recent leader forbids it: deny", Rule::HeardFromLeader).when(When::Stickiness)),
     Part(TERMS),
     Own(Line::new("stale", "if term < currentTerm: deny", Rule::StaleRequest).switch()),
@@ -119,7 +119,7 @@ pub(super) const VOTE_REPLY: &[Item] = &[
 
 #[rustfmt::skip]
 pub(super) const CLIENT_REQUEST: &[Item] = &[
-    Own(Line::new("role", "if role ≠ leader: redirect", Rule::RefusesClient)),
+    Own(Line::new("role", "if role ≠ leader: redirect", Rule::RejectsClient)),
     Own(Line::new("transfer", "if it is handing over: redirect", Rule::BeginsTransfer).rare()),
     Own(Line::new("append", "append the command in currentTerm", Rule::AppendsCommand)),
     Own(Line::new("send", "send new entries", Rule::AppendsCommand)),
@@ -137,8 +137,8 @@ pub(super) const APPEND_ENTRIES: &[Item] = &[
     Part(TERMS),
     Own(Line::new("stale", "if term < currentTerm: reject", Rule::StaleRequest).switch()),
     Part(FOLLOW),
-    Own(Line::new("check", "if log[prevLogIndex].term ≠ prevLogTerm: reject", Rule::RefusesEntries).when(When::Compacted(false)).switch()),
-    Own(Line::new("check-off", "if log.lastIndex < prevLogIndex: reject", Rule::RefusesEntries).when(When::Compacted(false)).replacement()),
+    Own(Line::new("check", "if log[prevLogIndex].term ≠ prevLogTerm: reject", Rule::RejectsEntries).when(When::Compacted(false)).switch()),
+    Own(Line::new("check-off", "if log.lastIndex < prevLogIndex: reject", Rule::RejectsEntries).when(When::Compacted(false)).replacement()),
     Own(Line::new("compacted", "prevLogIndex is compacted, so it matches", Rule::CompactedMatches).when(When::Compacted(true))),
     Own(Line::new("conflict", "if an entry conflicts with the log:", Rule::HasEntries).switch()),
     Own(Line::new("conflict-off", "if an entry overlaps the log:", Rule::HasEntries).replacement()),
@@ -160,11 +160,11 @@ pub(super) const APPEND_REPLY: &[Item] = &[
     Own(Line::new("stale", "if term < currentTerm: return", Rule::StaleResponse).switch()),
     Own(Line::new("role", "if role ≠ leader: return", Rule::StaleResponse)),
     Own(Line::new("stranger", "if sender is no member: return", Rule::StaleResponse).rare()),
-    Own(Line::new("failed", "if not success:", Rule::StepsBack)),
+    Own(Line::new("failed", "if not success:", Rule::Backtracks)),
     Own(Line::new("outdated", "  if the rejection is outdated: return", Rule::StaleResponse)),
-    Own(Line::new("back", "  lower nextIndex[sender] to at most rejected", Rule::StepsBack).switch()),
-    Own(Line::new("back-off", "  nextIndex[sender] ← rejected + 1", Rule::StepsBack).replacement()),
-    Own(Line::new("retry", "  send from nextIndex[sender]; return", Rule::StepsBack)),
+    Own(Line::new("back", "  lower nextIndex[sender] to at most rejected", Rule::Backtracks).switch()),
+    Own(Line::new("back-off", "  nextIndex[sender] ← rejected + 1", Rule::Backtracks).replacement()),
+    Own(Line::new("retry", "  send from nextIndex[sender]; return", Rule::Backtracks)),
     Own(Line::new("news", "if match > matchIndex[sender]:", Rule::CountsAcknowledgement).switch()),
     Own(Line::new("news-off", "if match ≠ matchIndex[sender]:", Rule::CountsAcknowledgement).replacement()),
     Own(Line::new("match", "  matchIndex[sender] ← match", Rule::CountsAcknowledgement)),
@@ -194,7 +194,7 @@ pub(super) const RESTART: &[Item] = &[
 #[rustfmt::skip]
 pub(super) const PRE_VOTE: &[Item] = &[
     Part(WIPED),
-    Own(Line::new("fresh", "if it has just started: deny", Rule::MayHaveHeard).when(When::Leases)),
+    Own(Line::new("fresh", "if it has just started: deny", Rule::WaitsAfterRestart).when(When::Leases)),
     Own(Line::new("sticky", "if a recent leader forbids it: deny", Rule::HeardFromLeader)),
     Part(TERMS),
     Own(Line::new("stale", "if term < currentTerm: deny", Rule::StaleRequest)),
@@ -225,7 +225,7 @@ pub(super) const INSTALL_SNAPSHOT: &[Item] = &[
     Part(FOLLOW),
     Own(Line::new("news", "if lastIndex > commitIndex:", Rule::HasSnapshot).switch()),
     Own(Line::new("news-off", "if lastIndex ≠ commitIndex:", Rule::HasSnapshot).replacement()),
-    Own(Line::new("chunk", "  if chunks are missing: ask for the next; return", Rule::TakesChunk)),
+    Own(Line::new("chunk", "  if chunks are missing: ask for the next; return", Rule::AcceptsChunk)),
     Own(Line::new("differs", "  if log[lastIndex].term ≠ lastTerm: discard the log", Rule::DropsLog).switch()),
     Own(Line::new("differs-off", "  if log[lastIndex].term ≠ lastTerm and log.lastIndex ≤ lastIndex: discard the log", Rule::DropsLog).replacement()),
     Own(Line::new("install", "  load the snapshot; commitIndex ← lastIndex", Rule::SendsSnapshot)),
@@ -236,7 +236,7 @@ pub(super) const INSTALL_SNAPSHOT: &[Item] = &[
 #[rustfmt::skip]
 pub(super) const READ: &[Item] = &[
     Own(Line::new("forward", "if it follows a leader: ask it for a read index; return", Rule::ForwardsRead)),
-    Own(Line::new("role", "if role ≠ leader: redirect", Rule::RefusesClient)),
+    Own(Line::new("role", "if role ≠ leader: redirect", Rule::RejectsClient)),
     Own(Line::new("transfer", "if it is handing over: redirect", Rule::BeginsTransfer).rare()),
     Own(Line::new("lease", "if its lease holds: answer; return", Rule::ServesByLease).when(When::ReadByLease)),
     Own(Line::new("own-term", "if log[commitIndex].term ≠ currentTerm: postpone; return", Rule::ReadsAfterOwnCommit).switch()),
@@ -249,7 +249,7 @@ pub(super) const CHANGE_MEMBERS: &[Item] = &[
     Own(Line::new("transfer", "if it is handing over: redirect", Rule::BeginsTransfer).rare()),
     Own(Line::new("pending", "if members.index > commitIndex: refuse", Rule::OneChangeAtATime).switch()),
     Own(Line::new("own-term", "if log[commitIndex].term ≠ currentTerm: refuse", Rule::ChangesAfterOwnCommit).switch()),
-    Own(Line::new("invalid", "if the change is invalid: refuse", Rule::RefusesChange).rare()),
+    Own(Line::new("invalid", "if the change is invalid: refuse", Rule::RejectsChange).rare()),
     Own(Line::new("append", "append the new members, and use them", Rule::AppendsConfiguration)),
     Own(Line::new("send", "send new entries", Rule::AppendsConfiguration)),
 ];

@@ -18,11 +18,14 @@ impl<'a> Walk<'a> {
             Some(Input::Receive(message)) => walk.receive(message),
             Some(Input::Persisted(_)) => walk.disk_done(),
             Some(Input::Client(_)) => walk.client_request(1),
-            Some(Input::Clients(batch)) => walk.client_request(batch.len()),
+            Some(Input::ClientBatch(batch)) => walk.client_request(batch.len()),
             Some(Input::Read(_, mode)) => walk.read_request(*mode),
             Some(Input::Change(_, change)) => walk.change_members(change),
             Some(
-                Input::Transfer(_) | Input::Compact | Input::Settings(_) | Input::SnapshotTaken(..),
+                Input::Transfer(_)
+                | Input::Compact
+                | Input::SetConfig(_)
+                | Input::SnapshotTaken(..),
             ) => Flow::Break(()),
         };
         walk
@@ -38,7 +41,9 @@ impl<'a> Walk<'a> {
             Body::AppendEntriesRequest { previous, ref entries, leader_commit, .. } => {
                 self.append_entries(message, previous, entries, leader_commit)
             }
-            Body::AppendEntriesResponse { verdict, .. } => self.append_reply(message, verdict),
+            Body::AppendEntriesResponse { result: verdict, .. } => {
+                self.append_reply(message, verdict)
+            }
             Body::InstallSnapshotRequest { ref about, offset, done, .. } => {
                 self.install_snapshot(message, about.last, offset, done)
             }
@@ -85,12 +90,15 @@ impl<'a> Walk<'a> {
         let before = Inspect(self.before);
         let disk = Inspect(&self.real.node);
         let candidate = self.server.voted_for;
-        if self.test("grant", before.owes_vote() && candidate.is_some() && disk.is_vote_durable()) {
+        if self.test(
+            "grant",
+            before.has_pending_vote() && candidate.is_some() && disk.is_vote_durable(),
+        ) {
             self.sent.push((candidate.unwrap_or(self.before.id()), Sent::Vote(true)));
         }
 
         let on_disk = self.real.node.durable_index();
-        if self.test("ack", disk.is_term_durable() && before.owes_acknowledgement(on_disk)) {
+        if self.test("ack", disk.is_term_durable() && before.has_pending_acknowledgement(on_disk)) {
             let leader = self.before.leader().unwrap_or(self.before.id());
             self.then(|walk| walk.send_acknowledgement(leader, on_disk));
         }

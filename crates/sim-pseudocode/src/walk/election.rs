@@ -211,7 +211,7 @@ impl Walk<'_> {
 
     fn send_to_voters(&mut self, request: Sent) {
         let (members, _) = self.before.configuration();
-        let mut voters = members.voters.or(members.outgoing);
+        let mut voters = members.voters.union(members.outgoing);
         voters.remove(self.before.id());
         self.sent.extend(voters.iter().map(|voter| (voter, request)));
     }
@@ -239,7 +239,7 @@ impl Walk<'_> {
         };
 
         let repeated = self.repeated_votes;
-        let count = |group: &NodeSet| group.and(votes).len() + repeated;
+        let count = |group: &NodeSet| group.intersection(votes).len() + repeated;
         let counts = groups.iter().map(|group| format!("{} of {}", count(group), group.len()));
         self.say(joined(counts, " and "));
 

@@ -18,7 +18,7 @@ impl Walk<'_> {
 
         if previous.index < self.server.log.compacted().index {
             self.ran("compacted");
-        } else if self.is_off(Rule::RefusesEntries) {
+        } else if self.is_off(Rule::RejectsEntries) {
             let last_index = ("log.lastIndex", self.server.log.last_index());
             let order = self.compare(last_index, ("prevLogIndex", previous.index));
             self.reply_if("check-off", order.is_lt(), (leader, Sent::Rejection))?;

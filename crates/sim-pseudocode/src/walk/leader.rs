@@ -4,7 +4,7 @@ use super::state::{Flow, Walk};
 use crate::value::joined;
 use raft::simulation::Inspect;
 use raft::{
-    Body, Conflict, Effect, Index, Message, NodeId, NodeSet, Progress, Role, Rule, Verdict,
+    AppendResult, Body, Conflict, Effect, Index, Message, NodeId, NodeSet, Progress, Role, Rule,
 };
 use sim::RoleKind;
 
@@ -16,7 +16,7 @@ impl Walk<'_> {
         Flow::Continue(())
     }
 
-    pub(super) fn append_reply(&mut self, reply: &Message, verdict: Verdict) -> Flow {
+    pub(super) fn append_reply(&mut self, reply: &Message, verdict: AppendResult) -> Flow {
         self.accept_reply(reply.term, RoleKind::Leader)?;
 
         let peers =
@@ -25,15 +25,17 @@ impl Walk<'_> {
         self.guard("stranger", peer.is_none())?;
         let Some(peer) = peer else { return Flow::Break(()) };
 
-        let is_success = self.read("success", matches!(verdict, Verdict::Success { .. }));
+        let is_success = self.read("success", matches!(verdict, AppendResult::Success { .. }));
         self.say(if is_success { "success" } else { "rejected" });
         let has_failed = self.test("failed", !is_success);
         match verdict {
-            Verdict::Refused { previous, conflict } if has_failed => {
+            AppendResult::Rejected { previous, conflict } if has_failed => {
                 self.retry(peer, previous, conflict)?
             }
-            Verdict::Success { match_index } if !has_failed => self.count_copy(peer, match_index),
-            Verdict::Refused { .. } | Verdict::Success { .. } => self.is_unlisted = true,
+            AppendResult::Success { match_index } if !has_failed => {
+                self.count_copy(peer, match_index)
+            }
+            AppendResult::Rejected { .. } | AppendResult::Success { .. } => self.is_unlisted = true,
         }
         Flow::Continue(())
     }
@@ -42,7 +44,7 @@ impl Walk<'_> {
         self.mark_on(peer.id, rejected, rejected);
         self.guard("outdated", Inspect::is_stale_rejection(peer, rejected))?;
 
-        let next_index = if self.is_off(Rule::StepsBack) {
+        let next_index = if self.is_off(Rule::Backtracks) {
             self.read("rejected", rejected);
             self.assign("back-off", &format!("{rejected} + 1 = "), rejected.next().0)
         } else {

@@ -8,7 +8,7 @@ use sim::RoleKind;
 impl Walk<'_> {
     pub(super) fn check_wiped(&mut self) -> Flow {
         let flow = self.guard("wiped", persistent(self.before).replaced);
-        if self.is_off(Rule::LostItsIdentity) { Flow::Continue(()) } else { flow }
+        if self.is_off(Rule::DiskReplaced) { Flow::Continue(()) } else { flow }
     }
 
     pub(super) fn adopt_newer_term(&mut self, term: Term) {
@@ -82,7 +82,7 @@ impl Walk<'_> {
         let members = *self.before.configuration().0;
         let is_outsider = !members.is_voter(self.before.id());
         self.is_unlisted |= members.is_joint() && self.is_off(Rule::BothMajorities);
-        self.is_unlisted |= is_outsider && self.is_off(Rule::LeavesItselfOut);
+        self.is_unlisted |= is_outsider && self.is_off(Rule::ExcludesItself);
         members
     }
 

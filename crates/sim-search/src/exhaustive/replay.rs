@@ -157,7 +157,7 @@ fn is_reached(start: &Start, goal: Goal, world: &World) -> bool {
                 world.servers().iter().filter(|server| !start.down.contains(server.node().id()));
             let mut logs =
                 up.flat_map(|server| [server.node().log(), &server.disk().durable().log]);
-            !logs.any(|log| log.holds(entry.index, entry.term))
+            !logs.any(|log| log.contains(entry.index, entry.term))
         }
         // A server that leads at the start must win a later term.
         Goal::Election(id) => led_term(world, id) > led_term(&start.origin.world, id),

@@ -36,6 +36,6 @@ impl Reached {
     /// The rules that can fire but never did.
     pub fn missing(self) -> impl Iterator<Item = Rule> {
         let all = Fired::EXAMPLES.iter().map(Fired::rule);
-        all.filter(move |rule| *rule != Rule::Disregards && !self.has(*rule))
+        all.filter(move |rule| *rule != Rule::SkipsDisabledRule && !self.has(*rule))
     }
 }

@@ -148,7 +148,7 @@ impl<'a> Schedule<'a> {
                 5 | 6 => self.interfere(&[
                     MessageKind::Entries,
                     MessageKind::Heartbeat,
-                    MessageKind::Refusal,
+                    MessageKind::Rejection,
                 ]),
                 7 => self.write(leader),
                 8 => self.reboot(),

@@ -180,14 +180,14 @@ impl<'a> Question<'a> {
     /// The servers whose initial logs are not known.
     #[must_use]
     pub fn unknown(&self) -> NodeSet {
-        self.timeline.world().settings().start.unknown().and(self.logs.servers())
+        self.timeline.world().settings().start.unknown().intersection(self.logs.servers())
     }
 
     /// Answers whether a server can win a new term with its present log; none if that depends on unknown logs.
     #[must_use]
     pub fn can_be_elected(&self, id: NodeId) -> Option<bool> {
         let majority = self.logs.servers().majority();
-        let unknown = self.unknown().and(self.up);
+        let unknown = self.unknown().intersection(self.up);
         let voters = if unknown.contains(id) { self.up } else { self.logs.voters(id, self.up) };
 
         if !self.up.contains(id) || voters.len() < majority {
@@ -289,7 +289,7 @@ impl<'a> Question<'a> {
 
     /// True if the log of every server that does not stay down is known.
     fn are_all_logs_known(&self) -> bool {
-        self.unknown().and(self.up).is_empty()
+        self.unknown().intersection(self.up).is_empty()
     }
 
     /// True if a majority is up, or may restart.

@@ -284,7 +284,7 @@ impl Driver {
 
         // Each entry takes a request and a reply, and so does each step back.
         for _ in 0..8 * (self.log(leader)?.last_index().0 + 2) {
-            if self.log(follower)?.holds(index, term) {
+            if self.log(follower)?.contains(index, term) {
                 return Some(());
             }
 

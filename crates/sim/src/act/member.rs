@@ -62,7 +62,7 @@ impl MemberAct {
             }
             Self::Become(members) => {
                 let [voters, learners] = told_apart(members).ok_or(Refusal::NotMembers)?;
-                let all = voters.or(learners);
+                let all = voters.union(learners);
                 let stranger = all.without(cluster.all()).iter().next();
                 stranger.map_or(Ok(()), |id| Err(Refusal::NoSuchServer(id)))?;
                 let is_so = changes(&configuration, voters, learners).is_empty();
@@ -120,14 +120,14 @@ fn told_apart(members: &[NodeSet]) -> Option<[NodeSet; 2]> {
         [voters, learners] if !learners.is_empty() => (*voters, *learners),
         _ => return None,
     };
-    (!voters.is_empty() && voters.and(learners).is_empty()).then_some([voters, learners])
+    (!voters.is_empty() && voters.intersection(learners).is_empty()).then_some([voters, learners])
 }
 
 /// The changes that lead to these voters and learners.
 fn changes(now: &Configuration, voters: NodeSet, learners: NodeSet) -> Vec<MemberChange> {
     let enter = voters.without(now.voters).iter().map(MemberChange::Voter);
     let listen = learners.without(now.learners).iter().map(MemberChange::Learner);
-    let leave = now.voters.or(now.learners).without(voters.or(learners));
+    let leave = now.voters.union(now.learners).without(voters.union(learners));
     enter.chain(listen).chain(leave.iter().map(MemberChange::Remove)).collect()
 }
 

@@ -52,7 +52,7 @@ impl SettingAct {
         // A server that is down reads its settings when it starts.
         if changed {
             for server in cluster.all().iter() {
-                cluster.step_server(server, Input::Settings(cluster.config(server)), consequences);
+                cluster.step_server(server, Input::SetConfig(cluster.config(server)), consequences);
             }
             consequences.server = None;
         }

@@ -188,7 +188,7 @@ impl SiteAct {
 }
 
 fn servers_of(sites: &[Site]) -> NodeSet {
-    sites.iter().fold(NodeSet::EMPTY, |all, site| all.or(site.servers()))
+    sites.iter().fold(NodeSet::EMPTY, |all, site| all.union(site.servers()))
 }
 
 /// The action as a scenario writes it: `crash home`, `isolate home`, `cut home->remote`.

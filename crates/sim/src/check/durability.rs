@@ -112,7 +112,8 @@ impl Durability {
         let last = checks.committed_through();
         let Some(term) = checks.committed_term(last) else { return };
 
-        let holders = disks_with(servers, last, &|_, disk| checks.holds(&disk.log, last, term));
+        let holders =
+            disks_with(servers, last, &|_, disk| checks.log_contains(&disk.log, last, term));
         let lacks_majority = !is_majority(&self.configuration_at(last), holders);
         if lacks_majority && !self.lacks_majority {
             violations.extend(missing_entry_violation(
@@ -158,7 +159,7 @@ impl Durability {
 
         let current_members = self.configuration_at(last);
         for (index, entry, configuration, conflicting_committer) in commits {
-            let holders = unknown.or(disks_with(servers, index, &|server, disk| {
+            let holders = unknown.union(disks_with(servers, index, &|server, disk| {
                 checks.contains(server.node.id(), disk, index, &entry)
             }));
             if is_majority(&configuration, holders) || is_majority(&current_members, holders) {
@@ -190,7 +191,7 @@ impl Durability {
     ) {
         let (latest, term) = self.acknowledged;
         let has_latest =
-            is_anywhere(servers, latest, &|_, state| checks.holds(&state.log, latest, term));
+            is_anywhere(servers, latest, &|_, state| checks.log_contains(&state.log, latest, term));
         if has_latest && !checks.compares_every_entry() {
             return;
         }

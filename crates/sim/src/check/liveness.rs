@@ -108,7 +108,7 @@ fn may_split_by_chance(cluster: &ClusterView<'_>, healthy: &[&Server]) -> bool {
 
     // This rule keeps a server whose disk was wiped from voting.
     let mut voters = healthy.to_vec();
-    if !cluster.settings.raft.off.contains(Rule::LostItsIdentity) {
+    if !cluster.settings.raft.off.contains(Rule::DiskReplaced) {
         voters.retain(|server| !server.disk.durable().replaced);
     }
 

@@ -144,14 +144,14 @@ impl Checks {
 
     /// True if this log has the entry of this index and term, or a snapshot that covers it. In Paxos the
     /// committed operation counts, in whatever term.
-    pub(crate) fn holds(&self, log: &Log, index: Index, term: Term) -> bool {
+    pub(crate) fn log_contains(&self, log: &Log, index: Index, term: Term) -> bool {
         if self.is_paxos
             && index > Index::ZERO
             && let Some(committed) = self.committed.get(committed_position(index))
         {
             return self.has_committed_entry(log, index, committed);
         }
-        log.holds(index, term)
+        log.contains(index, term)
     }
 
     /// True if this log has the committed entry, as far as its term tells; in Paxos, its operation.
@@ -159,7 +159,7 @@ impl Checks {
         if self.is_paxos {
             log.entry(index).map(|entry| &entry.payload) == committed.operation.as_ref()
         } else {
-            log.holds(index, committed.term)
+            log.contains(index, committed.term)
         }
     }
 
@@ -284,7 +284,7 @@ impl Checks {
         for index in (1..=self.committed_through().0).rev().map(Index) {
             let committed = self.committed.get(committed_position(index))?;
             if committed.learned_in < leader_term {
-                let has_entry = log.holds(index, committed.term);
+                let has_entry = log.contains(index, committed.term);
                 return if has_entry { None } else { Some((index, committed.by)) };
             }
         }
@@ -306,7 +306,7 @@ impl Checks {
     /// The last index up to `last` at which this log has the committed entry. Entries in a snapshot count as committed.
     pub(crate) fn committed_prefix(&self, log: &Log, last: Index) -> Index {
         let mut index = last.min(self.committed_through());
-        while self.committed_term(index).is_some_and(|term| !log.holds(index, term)) {
+        while self.committed_term(index).is_some_and(|term| !log.contains(index, term)) {
             index = index.previous();
         }
         index

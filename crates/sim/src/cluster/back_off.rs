@@ -5,18 +5,18 @@
 use crate::cluster::state::Cluster;
 use crate::server::state::{Server, peers};
 use crate::time::Span;
-use raft::simulation::{back_off, report_refusals};
+use raft::simulation::{back_off, report_refused_connections};
 use raft::{NodeId, NodeSet};
 
 impl Cluster {
     /// Tells a leader which of its followers are down, and have a host that it can reach.
-    pub(super) fn report_refusals(&mut self, leader: NodeId) {
+    pub(super) fn report_refused_connections(&mut self, leader: NodeId) {
         let down = self.servers.iter().filter(|server| server.running().is_none());
         let down = down.map(|server| server.node.id());
         let refusing: NodeSet = down.filter(|id| self.passes_both_ways(leader, *id)).collect();
 
         let slot = self.slot(leader);
-        report_refusals(&mut self.servers[slot].node, refusing);
+        report_refused_connections(&mut self.servers[slot].node, refusing);
     }
 
     /// The followers to which this server sends no entries for now, each with the rest of that sleep.

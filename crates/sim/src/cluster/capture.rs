@@ -27,7 +27,7 @@ pub struct StepResult {
     /// The rules that fired.
     pub rules: Vec<Fired>,
     /// The disabled rules that would have changed the result, apart from those in `rules`.
-    pub passed_over: RuleSet,
+    pub skipped: RuleSet,
 }
 
 /// Steps a node, and returns its effects. Each kind of `raft::Out` would add a copy of the core to the page.
@@ -52,8 +52,8 @@ impl ServerStep {
             None => node.start(&mut output),
         }
 
-        let StepOutput { effects, rules, passed_over, .. } = output;
-        StepResult { node, effects, rules, passed_over }
+        let StepOutput { effects, rules, skipped, .. } = output;
+        StepResult { node, effects, rules, skipped }
     }
 
     /// True if the same input leads the same state to another state or to other effects once this rule is switched.
@@ -72,12 +72,13 @@ impl ServerStep {
 
         // Most steps are those of correct Raft, which one comparison shows for all rules.
         if self.differs_with(RuleSet::NONE, &actual) {
-            consequences.decisive = consequences.decisive.or(off.iter().filter(matters).collect());
+            consequences.decisive =
+                consequences.decisive.union(off.iter().filter(matters).collect());
         } else {
-            let skipped = skipped_among(&actual.rules).or(actual.passed_over);
+            let skipped = skipped_among(&actual.rules).union(actual.skipped);
             if !skipped.is_empty() {
                 consequences.cancelled =
-                    consequences.cancelled.or(off.iter().filter(matters).collect());
+                    consequences.cancelled.union(off.iter().filter(matters).collect());
             }
         }
     }

@@ -3,13 +3,13 @@
 use crate::cluster::consequences::Caveat;
 use crate::cluster::state::Cluster;
 use crate::settings::values::Settings;
-use raft::{Body, Fired, Index, Message, Role, Rule, Verdict};
+use raft::{AppendResult, Body, Fired, Index, Message, Role, Rule};
 
 impl Cluster {
     /// The caveat for a message that is about to be delivered, judged before its receiver's step.
     pub(super) fn message_caveat(&self, message: &Message) -> Option<Caveat> {
-        if let Body::AppendEntriesResponse { verdict, .. } = message.body {
-            let Verdict::Refused { previous, .. } = verdict else { return None };
+        if let Body::AppendEntriesResponse { result: verdict, .. } = message.body {
+            let AppendResult::Rejected { previous, .. } = verdict else { return None };
             return self.lost_entries(message, previous);
         }
 
@@ -39,7 +39,7 @@ impl Cluster {
 
         // If the follower still has the entry, the rejection was only delayed.
         let follower = &self.server(rejection.from)?.node;
-        if follower.log().holds(previous, node.log().term_at(previous)?) {
+        if follower.log().contains(previous, node.log().term_at(previous)?) {
             return None;
         }
 

@@ -9,7 +9,9 @@ use crate::program::{Deviation, Fault};
 use crate::server::role_kind::RoleChange;
 use crate::time::Time;
 use alloc::vec::Vec;
-use raft::{Fired, Index, Message, Node, NodeId, Persistent, RequestId, Rule, RuleSet, Sums, Term};
+use raft::{
+    Fired, Index, JointCount, Message, Node, NodeId, Persistent, RequestId, Rule, RuleSet, Term,
+};
 
 /// A message whose arrival time changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,7 +101,7 @@ pub struct Consequences {
     /// The violations that it caused.
     pub violations: Vec<Violation>,
     /// The sums behind some of the rules, if the rule's own numbers do not explain it.
-    pub counted: Vec<(Rule, Sums)>,
+    pub counted: Vec<(Rule, JointCount)>,
     /// The error that stopped a user server.
     pub fault: Option<Fault>,
     /// The first deviation of a user server from the built-in Raft.

@@ -123,7 +123,7 @@ impl Cluster {
         }
 
         // A step without requests emits the writes, messages and commits that are now due.
-        server.node.step(server.clock.shows(self.now), Input::Clients(Vec::new()), &mut output);
+        server.node.step(server.clock.shows(self.now), Input::ClientBatch(Vec::new()), &mut output);
 
         if before != unedited {
             self.record_role_change(slot, &unedited, consequences);

@@ -45,7 +45,7 @@ impl Cluster {
         let Status::Up(running) = &mut server.status else { return };
         if let Some(frozen) = &mut running.frozen {
             // A frozen server reads the current settings when it resumes.
-            if !matches!(input, Input::Settings(_)) {
+            if !matches!(input, Input::SetConfig(_)) {
                 frozen.waiting.push(input);
             }
             return;
@@ -76,7 +76,7 @@ impl Cluster {
 
                 server.node.step(now, input, output);
                 if !off.is_empty() && !self.verifies_skips {
-                    consequences.decisive = consequences.decisive.or(output.skipped_rules());
+                    consequences.decisive = consequences.decisive.union(output.skipped_rules());
                 }
                 consequences
                     .caveats
@@ -127,7 +127,7 @@ impl Cluster {
         let mut output = core::mem::take(&mut self.output);
         consequences.server = Some(id);
         consequences.rules.append(&mut output.rules);
-        output.passed_over = RuleSet::NONE;
+        output.skipped = RuleSet::NONE;
         consequences.counted.append(&mut output.counted);
         if self.settings.own.is_some() {
             self.collect_program_output(id, &mut output, consequences);

@@ -94,7 +94,7 @@ impl Cluster {
             return;
         };
 
-        self.step_server(id, Input::Settings(config), consequences);
+        self.step_server(id, Input::SetConfig(config), consequences);
         for input in frozen.waiting {
             self.step_server(id, input, consequences);
         }

@@ -2,15 +2,15 @@
 
 use crate::program::{Deviation, Fault, Note, ProgramOut};
 use alloc::vec::Vec;
-use raft::{Effect, Fired, Message, Out, Rule, RuleSet, Sums};
+use raft::{Effect, Fired, JointCount, Message, Out, Rule, RuleSet};
 
 /// The output of a server's step.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StepOutput {
     pub(crate) effects: Vec<Effect>,
     pub(crate) rules: Vec<Fired>,
-    pub(crate) passed_over: RuleSet,
-    pub(crate) counted: Vec<(Rule, Sums)>,
+    pub(crate) skipped: RuleSet,
+    pub(crate) counted: Vec<(Rule, JointCount)>,
     /// The messages of a user server, with their notes.
     pub(crate) annotated_messages: Vec<(Message, Note)>,
     pub(crate) printed: Vec<Note>,
@@ -21,7 +21,7 @@ pub(crate) struct StepOutput {
 impl StepOutput {
     /// The disabled rules that the core reports as skipped, with or without an effect.
     pub(crate) fn skipped_rules(&self) -> RuleSet {
-        skipped_among(&self.rules).or(self.passed_over)
+        skipped_among(&self.rules).union(self.skipped)
     }
 }
 
@@ -29,7 +29,7 @@ impl StepOutput {
 pub(crate) fn skipped_among(rules: &[Fired]) -> RuleSet {
     let mut skipped = RuleSet::NONE;
     for fired in rules {
-        if let Fired::Disregards { rule } = fired {
+        if let Fired::SkipsDisabledRule { rule } = fired {
             skipped = skipped.with(*rule);
         }
     }
@@ -45,12 +45,12 @@ impl Out for StepOutput {
         self.rules.push(rule);
     }
 
-    fn passed_over(&mut self, rule: Rule) {
-        self.passed_over = self.passed_over.with(rule);
+    fn skipped(&mut self, rule: Rule) {
+        self.skipped = self.skipped.with(rule);
     }
 
-    fn counted(&mut self, rule: Rule, sums: Sums) {
-        self.counted.push((rule, sums));
+    fn counted(&mut self, rule: Rule, counts: JointCount) {
+        self.counted.push((rule, counts));
     }
 }
 

@@ -252,7 +252,7 @@ impl Cluster {
         let slot = self.slot(id);
         let running = self.servers[slot].status.expect_up();
         let batch = core::mem::take(&mut running.batch);
-        self.step_server(id, Input::Clients(batch.clone()), consequences);
+        self.step_server(id, Input::ClientBatch(batch.clone()), consequences);
 
         let batch_len = batch.len();
         for request in &batch {

@@ -94,7 +94,7 @@ impl Cluster {
 
         // A state machine reports a skipped rule only if it executes a command that the rule forbids.
         let skipped = skipped_among(&consequences.rules[known_rules..]);
-        consequences.decisive = consequences.decisive.or(skipped);
+        consequences.decisive = consequences.decisive.union(skipped);
 
         if is_watched {
             let id = node.id();

@@ -80,7 +80,7 @@ impl Cluster {
     pub(crate) fn fire_timer(&mut self, id: NodeId, timer: Timer, consequences: &mut Consequences) {
         self.stop_timer(id, timer);
         if self.settings.raft.variants.back_off && timer == Timer::Heartbeat {
-            self.report_refusals(id);
+            self.report_refused_connections(id);
         }
         self.step_server(id, Input::Timeout(timer), consequences);
     }

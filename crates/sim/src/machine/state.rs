@@ -155,7 +155,7 @@ impl StateMachine {
                 fired.push(objection);
                 return Applied { response, executed: false };
             }
-            fired.push(Fired::Disregards { rule });
+            fired.push(Fired::SkipsDisabledRule { rule });
         }
         let response = self.store.apply(command);
         self.sessions.keep(serial, index, response.clone());

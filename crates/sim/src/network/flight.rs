@@ -2,7 +2,7 @@
 
 use crate::network::message::MessageId;
 use crate::time::{Span, Time};
-use raft::{Body, StableHash, Term, Verdict};
+use raft::{AppendResult, Body, StableHash, Term};
 
 /// The kinds of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -20,7 +20,7 @@ pub enum MessageKind {
     /// AppendEntriesResponse, success.
     Acknowledgement,
     /// AppendEntriesResponse, refused.
-    Refusal,
+    Rejection,
     /// PreVoteRequest.
     PreVoteRequest,
     /// PreVoteResponse, granted.
@@ -51,7 +51,7 @@ impl MessageKind {
         Self::Entries,
         Self::Heartbeat,
         Self::Acknowledgement,
-        Self::Refusal,
+        Self::Rejection,
         Self::PreVoteRequest,
         Self::PreVote,
         Self::PreVoteDenial,
@@ -72,7 +72,7 @@ impl MessageKind {
             Self::Entries => "entries",
             Self::Heartbeat => "heartbeat",
             Self::Acknowledgement => "acknowledgement",
-            Self::Refusal => "refusal",
+            Self::Rejection => "refusal",
             Self::PreVoteRequest => "pre-vote-request",
             Self::PreVote => "pre-vote",
             Self::PreVoteDenial => "pre-vote-denial",
@@ -95,10 +95,12 @@ impl From<&Body> for MessageKind {
             | Body::PaxosVoteResponse { granted: false, .. } => Self::VoteDenial,
             Body::AppendEntriesRequest { entries, .. } if entries.is_empty() => Self::Heartbeat,
             Body::AppendEntriesRequest { .. } => Self::Entries,
-            Body::AppendEntriesResponse { verdict: Verdict::Success { .. }, .. } => {
+            Body::AppendEntriesResponse { result: AppendResult::Success { .. }, .. } => {
                 Self::Acknowledgement
             }
-            Body::AppendEntriesResponse { verdict: Verdict::Refused { .. }, .. } => Self::Refusal,
+            Body::AppendEntriesResponse { result: AppendResult::Rejected { .. }, .. } => {
+                Self::Rejection
+            }
             Body::PreVoteRequest { .. } => Self::PreVoteRequest,
             Body::PreVoteResponse { granted: true } => Self::PreVote,
             Body::PreVoteResponse { granted: false } => Self::PreVoteDenial,

@@ -122,10 +122,13 @@ impl Partition {
     pub(crate) fn of(all: NodeSet, named: &[NodeSet]) -> Option<Self> {
         let mut seen = NodeSet::EMPTY;
         for group in named {
-            if group.is_empty() || !group.and(seen).is_empty() || !group.without(all).is_empty() {
+            if group.is_empty()
+                || !group.intersection(seen).is_empty()
+                || !group.without(all).is_empty()
+            {
                 return None;
             }
-            seen = seen.or(*group);
+            seen = seen.union(*group);
         }
         let rest = all.without(seen);
         let mut groups = named.to_vec();

@@ -59,7 +59,7 @@ impl<'a> Blame<'a> {
         skips: &[(u64, RuleSet)],
         suspects: &[u64],
     ) -> Vec<(u64, Mistake)> {
-        let skipped = skips.iter().fold(RuleSet::NONE, |all, (_, rules)| all.or(*rules));
+        let skipped = skips.iter().fold(RuleSet::NONE, |all, (_, rules)| all.union(*rules));
         let mut mistakes = Vec::new();
 
         // A rule that only delays the violation counts if no rule averts it.

@@ -9,7 +9,7 @@ use crate::play::timeline::Timeline;
 use crate::play::world::World;
 use crate::records::record::Record;
 use crate::server::state::Server;
-use raft::{Body, Fired, LogPosition, NodeId, NodeSet, RequestId, Round, Verdict};
+use raft::{AppendResult, Body, Fired, LogPosition, NodeId, NodeSet, RequestId, Round};
 
 /// The cost of one request until it ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -85,7 +85,9 @@ impl Trail {
             }
             (
                 Self::Entry { at, said, .. },
-                Body::AppendEntriesResponse { verdict: Verdict::Success { match_index }, .. },
+                Body::AppendEntriesResponse {
+                    result: AppendResult::Success { match_index }, ..
+                },
             ) => {
                 let is_first = at.index <= *match_index && !said.contains(flight.id.from);
                 if is_first {
@@ -115,7 +117,7 @@ impl Trail {
         let Self::Entry { at, has, .. } = self else { return 0 };
         let durable = |server: &&Server| {
             let log = &server.disk().durable().log;
-            at.index <= log.compacted().index || log.holds(at.index, at.term)
+            at.index <= log.compacted().index || log.contains(at.index, at.term)
         };
         let all: NodeSet =
             world.servers().iter().filter(durable).map(|it| it.node().id()).collect();

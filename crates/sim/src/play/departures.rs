@@ -42,7 +42,7 @@ pub struct PastDepartures<'a> {
 impl<'a> PastDepartures<'a> {
     pub(crate) fn new(cluster: &'a Cluster, ended: Reversible) -> Self {
         let mut reversible = ended.with_present(cluster);
-        reversible.disabled_rules = reversible.disabled_rules.or(cluster.settings.raft.off);
+        reversible.disabled_rules = reversible.disabled_rules.union(cluster.settings.raft.off);
         Self { cluster, reversible }
     }
 
@@ -142,7 +142,7 @@ impl Reversible {
 
         // A rule that the first action enables at once was never off for any server.
         if cluster.record_number > 1 {
-            self.disabled_rules = self.disabled_rules.or(raft.off);
+            self.disabled_rules = self.disabled_rules.union(raft.off);
         }
 
         let raft::Variants { early_step_down, ignore_stale, early_vote, .. } = raft.variants;

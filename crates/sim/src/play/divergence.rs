@@ -86,9 +86,9 @@ const fn is_routine(rule: Rule) -> bool {
             | Rule::LearnsCommit
             | Rule::Applies
             | Rule::WaitsForDisk
-            | Rule::StepsBack
-            | Rule::TakesChunk
-            | Rule::DoesNotStand
+            | Rule::Backtracks
+            | Rule::AcceptsChunk
+            | Rule::DoesNotCampaign
     )
 }
 

@@ -128,7 +128,7 @@ impl NetworkFault {
 /// The servers that are an end of every cut link.
 fn common_ends_of_cuts(world: &World) -> NodeSet {
     let cuts = all_links(world).filter(|(from, to)| world.is_cut(*from, *to));
-    cuts.map(|(from, to)| NodeSet::from_iter([from, to])).fold(world.all(), NodeSet::and)
+    cuts.map(|(from, to)| NodeSet::from_iter([from, to])).fold(world.all(), NodeSet::intersection)
 }
 
 /// Only `heal` ends a partition. It resets all links too, so their cuts and settings follow it.

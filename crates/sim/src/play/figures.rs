@@ -171,7 +171,7 @@ impl Disruptions {
 
             if !has_winner && !candidates.is_empty() {
                 disruptions.deposed += 1;
-                disruptions.candidates = disruptions.candidates.or(candidates);
+                disruptions.candidates = disruptions.candidates.union(candidates);
             }
         }
         disruptions

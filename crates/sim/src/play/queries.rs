@@ -69,7 +69,13 @@ impl World {
     /// True if a server that does not stay down has an unknown initial log. A search tries only an empty one.
     #[must_use]
     pub fn has_unknown_logs(&self) -> bool {
-        !self.settings().start.unknown().and(self.all()).without(self.stay_down()).is_empty()
+        !self
+            .settings()
+            .start
+            .unknown()
+            .intersection(self.all())
+            .without(self.stay_down())
+            .is_empty()
     }
 
     /// The departures from Raft of a run so far, also those that have ended.

@@ -59,7 +59,7 @@ impl Count {
     }
 
     const fn among(voters: NodeSet, group: Group, servers: NodeSet) -> Self {
-        Self { have: voters.and(servers).len(), of: voters.len(), group }
+        Self { have: voters.intersection(servers).len(), of: voters.len(), group }
     }
 
     /// The smallest majority of a group of this size.
@@ -96,7 +96,7 @@ pub fn votes_needed(configuration: &Configuration, votes: NodeSet) -> usize {
     };
 
     // The vote of a server in both configurations counts for both (thesis §4.3).
-    let in_both = configuration.outgoing.and(configuration.voters).without(votes);
+    let in_both = configuration.outgoing.intersection(configuration.voters).without(votes);
     let shared = in_both.len().min(old.missing()).min(new.missing());
     votes.len() + old.missing() + new.missing() - shared
 }

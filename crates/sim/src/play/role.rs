@@ -140,9 +140,9 @@ fn grouped(groups: &[NodeSet], world: &World) -> Vec<NodeSet> {
     let resolve_roles = |group: &NodeSet| -> NodeSet {
         group.iter().filter(|id| is_role(*id)).map(|id| world.named(id)).collect()
     };
-    let all = groups.iter().map(resolve_roles).fold(NodeSet::EMPTY, NodeSet::or);
+    let all = groups.iter().map(resolve_roles).fold(NodeSet::EMPTY, NodeSet::union);
     let groups =
-        groups.iter().map(|group| group.without(roles()).without(all).or(resolve_roles(group)));
+        groups.iter().map(|group| group.without(roles()).without(all).union(resolve_roles(group)));
     groups.filter(|group| !group.is_empty()).collect()
 }
 

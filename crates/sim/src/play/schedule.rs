@@ -72,7 +72,7 @@ impl Script {
         let mut disabled = self.settings_after(first).raft.off;
         for timed in &self.acts[first..] {
             if let Some((_, Amount::Rules(off))) = assignment(&timed.act) {
-                disabled = disabled.or(off);
+                disabled = disabled.union(off);
             }
         }
         disabled

@@ -37,7 +37,7 @@ pub struct World {
     violated_without_rule: Vec<u64>,
     pub(crate) departures: Reversible,
     /// The counts of each rule, by its number.
-    firings: [Firing; Rule::ROOM],
+    firings: [Firing; Rule::CAPACITY],
 }
 
 /// The counts of one rule.
@@ -61,14 +61,14 @@ impl World {
 
         // The initial state's servers that are down stop without a record.
         if settings.own.is_none() {
-            for id in settings.start.down().and(settings.all()).iter() {
+            for id in settings.start.down().intersection(settings.all()).iter() {
                 let crash = Act::from(crate::act::ServerAct::Crash(id));
                 let result = crash.perform(&mut cluster, &mut Consequences::default());
                 debug_assert!(result.is_ok(), "{id} has just started");
             }
         }
 
-        let firings = [Firing::default(); Rule::ROOM];
+        let firings = [Firing::default(); Rule::CAPACITY];
         let lacks_rule = !settings.raft.off.is_empty();
         Self {
             cluster,
@@ -163,7 +163,7 @@ impl World {
         }
 
         // Iterating over an empty set tests every rule, which would slow down each record.
-        let missed = decisive.or(*cancelled);
+        let missed = decisive.union(*cancelled);
         if !missed.is_empty() {
             for rule in missed.iter() {
                 let firing = &mut self.firings[rule as usize];

@@ -43,10 +43,10 @@ impl Check {
 
         let mut accepted = CheckResult::Matches;
         for fired in &record.followed.rules {
-            if *fired == (Fired::Disregards { rule: Rule::RefusesEntries }) {
+            if *fired == (Fired::SkipsDisabledRule { rule: Rule::RejectsEntries }) {
                 accepted = CheckResult::Skipped;
             }
-            if let Fired::RefusesEntries { ours, .. } = fired {
+            if let Fired::RejectsEntries { ours, .. } = fired {
                 return Some(Self { previous, result: CheckResult::Rejects(*ours) });
             }
             if matches!(fired.rule(), Rule::Acknowledges | Rule::WaitsForDisk) {
@@ -71,7 +71,7 @@ pub(crate) enum RepairStage {
     /// The follower has rejected a request, or accepted a retry.
     Answered(Check),
     /// The leader has changed `nextIndex`, and sent a retry.
-    SteppedBack { from: Index, to: Index },
+    Backtracked { from: Index, to: Index },
 }
 
 /// A server's answer to a request for its vote or pre-vote.

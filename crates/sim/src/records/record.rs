@@ -73,7 +73,7 @@ impl Record {
 
     /// The fired rules, without the reports of skipped ones.
     pub fn decisions(&self) -> impl Iterator<Item = &Fired> {
-        self.followed.rules.iter().filter(|fired| fired.rule() != Rule::Disregards)
+        self.followed.rules.iter().filter(|fired| fired.rule() != Rule::SkipsDisabledRule)
     }
 
     /// True if it changed more than heartbeats and their answers do.
@@ -88,7 +88,7 @@ impl Record {
                     | Fired::CountsItself { .. }
                     | Fired::HasEntries { .. }
                     | Fired::StaleResponse { .. }
-                    | Fired::DoesNotStand { .. }
+                    | Fired::DoesNotCampaign { .. }
             )
         };
         if self.refused.is_some() {
@@ -110,7 +110,7 @@ impl Record {
                 server.is_none() && !self.is_routine()
             }
             Action::Event(Event::Timeout(_, Timer::Election)) => {
-                !rules.iter().any(|rule| matches!(rule, Fired::DoesNotStand { .. }))
+                !rules.iter().any(|rule| matches!(rule, Fired::DoesNotCampaign { .. }))
             }
             Action::Event(
                 Event::Sync(_) | Event::Batch(_) | Event::Timeout(_, Timer::Heartbeat),
@@ -123,7 +123,7 @@ impl Record {
     /// and has lost since.
     #[must_use]
     pub fn is_about_lost_entries(&self, fired: &Fired) -> bool {
-        let is_reaction = matches!(fired.rule(), Rule::StaleResponse | Rule::StepsBack);
+        let is_reaction = matches!(fired.rule(), Rule::StaleResponse | Rule::Backtracks);
         is_reaction && self.followed.caveats.contains(&Caveat::LostEntries)
     }
 

@@ -29,7 +29,7 @@ impl CachedMachine {
 
     /// The cached state and its index, if it is that of a prefix of `log` up to at most `last`.
     pub(crate) fn after(&self, log: &Log, last: Index) -> Option<(StateMachine, Index)> {
-        let is_prefix = self.through <= last && log.begins_as(&self.log, self.through);
+        let is_prefix = self.through <= last && log.has_same_prefix(&self.log, self.through);
         is_prefix.then(|| (self.machine.clone(), self.through))
     }
 }

@@ -197,11 +197,7 @@ impl Disk {
 
     /// An empty one in its place.
     pub(crate) fn replace(&mut self) {
-        *self = Self {
-            durable: Persistent::in_place_of_another(),
-            syncs: self.syncs,
-            ..Self::default()
-        };
+        *self = Self { durable: Persistent::replacement(), syncs: self.syncs, ..Self::default() };
     }
 
     /// The state that survives a crash.

@@ -126,7 +126,8 @@ impl Sites {
 
     fn add(&mut self, name: &str, servers: NodeSet) -> Option<()> {
         let is_taken = self.iter().any(|site| site.name().eq_ignore_ascii_case(name));
-        let has_own_servers = !servers.is_empty() && self.servers().and(servers).is_empty();
+        let has_own_servers =
+            !servers.is_empty() && self.servers().intersection(servers).is_empty();
         if !Site::is_name(name) || is_taken || !has_own_servers {
             return None;
         }
@@ -164,12 +165,12 @@ impl Sites {
     /// The initial servers of all sites.
     #[must_use]
     pub fn servers(&self) -> NodeSet {
-        self.iter().fold(NodeSet::EMPTY, |all, site| all.or(site.servers))
+        self.iter().fold(NodeSet::EMPTY, |all, site| all.union(site.servers))
     }
 
     /// Chooses the site that a server will join. None if there is no such site, or the server has one.
     pub fn choose(&mut self, server: NodeId, position: usize) -> Option<()> {
-        let has_site = self.servers().or(self.added()).contains(server);
+        let has_site = self.servers().union(self.added()).contains(server);
         if has_site || position >= self.len() {
             return None;
         }
@@ -180,7 +181,7 @@ impl Sites {
     /// The later servers for which a site was chosen.
     #[must_use]
     pub fn added(&self) -> NodeSet {
-        self.added.iter().fold(NodeSet::EMPTY, |all, added| all.or(*added))
+        self.added.iter().fold(NodeSet::EMPTY, |all, added| all.union(*added))
     }
 
     /// The sites of a cluster that now has these servers. Added ones are in the first site, unless another was chosen.
@@ -198,8 +199,9 @@ impl Sites {
     /// The site of a server; none if there are no sites.
     #[must_use]
     pub fn of(&self, server: NodeId) -> Option<&Site> {
-        let own =
-            self.iter().find(|site| site.servers.or(self.added[site.position()]).contains(server));
+        let own = self
+            .iter()
+            .find(|site| site.servers.union(self.added[site.position()]).contains(server));
         own.or(self.iter().next())
     }
 

@@ -86,7 +86,7 @@ impl Table {
             self.commit_indexes[place] = 0;
         }
         self.conflict = self.conflict.filter(|it| !it.0.iter().any(|id| servers.contains(*id)));
-        self.unknown = self.unknown.or(servers);
+        self.unknown = self.unknown.union(servers);
         self
     }
 
@@ -229,7 +229,8 @@ pub fn impossible_start(settings: &Settings) -> Option<(Logs, Flaw)> {
     if settings.start.is_empty() {
         return None;
     }
-    let table = Table::initial(settings).with_unknown(settings.start.unknown().and(settings.all()));
+    let table = Table::initial(settings)
+        .with_unknown(settings.start.unknown().intersection(settings.all()));
     let flaw = flaw(&table, settings)?;
     Some((table.logs, flaw))
 }

@@ -699,7 +699,7 @@ fn a_server_that_lost_its_disk_takes_part_in_nothing() {
         |broken: &&(u64, sim::Violation)| Property::FIGURE_3.contains(&broken.1.property);
     let broken = |run: &Run| run.world().broken().iter().filter(of_figure_3).count();
     assert_eq!(broken(&kept), 0);
-    let off = with_a_lost_disk(&[Rule::LostItsIdentity]);
+    let off = with_a_lost_disk(&[Rule::DiskReplaced]);
     assert!(off.world().leader().is_some(), "two empty servers elect one of them");
     assert!(0 < broken(&off), "and it lacks what was committed");
 }
@@ -724,7 +724,7 @@ fn a_follower_that_lost_acknowledged_entries_gets_them_again_if_losses_are_repai
     for repairs_losses in [false, true] {
         let settings = Settings { servers: 3, repairs_losses, ..Settings::default() };
         let mut script = Script { settings, seed: 7, acts: vec![] };
-        script.settings.raft.off = [Rule::LostItsIdentity].into_iter().collect();
+        script.settings.raft.off = [Rule::DiskReplaced].into_iter().collect();
         script.acts = vec![
             act(400, ask(LEADER, put("x", 1))),
             act(600, ServerAct::Crash(server(3))),

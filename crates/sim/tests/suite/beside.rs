@@ -51,7 +51,7 @@ fn the_first_difference_is_what_a_server_decided_and_both_runs_go_on() {
     assert_eq!((found.server, here.time, there.time), (id(5), found.at, found.at));
     let is = |rule: Rule| move |fired: &raft::Fired| fired.rule() == rule;
     assert!(here.followed.rules.iter().any(is(Rule::ElectionTimeout)), "{here:?}");
-    assert!(there.followed.rules.iter().any(is(Rule::AsksForPreVotes)), "{there:?}");
+    assert!(there.followed.rules.iter().any(is(Rule::RequestsPreVotes)), "{there:?}");
 
     assert_is_its_script(&timeline);
     timeline.turn();

@@ -699,7 +699,7 @@ fn a_member_that_the_leader_reaches_catches_up_or_it_is_said() {
     let mut right = cut_off(raft::RuleSet::NONE);
     on(&mut right, 12_000);
     assert_eq!(broken(&right), []);
-    let mut wrong = cut_off([raft::Rule::StepsBack].into_iter().collect());
+    let mut wrong = cut_off([raft::Rule::Backtracks].into_iter().collect());
     on(&mut wrong, 5_900);
     assert_eq!(broken(&wrong), [], "twenty times 300 ms are not over");
     on(&mut wrong, 1_500);

@@ -1,7 +1,9 @@
 //! The marks of the lanes against an oracle that reads only states and messages, and no fired rule.
 
 use crate::story::random_run_with;
-use raft::{Body, Index, LogPosition, Message, Node, NodeId, NodeSet, Progress, Role, Verdict};
+use raft::{
+    AppendResult, Body, Index, LogPosition, Message, Node, NodeId, NodeSet, Progress, Role,
+};
 use sim::lanes::{Arriving, Ballot, Check, CheckResult, Copies, Denial, LaneMark, Lanes};
 use sim::{Time, Timeline, World};
 use std::collections::BTreeMap;
@@ -23,7 +25,7 @@ struct Delivery {
 impl Delivery {
     fn is_rejected(&self) -> bool {
         self.replies.iter().any(|it| {
-            matches!(it, Body::AppendEntriesResponse { verdict: Verdict::Refused { .. }, .. })
+            matches!(it, Body::AppendEntriesResponse { result: AppendResult::Rejected { .. }, .. })
         })
     }
 
@@ -94,7 +96,7 @@ impl Oracle<'_> {
             LaneMark::Copies(copies) => id == self.leader().id() && self.is_true_count(copies),
             LaneMark::Writing(index) => node.durable_index() < *index && *index <= node.log().last_index(),
             LaneMark::Replying(index) => self.flying(id, self.leader().id()).any(|it| {
-                matches!(it.body, Body::AppendEntriesResponse { verdict: Verdict::Success { match_index }, .. }
+                matches!(it.body, Body::AppendEntriesResponse { result: AppendResult::Success { match_index }, .. }
                     if match_index >= *index)
             }),
         }
@@ -157,7 +159,7 @@ impl Oracle<'_> {
         let configuration = leader.configuration().0;
         let counts_early = leader.config().off.contains(raft::Rule::CountsItself);
         let holders = |index: u64| -> NodeSet {
-            let voters = configuration.voters.or(configuration.outgoing).iter();
+            let voters = configuration.voters.union(configuration.outgoing).iter();
             let holds = |id: &NodeId| match progress(leader, *id) {
                 Some(peer) => peer.match_index.0 >= index,
                 None => *id == leader.id() && (counts_early || leader.durable_index().0 >= index),
@@ -168,7 +170,9 @@ impl Oracle<'_> {
         let first = leader.commit_index().0 + 1;
         let on_majority = (first..=leader.log().last_index().0).rfind(|index| {
             let mut halves = [configuration.voters, configuration.outgoing].into_iter();
-            halves.all(|half| half.is_empty() || 2 * half.and(holders(*index)).len() > half.len())
+            halves.all(|half| {
+                half.is_empty() || 2 * half.intersection(holders(*index)).len() > half.len()
+            })
         });
         let index = on_majority.unwrap_or(first);
         let is_old = leader.log().term_at(Index(index)) < Some(leader.current_term());

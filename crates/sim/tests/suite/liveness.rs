@@ -25,7 +25,7 @@ impl Trial {
         settings.revision = dice.below(3) as u32;
         settings.raft.pre_vote = dice.below(4) == 0;
         if dice.below(3) == 0 {
-            settings.raft.off = settings.raft.off.with(Rule::LostItsIdentity);
+            settings.raft.off = settings.raft.off.with(Rule::DiskReplaced);
         }
 
         let settings = crate::common::with_real_mechanisms(settings, seed);

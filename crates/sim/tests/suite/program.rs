@@ -2,9 +2,9 @@
 
 use crate::common::{Dice, act, ask, put, set};
 use raft::{
-    Acting, Answer, Body, Conflict, Effect, Entries, Entry, Index, Input, LogPosition, Message,
-    Mirror, Node, NodeId, NodeSet, Payload, Request, RequestId, Role, Round, Term, Timer, Verdict,
-    Write, WriteId,
+    Answer, AppendResult, Body, Conflict, Effect, Entries, Entry, ExternalRole, ExternalState,
+    Index, Input, LogPosition, Message, Node, NodeId, NodeSet, Payload, Request, RequestId, Role,
+    Round, Term, Timer, Write, WriteId,
 };
 use sim::{LinkAct, Own, Program, ProgramOut, Run, Script, ServerAct, Settings, Target, Time};
 use std::sync::Arc;
@@ -93,13 +93,13 @@ impl Turn<'_> {
     /// The new state, on disk where it must be.
     fn show(
         &mut self,
-        acting: Acting,
+        role: ExternalRole,
         (term, voted_for): (Term, Option<NodeId>),
         log: Option<(Index, Entries)>,
         commit: Index,
     ) {
         let led = matches!(self.node.role(), Role::Leader(_));
-        let leads = matches!(acting, Acting::Leader(_));
+        let leads = matches!(role, ExternalRole::Leader(_));
         if (term, voted_for) != (self.node.current_term(), self.node.voted_for()) {
             self.write(WriteId::Vote { term, voted_for }, Write::Vote { term, voted_for });
         }
@@ -111,8 +111,9 @@ impl Turn<'_> {
         let applied = self.node.last_applied();
         let (commit_index, last_applied) = (commit, commit.max(applied));
         let durable = self.waits.on_disk;
-        let shown = Mirror { term, voted_for, log, acting, commit_index, last_applied, durable };
-        self.node.mirror(shown);
+        let shown =
+            ExternalState { term, voted_for, log, role, commit_index, last_applied, durable };
+        self.node.load_external_state(shown);
         if led != leads {
             let (stops, begins) = if leads {
                 (Timer::Election, Timer::Heartbeat)
@@ -147,7 +148,7 @@ impl Turn<'_> {
         }
         let (id, term) = (self.node.id(), Term(self.node.current_term().0 + 1));
         self.show(
-            Acting::Candidate([id].into_iter().collect()),
+            ExternalRole::Candidate([id].into_iter().collect()),
             (term, Some(id)),
             None,
             self.node.commit_index(),
@@ -160,10 +161,10 @@ impl Turn<'_> {
     }
 
     /// Appends an entry to a leader's log.
-    fn append(&mut self, acting: Acting, payload: Payload) {
+    fn append(&mut self, role: ExternalRole, payload: Payload) {
         let (term, last) = (self.node.current_term(), self.node.log().last_index());
         let log = Some((last, Entries::from(vec![Entry { term, payload }])));
-        self.show(acting, (term, self.node.voted_for()), log, self.node.commit_index());
+        self.show(role, (term, self.node.voted_for()), log, self.node.commit_index());
         self.replicate();
     }
 
@@ -189,7 +190,7 @@ impl Turn<'_> {
         };
         let index = self.node.log().last_index().next();
         self.waits.clients.push((index, self.node.current_term(), id));
-        self.append(Acting::Leader(peers), Payload::Command(command));
+        self.append(ExternalRole::Leader(peers), Payload::Command(command));
     }
 
     fn answer_candidate(&mut self, from: NodeId, term: Term, last: LogPosition) {
@@ -199,7 +200,7 @@ impl Turn<'_> {
         let is_new = (mine.term, mine.index) <= (last.term, last.index);
         let granted = term == now && is_free && is_new;
         if granted {
-            self.show(Acting::Follower(None), (now, Some(from)), None, commit);
+            self.show(ExternalRole::Follower(None), (now, Some(from)), None, commit);
             self.out.effect(Effect::Reset(Timer::Election));
         }
         self.send(from, Body::RequestVoteResponse { granted });
@@ -208,7 +209,7 @@ impl Turn<'_> {
     fn receive(&mut self, Message { from, term, body, .. }: Message) {
         if self.node.current_term() < term {
             let commit = self.node.commit_index();
-            self.show(Acting::Follower(None), (term, None), None, commit);
+            self.show(ExternalRole::Follower(None), (term, None), None, commit);
         }
         let (now, commit) = (self.node.current_term(), self.node.commit_index());
         if let Body::RequestVoteRequest { last, .. } = body {
@@ -220,22 +221,22 @@ impl Turn<'_> {
                 return;
             }
             let vote = (now, self.node.voted_for());
-            self.show(Acting::Candidate(votes), vote, None, commit);
+            self.show(ExternalRole::Candidate(votes), vote, None, commit);
             if self.node.config().voters.majority() <= votes.len() {
                 let next = self.node.log().last_index().next();
                 let peers = self.others().map(|other| (other, next, Index(0))).collect();
-                self.append(Acting::Leader(peers), Payload::Noop);
+                self.append(ExternalRole::Leader(peers), Payload::Noop);
             }
         } else if let Body::AppendEntriesRequest { previous, entries, leader_commit, round } = body
         {
-            let refused = Verdict::Refused {
+            let refused = AppendResult::Rejected {
                 previous: previous.index,
                 conflict: Conflict { term: None, first: previous.index.max(Index(1)) },
             };
             let mut verdict = refused;
             if term == now {
                 self.out.effect(Effect::Reset(Timer::Election));
-                let is_there = self.node.log().holds(previous.index, previous.term);
+                let is_there = self.node.log().contains(previous.index, previous.term);
                 let end = Index(previous.index.0 + entries.len() as u64);
                 let mut log = None;
                 if is_there {
@@ -245,20 +246,20 @@ impl Turn<'_> {
                         let known = at.0 - previous.index.0 - 1;
                         (Index(at.0 - 1), entries.clone().without_first(known as usize))
                     });
-                    verdict = Verdict::Success { match_index: end };
+                    verdict = AppendResult::Success { match_index: end };
                 }
                 let commit = if is_there { commit.max(leader_commit.min(end)) } else { commit };
                 let vote = (now, self.node.voted_for());
-                self.show(Acting::Follower(Some(from)), vote, log, commit);
+                self.show(ExternalRole::Follower(Some(from)), vote, log, commit);
             }
-            self.send(from, Body::AppendEntriesResponse { verdict, round });
-        } else if let Body::AppendEntriesResponse { verdict, .. } = body {
+            self.send(from, Body::AppendEntriesResponse { result: verdict, round });
+        } else if let Body::AppendEntriesResponse { result: verdict, .. } = body {
             let Some(mut peers) = self.peers().filter(|_| term == now) else { return };
             for (_, next, matched) in peers.iter_mut().filter(|(id, ..)| *id == from) {
-                if let Verdict::Success { match_index } = verdict {
+                if let AppendResult::Success { match_index } = verdict {
                     *matched = match_index.max(*matched);
                     *next = matched.next();
-                } else if let Verdict::Refused { previous, .. } = verdict {
+                } else if let AppendResult::Rejected { previous, .. } = verdict {
                     *next = previous.max(Index(1));
                 }
             }
@@ -271,7 +272,7 @@ impl Turn<'_> {
             };
             let safe = (commit.0 + 1..=self.node.log().last_index().0).rev().find(is_safe);
             let vote = (now, self.node.voted_for());
-            self.show(Acting::Leader(peers), vote, None, safe.map_or(commit, Index));
+            self.show(ExternalRole::Leader(peers), vote, None, safe.map_or(commit, Index));
         }
     }
 }

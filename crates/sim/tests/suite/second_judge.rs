@@ -130,7 +130,7 @@ fn judged_twice(seed: u64, has_edits: bool) -> (BTreeSet<Property>, Run) {
     let has_recoveries = dice.below(2) == 0;
     let loses_writes = seed % 4 == 3 && script.settings.servers == 3;
     if loses_writes {
-        script.settings.raft.off = script.settings.raft.off.with(Rule::LostItsIdentity);
+        script.settings.raft.off = script.settings.raft.off.with(Rule::DiskReplaced);
     }
 
     let mut run = Run::new(&script);

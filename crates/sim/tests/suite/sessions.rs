@@ -432,12 +432,12 @@ fn what_waited_at_two_servers_is_told_of_each_by_its_own_record() {
     while refused_by.is_empty() && timeline.world().now() < sim::Time(3_000_000) {
         timeline.step_forward();
         let followed = &timeline.world().record().followed;
-        let refuses = |fired: &raft::Fired| matches!(fired, raft::Fired::RefusesClient { .. });
+        let refuses = |fired: &raft::Fired| matches!(fired, raft::Fired::RejectsClient { .. });
         refused_by.extend(followed.server.filter(|_| followed.rules.iter().any(refuses)));
     }
     assert_eq!(refused_by, [follower]);
     let rules = timeline.world().record().followed.rules.iter().map(raft::Fired::rule);
-    assert_eq!(rules.collect::<Vec<_>>(), [Rule::RefusesClient], "and nothing that the leader did");
+    assert_eq!(rules.collect::<Vec<_>>(), [Rule::RejectsClient], "and nothing that the leader did");
     on(&mut timeline, 500);
     assert_eq!(values(&timeline), vec![Some("1".to_owned()); 3]);
 }

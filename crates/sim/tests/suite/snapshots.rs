@@ -113,7 +113,7 @@ fn a_follower_too_far_behind_gets_the_snapshot_in_chunks_and_then_the_entries() 
     let (sent, least) = (flights.filter(is_chunk).count(), bytes.div_ceil(8));
     // With a heartbeat a chunk goes once more; it is taken once.
     assert!(least <= sent && sent < 2 * least, "{sent} chunks for {bytes} bytes");
-    assert_eq!(timeline.world().fired(raft::Rule::TakesChunk) as usize, least);
+    assert_eq!(timeline.world().fired(raft::Rule::AcceptsChunk) as usize, least);
     assert!(timeline.world().broken().is_empty());
 }
 

@@ -36,8 +36,8 @@ fn after_any_storm_every_property_held_and_a_healed_cluster_converges() {
         Rule::AbortsTransfer,
         Rule::SavesSnapshot,
         Rule::SendsSnapshot,
-        Rule::TakesChunk,
-        Rule::RefusesChunk,
+        Rule::AcceptsChunk,
+        Rule::RejectsChunk,
         Rule::DropsLog,
         Rule::KeepsSuffix,
         Rule::HasSnapshot,
@@ -474,7 +474,7 @@ fn judge_commit(world: &World, rules: &[Fired], script: &Script) {
         assert!(*index <= snapshot.last.index, "{index} is gone: {}", report(script));
         return;
     };
-    let on_disk = |server: &&sim::Server| server.disk().durable().log.holds(*index, term);
+    let on_disk = |server: &&sim::Server| server.disk().durable().log.contains(*index, term);
     let copies: NodeSet =
         world.servers().iter().filter(on_disk).map(|server| server.node().id()).collect();
     let changed = rules.iter().find_map(|rule| {

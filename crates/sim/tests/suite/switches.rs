@@ -54,7 +54,7 @@ fn no_combination_of_switches_panics_or_hangs() {
 
         let world = timeline.world();
         let missed = Rule::ALL.iter().copied().filter(|rule| world.firing(*rule).missed > 0);
-        decided = decided.or(missed.collect());
+        decided = decided.union(missed.collect());
     }
 
     let figure_2 = ["§5.1", "§5.2", "§5.3", "§7"];

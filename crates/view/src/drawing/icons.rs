@@ -31,7 +31,7 @@ pub fn message(kind: MessageKind, colour: Colour) -> Shape {
         MessageKind::Acknowledgement | MessageKind::SnapshotProgress => {
             hollow(square, "m-3.5.2 2.5 2.6 4.7-5.2", colour)
         }
-        MessageKind::Refusal => hollow(square, "m-2.8-2.8 5.6 5.6m0-5.6-5.6 5.6", colour),
+        MessageKind::Rejection => hollow(square, "m-2.8-2.8 5.6 5.6m0-5.6-5.6 5.6", colour),
         MessageKind::Entries => {
             solid(Shape::centred_rect(23.0, 16.0, 2.5), "M-6.5-2.7h13m-13 5.4h13", colour)
         }

@@ -16,7 +16,7 @@ impl Traffic {
         if matches!(flight.kind, MessageKind::Entries | MessageKind::Snapshot) && !flight.lost {
             self.unanswered.push(*flight);
         }
-        if !matches!(flight.kind, MessageKind::Acknowledgement | MessageKind::Refusal) {
+        if !matches!(flight.kind, MessageKind::Acknowledgement | MessageKind::Rejection) {
             return flight.kind == MessageKind::Heartbeat;
         }
 

@@ -19,7 +19,7 @@ pub const fn shape_id(kind: MessageKind) -> &'static str {
         MessageKind::Snapshot => "shape-snapshot",
         MessageKind::Heartbeat => "shape-heartbeat",
         MessageKind::Acknowledgement | MessageKind::SnapshotProgress => "shape-acknowledgement",
-        MessageKind::Refusal => "shape-refusal",
+        MessageKind::Rejection => "shape-refusal",
     }
 }
 

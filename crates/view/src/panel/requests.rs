@@ -276,7 +276,7 @@ fn is_in_one_history(store: &Store, write: &WriteHistory<'_>) -> bool {
     });
     let holders = holders(world, write.entry);
     let has_rival = write.superseded.is_some() || !committers.without(holders).is_empty();
-    has_rival && !committers.and(holders).is_empty()
+    has_rival && !committers.intersection(holders).is_empty()
 }
 
 /// The precision at which a waiting time is shown, in microseconds.

@@ -123,7 +123,7 @@ pub(super) fn joint(world: &World) -> Option<Joint> {
     let term = leader.node().log().term_at(index)?;
     let has = |id: NodeId| {
         let server = world.server(id);
-        (id, server.is_some_and(|server| server.disk().durable().log.holds(index, term)))
+        (id, server.is_some_and(|server| server.disk().durable().log.contains(index, term)))
     };
     let quorum = |voters: NodeSet| voters.iter().map(has).collect();
     Some(Joint { index, quorums: [configuration.outgoing, configuration.voters].map(quorum) })

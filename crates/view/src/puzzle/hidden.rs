@@ -41,7 +41,8 @@ fn unsynced(server: &Server, language: Language) -> Vec<String> {
     }
 
     let mut entries = node.log().iter_from(Index(1));
-    if let Some((index, _)) = entries.find(|(index, entry)| !disk.log.holds(*index, entry.term)) {
+    if let Some((index, _)) = entries.find(|(index, entry)| !disk.log.contains(*index, entry.term))
+    {
         sentences.push(say!(language, "puzzle-unsynced-log", server = node.id(), index = index));
     }
     sentences

@@ -102,7 +102,7 @@ fn sentence(
     game: &Game,
     language: Language,
 ) -> Option<String> {
-    if let EventKind::Server(server, _, Step::Decided(Fired::Disregards { rule }, _)) =
+    if let EventKind::Server(server, _, Step::Decided(Fired::SkipsDisabledRule { rule }, _)) =
         &row.event.kind
     {
         let instead = language.part("off", rule.id(), 0);

@@ -199,7 +199,7 @@ fn hardest_election(world: &World, servers: &[playback::Seen]) -> Option<(usize,
     let candidates = servers.iter().filter(|seen| Lane::of(seen.standing) == Lane::Candidate);
     let elections = candidates.filter_map(|seen| {
         let configuration = world.server(seen.id)?.node().configuration().0;
-        let voters = configuration.voters.or(configuration.outgoing).or(seen.votes);
+        let voters = configuration.voters.union(configuration.outgoing).union(seen.votes);
         Some((votes_needed(configuration, seen.votes), voters.len()))
     });
     elections.max()

@@ -135,7 +135,7 @@ fn text(
         .servers()
         .iter()
         .map(sim::Server::node)
-        .filter(|it| it.log().holds(index, entry.term));
+        .filter(|it| it.log().contains(index, entry.term));
     let mut texts =
         [node].into_iter().chain(others).map(|it| label(it, index, &entry.payload, describe));
     texts.find(|text| text != UNKNOWN).unwrap_or_else(|| UNKNOWN.to_owned())

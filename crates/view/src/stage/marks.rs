@@ -35,7 +35,7 @@ pub(super) fn light(stage: &mut Stage, sentence: &str, language: Language) {
     }
 
     let won_term = stage.leader().map(|leader| leader.term);
-    let refusals = [MessageKind::Refusal, MessageKind::VoteDenial];
+    let refusals = [MessageKind::Rejection, MessageKind::VoteDenial];
     // The word stands below the sender, because a message passes behind the servers.
     for server in stage.servers.iter_mut().filter(|it| it.lane != Lane::Down) {
         let sent = stage.flights.iter().filter(|it| it.id.from == server.id);

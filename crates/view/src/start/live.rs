@@ -250,7 +250,9 @@ impl Live {
         let term = leader.node().current_term();
         let value = self.value.to_string();
         let log = leader.node().log();
-        if self.asked != Some(term) && !self.entries.iter().any(|it| log.holds(it.index, it.term)) {
+        if self.asked != Some(term)
+            && !self.entries.iter().any(|it| log.contains(it.index, it.term))
+        {
             self.entries.push(LogPosition { term, index: log.last_index().next() });
             let command = Command::Put { key: "x".into(), value };
             self.play.act([Act::from(ClientAct::ask(Target::Leader, command))]);

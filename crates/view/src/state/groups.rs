@@ -82,7 +82,7 @@ impl Seats<3> {
     pub(crate) fn of_members(all: NodeSet, configuration: &Configuration) -> Self {
         let voters = configuration.voters;
         let learners = configuration.learners;
-        Self::of([voters, learners, all.without(voters.or(learners))])
+        Self::of([voters, learners, all.without(voters.union(learners))])
     }
 
     /// The voters and, if there are any, the learners.

@@ -1,6 +1,6 @@
 //! The RPCs by the paper's names, which are the same in every language.
 
-use raft::{Body, Message, Verdict};
+use raft::{AppendResult, Body, Message};
 
 /// A message's fields by the paper's names.
 #[must_use]
@@ -20,12 +20,13 @@ pub(crate) fn message_field_list(message: &Message) -> Vec<(&'static str, String
             fields.push(("entries", entries.len().to_string()));
             fields.push(("leaderCommit", leader_commit.to_string()));
         }
-        Body::AppendEntriesResponse { verdict: Verdict::Success { match_index }, .. } => {
+        Body::AppendEntriesResponse { result: AppendResult::Success { match_index }, .. } => {
             fields.push(("success", true.to_string()));
             fields.push(("matchIndex", match_index.to_string()));
         }
         Body::AppendEntriesResponse {
-            verdict: Verdict::Refused { previous, conflict }, ..
+            result: AppendResult::Rejected { previous, conflict },
+            ..
         } => {
             fields.push(("success", false.to_string()));
             fields.push(("prevLogIndex", previous.to_string()));

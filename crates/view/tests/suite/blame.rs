@@ -120,7 +120,7 @@ fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
 
         let needed: RuleSet = off.iter().filter(|rule| !occurs_with(off.without(*rule))).collect();
         if !needed.is_empty() || occurs_with(RuleSet::NONE) {
-            assert_eq!(needed.or(blamed), needed, "{lines}");
+            assert_eq!(needed.union(blamed), needed, "{lines}");
         }
 
         // Only an edit, a damaged disk or bad timing can violate a property of correct Raft.

@@ -127,7 +127,9 @@ fn judge_elections(text: &str, row: &Row<'_>, facts: &Facts) -> Vec<&'static str
         let checks: [(&str, &dyn Fn() -> bool); 7] = [
             ("was behind", &|| denied(&[Rule::LogNotUpToDate])),
             ("already voted", &|| denied(&[Rule::VotedForAnother])),
-            ("might still be active", &|| denied(&[Rule::HeardFromLeader, Rule::MayHaveHeard])),
+            ("might still be active", &|| {
+                denied(&[Rule::HeardFromLeader, Rule::WaitsAfterRestart])
+            }),
             ("went down", &|| current.iter().all(|it| it.ends_down)),
             ("higher term", &|| current.iter().all(|it| it.ends_in_later_term)),
             ("No reply", &|| current.iter().all(|it| it.replies == 0)),

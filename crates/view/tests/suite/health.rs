@@ -22,7 +22,7 @@ const ENGLISH: Language = Language::ENGLISH;
 
 /// The rules that some runs disable.
 const DISABLED: [Rule; 4] =
-    [Rule::VotedForAnother, Rule::LogNotUpToDate, Rule::OldTermNotCounted, Rule::LostItsIdentity];
+    [Rule::VotedForAnother, Rule::LogNotUpToDate, Rule::OldTermNotCounted, Rule::DiskReplaced];
 
 fn random_act(world: &World, rng: &mut TestRng) -> Option<Act> {
     let servers: Vec<NodeId> = world.all().iter().collect();
@@ -131,11 +131,12 @@ fn is_true_distance(sentence: &str, world: &World) -> bool {
     let sites = world.settings().sites.among(world.all());
     let is_named =
         |site: &&sim::Site| sentence.split([' ', ',']).take(8).any(|it| it == site.name());
-    let named = sites.iter().filter(is_named).fold(NodeSet::EMPTY, |all, it| all.or(it.servers()));
+    let named =
+        sites.iter().filter(is_named).fold(NodeSet::EMPTY, |all, it| all.union(it.servers()));
     let up: NodeSet =
         world.servers().iter().filter(|it| is_up(it)).map(|it| it.node().id()).collect();
     let wins = |servers: NodeSet| {
-        leader.configuration().0.vote_result(servers.and(up), NodeSet::EMPTY)
+        leader.configuration().0.vote_result(servers.intersection(up), NodeSet::EMPTY)
             == raft::VoteResult::Won
     };
     let home =

@@ -46,7 +46,7 @@ fn removed_by_logs(world: &World) -> NodeSet {
             && index <= world.committed_through()
         {
             latest = configuration.members();
-            former = former.or(latest);
+            former = former.union(latest);
         }
     }
     former.without(latest)
@@ -87,7 +87,8 @@ fn nobody_is_removed_without_a_committed_removal_and_each_server_has_one_name() 
         let sites = run_view(&store).cluster.sites.clone();
         if let Some(position) = sites.majority {
             let servers = sites.settings.among(world.all())[position].servers();
-            let is_majority = |voters: NodeSet| 2 * voters.and(servers).len() > voters.len();
+            let is_majority =
+                |voters: NodeSet| 2 * voters.intersection(servers).len() > voters.len();
             let mut voters = world.servers().iter().map(|it| it.node().configuration().0.voters);
             assert!(voters.any(is_majority), "{lines}");
         }

@@ -91,7 +91,7 @@ fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cos
         first.did,
         ["S5 started an election for term 2.", "S5 requested pre-votes for term 2."]
     );
-    assert_eq!(first.rule, Some(Rule::AsksForPreVotes));
+    assert_eq!(first.rule, Some(Rule::RequestsPreVotes));
     assert_eq!(pair.figures[0], ("Leaders deposed", ["1, by S5".into(), "0".into()]));
     let elections = &pair.figures[2];
     assert!(elections.0.starts_with("Elections") && elections.1[1] == "0", "{elections:?}");

@@ -145,7 +145,7 @@ fn a_random_run_answers_each_question_and_is_not_called_the_shortest() {
                 Goal::Loss(it) => world
                     .servers()
                     .iter()
-                    .all(|server| !server.node().log().holds(it.index, it.term)),
+                    .all(|server| !server.node().log().contains(it.index, it.term)),
                 Goal::Election(id) => world.leader() == Some(id),
             },
             "{goal:?}"

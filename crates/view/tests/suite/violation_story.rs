@@ -220,7 +220,7 @@ fn a_story_has_the_win_of_the_leader_that_committed_an_old_entry() {
 
 #[test]
 fn a_story_of_log_matching_has_both_entries_at_which_the_logs_differ() {
-    let story = story_without(Rule::RefusesEntries);
+    let story = story_without(Rule::RejectsEntries);
     for value in ["x = 1", "won term 2"] {
         assert!(story.iter().any(|row| row.contains(value)), "{story:#?}");
     }

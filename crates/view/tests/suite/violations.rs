@@ -156,7 +156,7 @@ impl History {
             {
                 let entry = (Index(index), Term(committed(index)?));
                 let lacks = |it: &&sim::Server| {
-                    !it.disk().durable().log.holds(entry.0, entry.1)
+                    !it.disk().durable().log.contains(entry.0, entry.1)
                         || it.disk().corrupt().is_some()
                 };
                 let is_unchanged =

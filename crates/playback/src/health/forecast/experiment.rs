@@ -130,7 +130,7 @@ impl Experiments {
         let mut idle = self.play_idle(world, sequel).await?;
 
         let leaders = probed.wins.len().max(idle.wins.len());
-        let candidates = idle.losing_candidates().and(probed.losing_candidates());
+        let candidates = idle.losing_candidates().intersection(probed.losing_candidates());
         let fates = idle.fates(world);
 
         let outcome = if !probed.has_commit {

@@ -79,7 +79,7 @@ impl Narrator<'_> {
         let mut groups: Vec<Group> = Vec::new();
         for own in by_server {
             match groups.iter_mut().find(|group| group.can_join(&own)) {
-                Some(group) => group.servers = group.servers.or(own.servers),
+                Some(group) => group.servers = group.servers.union(own.servers),
                 None => groups.push(own),
             }
         }

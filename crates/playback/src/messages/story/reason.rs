@@ -237,7 +237,7 @@ impl Narrator<'_> {
             Step::Answered(_, outcome) => {
                 let Outcome::Failed { leader: Some(leader) } = **outcome else { return None };
                 let text = say!(language, "story-why-rejected", leader = leader);
-                return Some((text, Some(Rule::RefusesClient)));
+                return Some((text, Some(Rule::RejectsClient)));
             }
             Step::Won(votes) if !votes.from.is_empty() => {
                 let fact = say!(language, "story-first-votes", servers = self.servers(votes.from));
@@ -250,7 +250,7 @@ impl Narrator<'_> {
                 (say!(language, "story-why-election"), Rule::WinsElection)
             }
             Step::AppliedAgain(_) => (say!(language, "story-why-again"), Rule::RepeatsResponse),
-            Step::LostPreVote => (say!(language, "story-why-pre-vote"), Rule::AsksForPreVotes),
+            Step::LostPreVote => (say!(language, "story-why-pre-vote"), Rule::RequestsPreVotes),
             Step::SteppedDown(Some(_)) => {
                 (say!(language, "story-why-deposed"), Rule::RevertsToFollower)
             }
@@ -284,7 +284,7 @@ impl Narrator<'_> {
         if let Some(server) = record.followed.server {
             text = format!("{server}: {text}");
         }
-        let rule = if let Fired::Disregards { rule } = fired { *rule } else { fired.rule() };
+        let rule = if let Fired::SkipsDisabledRule { rule } = fired { *rule } else { fired.rule() };
         (text, Some(rule))
     }
 

@@ -83,7 +83,7 @@ impl Reader {
         let Moment { at, after } = moment;
         for act in acts {
             self.manual_override = act.switches_manual().or(self.manual_override);
-            self.joined = self.joined.or(act.joins().into_iter().collect());
+            self.joined = self.joined.union(act.joins().into_iter().collect());
             self.scenario.script.acts.push(TimedAction { at, after, act });
         }
         Ok(())
@@ -203,7 +203,7 @@ impl Reader {
 
     pub(super) fn read_button_action(&mut self, words: &Words<'_>) -> Result<(), ParseError> {
         let acts = self.parse_actions(words);
-        self.joined = self.joined.or(acts.iter().flatten().filter_map(Act::joins).collect());
+        self.joined = self.joined.union(acts.iter().flatten().filter_map(Act::joins).collect());
 
         if let Some((line, warning)) = self.buttons.take_merge_warning() {
             self.leniency_warnings.push((line, warning, Severity::Advisory));

@@ -83,7 +83,7 @@ fn all_moves(start: &Attempt, written: &[MoveKind]) -> Vec<Move> {
 
     let added =
         start.goal.buttons.iter().flat_map(|button| &button.acts).filter_map(sim::Act::joins);
-    let servers = start.world().all().or(added.collect());
+    let servers = start.world().all().union(added.collect());
 
     let mut moves: Vec<Move> = (0..start.goal.buttons.len()).map(Move::Button).collect();
     for server in servers.iter() {

@@ -382,7 +382,7 @@ impl Model {
                 violated & wanted != 0
             }
             Goal::Loss(LogPosition { index, term }) => {
-                let has = |log: &Log| log.holds(index, term);
+                let has = |log: &Log| log.contains(index, term);
                 let up = (0..self.size).filter(|server| !has_server(self.down, *server));
                 let mut running = up.map(|server| &replicas[head.servers[server]]);
                 outcome.changes_log

@@ -96,7 +96,7 @@ impl Monitor {
         let last = self.committed_through();
         let Some(term) = self.0.committed_term(last) else { return true };
 
-        let holders = disks.filter(|(_, log)| self.0.holds(log, last, term));
+        let holders = disks.filter(|(_, log)| self.0.log_contains(log, last, term));
         is_majority(configuration, holders.map(|(id, _)| id).collect())
     }
 

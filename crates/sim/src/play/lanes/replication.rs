@@ -9,7 +9,7 @@ use crate::records::history::History;
 use crate::server::state::peers;
 use alloc::vec::Vec;
 use raft::simulation::is_probing;
-use raft::{Body, Index, LogPosition, Message, Node, NodeId, Progress, Term, Verdict};
+use raft::{AppendResult, Body, Index, LogPosition, Message, Node, NodeId, Progress, Term};
 
 /// Marks the entry that a request will check, and the indexes that it carries.
 pub(super) fn mark_request(request: &Message, marks: &mut Vec<(NodeId, LaneMark)>) {
@@ -40,7 +40,7 @@ pub(super) fn mark_follower(
             has_matched = check.result.is_accepted();
             marks.push((peer.id, LaneMark::Check(check)));
         }
-        Some(RepairStage::SteppedBack { from, to }) if to == peer.next_index => {
+        Some(RepairStage::Backtracked { from, to }) if to == peer.next_index => {
             let mut checked = requests.iter().copied().filter_map(previous_of);
             if let Some(previous) = checked.find(|previous| previous.index.next() == to) {
                 let check = Check { previous, result: CheckResult::Pending };
@@ -48,7 +48,7 @@ pub(super) fn mark_follower(
                 was = if from == to { None } else { Some(from) };
             }
         }
-        Some(RepairStage::Answered(_) | RepairStage::SteppedBack { .. }) | None => {}
+        Some(RepairStage::Answered(_) | RepairStage::Backtracked { .. }) | None => {}
     }
 
     let arriving = merged(requests.into_iter().filter_map(carried_by).collect());
@@ -134,8 +134,8 @@ fn merged(mut parts: Vec<Arriving>) -> Option<Arriving> {
 }
 
 fn acknowledges(reply: &Message, index: Index) -> bool {
-    let Body::AppendEntriesResponse { verdict, .. } = reply.body else { return false };
-    matches!(verdict, Verdict::Success { match_index } if match_index >= index)
+    let Body::AppendEntriesResponse { result: verdict, .. } = reply.body else { return false };
+    matches!(verdict, AppendResult::Success { match_index } if match_index >= index)
 }
 
 /// True if the follower would still give this answer. A crash, a snapshot or an edit can change its log.

@@ -38,7 +38,7 @@ impl Candidacy {
                 return Defeat::Unknown;
             }
 
-            let mut replied = self.tally.votes.or(self.tally.denied);
+            let mut replied = self.tally.votes.union(self.tally.denied);
             replied.remove(server.node().id());
             return if replied.is_empty() { Defeat::NoReply } else { Defeat::FewVotes };
         };
@@ -85,12 +85,12 @@ impl Candidacy {
         denials.taken = denials.taken.without(granted);
         denials.loyal = denials.loyal.without(granted);
 
-        denials.edited = granted.and(self.edited).without(self.tally.votes);
+        denials.edited = granted.intersection(self.edited).without(self.tally.votes);
         granted = granted.without(denials.edited);
 
         let (configuration, _) = server.node().configuration();
         let wins = |votes| configuration.vote_result(votes, NodeSet::EMPTY) == VoteResult::Won;
-        if !wins(granted) && wins(granted.or(denials.voters())) { Some(denials) } else { None }
+        if !wins(granted) && wins(granted.union(denials.voters())) { Some(denials) } else { None }
     }
 }
 
@@ -108,7 +108,7 @@ fn add_denial(denials: &mut Denials, voter: NodeId, rule: Rule) {
         denials.ahead.insert(voter);
     } else if rule == Rule::VotedForAnother {
         denials.taken.insert(voter);
-    } else if matches!(rule, Rule::HeardFromLeader | Rule::MayHaveHeard) {
+    } else if matches!(rule, Rule::HeardFromLeader | Rule::WaitsAfterRestart) {
         denials.loyal.insert(voter);
     }
 }

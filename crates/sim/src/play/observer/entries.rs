@@ -44,11 +44,11 @@ pub(crate) fn stored_at(world: &World, server: &Server, index: Index) -> Option<
 /// The servers whose logs have this entry, or whose snapshots may have it.
 #[must_use]
 pub fn holders(world: &World, entry: &Entry) -> NodeSet {
-    servers_where(world, |server| holds(world, server, entry))
+    servers_where(world, |server| log_contains(world, server, entry))
 }
 
 /// True if the server's log has this entry, or its snapshot may have it.
-pub(super) fn holds(world: &World, server: &Server, entry: &Entry) -> bool {
+pub(super) fn log_contains(world: &World, server: &Server, entry: &Entry) -> bool {
     let Some(stored) = stored_at(world, server, entry.index) else {
         return entry.index <= server.node().log().compacted().index;
     };

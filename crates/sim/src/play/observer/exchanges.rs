@@ -32,7 +32,7 @@ fn report_check(check: Check, request: &Message, record: u64, exchanges: &mut Ex
     // A repair only moves towards the start of the log, so a request for a later index is an older one.
     let is_next_stage = match exchanges.repair(request.to, leader, record) {
         None => !is_match,
-        Some(RepairStage::SteppedBack { to, .. }) => index.next() == to,
+        Some(RepairStage::Backtracked { to, .. }) => index.next() == to,
         Some(RepairStage::Answered(old)) if old.result.is_accepted() => !is_match,
         Some(RepairStage::Answered(_)) if is_match => {
             // A delayed request has closed the gap before any retry.
@@ -57,17 +57,17 @@ fn report_response(
     let Some(peer) = peers(node).iter().find(|peer| peer.id == response.from) else { return };
     let leader = (node.id(), node.current_term());
 
-    if record.followed.rules.iter().any(|fired| fired.rule() == Rule::StepsBack) {
+    if record.followed.rules.iter().any(|fired| fired.rule() == Rule::Backtracks) {
         let to = peer.next_index;
         let from = previous.next_index(peer.id).unwrap_or(to);
-        let repair = Repair { leader, stage: RepairStage::SteppedBack { from, to } };
+        let repair = Repair { leader, stage: RepairStage::Backtracked { from, to } };
         return exchanges.set_repair(peer.id, record.number, Some(repair));
     }
 
     let has_ended = match exchanges.repair(peer.id, leader, record.number) {
         None => false,
         Some(RepairStage::Answered(check)) => check.result.is_accepted() && !is_probing(peer),
-        Some(RepairStage::SteppedBack { .. }) => !is_probing(peer),
+        Some(RepairStage::Backtracked { .. }) => !is_probing(peer),
     };
     if has_ended {
         exchanges.set_repair(peer.id, record.number, None);

@@ -91,7 +91,7 @@ fn first_change(old: &Log, new: &Log, report: &Report<'_>) -> Index {
     for fired in &report.record.followed.rules {
         if let Fired::DeletesConflict { index, .. }
         | Fired::ReplacesEntries { first: index, .. }
-        | Fired::TakesOverEntries { first: index, .. } = fired
+        | Fired::AdoptsEntries { first: index, .. } = fired
         {
             first = first.min(*index);
         }
@@ -148,7 +148,7 @@ fn report_overwritten(previous: &Previous, server: &Server, first: Index, report
     let world = report.world;
     let log = server.node().log();
     let is_paxos = world.settings().raft.paxos;
-    let is_own_snapshot = previous.log.holds(log.compacted().index, log.compacted().term);
+    let is_own_snapshot = previous.log.contains(log.compacted().index, log.compacted().term);
 
     let mut conflict = None;
     for (index, old) in previous.log.iter_from(first) {

@@ -41,7 +41,8 @@ impl Previous {
     pub(super) fn follow(&mut self, server: &Server, followed: &Consequences) {
         self.summary = server.summary();
         let tally = tally(server);
-        self.edited_votes = self.edited_after(followed).and(tally.votes.or(tally.denied));
+        self.edited_votes =
+            self.edited_after(followed).intersection(tally.votes.union(tally.denied));
         self.tally = tally;
         self.next_indexes.clear();
         self.next_indexes.extend(next_indexes(server));
@@ -64,7 +65,7 @@ impl Previous {
         if (is_new_term || new.standing != old.standing) && !stays_leader {
             let has_won = new.standing == RoleKind::Leader;
             if old.standing == RoleKind::Candidate && (is_new_term || !has_won) {
-                let edited = self.edited_votes.and(self.tally.denied);
+                let edited = self.edited_votes.intersection(self.tally.denied);
                 let candidacy = Candidacy { term: old.term, tally: self.tally, edited };
                 let defeat = candidacy.defeat(server, report);
                 report.step_in(self.id, old.term, Step::LostElection(defeat));
@@ -82,21 +83,22 @@ impl Previous {
                 report.step(self.id, Step::Campaigned);
             } else if has_won {
                 let from = self.voters(&followed.rules);
-                let edited = self.edited_after(followed).and(from);
+                let edited = self.edited_after(followed).intersection(from);
                 report.step(self.id, Step::Won(Votes { from, edited }));
             }
         }
 
         if old.standing == RoleKind::PreCandidate
             && followed.server == Some(self.id)
-            && followed.rules.iter().any(|fired| matches!(fired, Fired::AsksForPreVotes { .. }))
+            && followed.rules.iter().any(|fired| matches!(fired, Fired::RequestsPreVotes { .. }))
         {
             report.step(self.id, Step::LostPreVote);
         }
 
         // With `newer-term` disabled, a vote in a new term may be only the old one.
-        let keeps_vote = followed.rules.contains(&Fired::Disregards { rule: Rule::NewerTerm })
-            && !followed.rules.iter().any(|fired| matches!(fired, Fired::GrantsVote { .. }));
+        let keeps_vote =
+            followed.rules.contains(&Fired::SkipsDisabledRule { rule: Rule::NewerTerm })
+                && !followed.rules.iter().any(|fired| matches!(fired, Fired::GrantsVote { .. }));
         if let Some(candidate) = new.voted_for
             && !keeps_vote
             && candidate != self.id
@@ -125,7 +127,7 @@ impl Previous {
         let mut voters = NodeSet::EMPTY;
         for fired in rules {
             if let Fired::CountsVote { from, .. } = fired {
-                voters = voters.or(self.tally.votes);
+                voters = voters.union(self.tally.votes);
                 voters.insert(*from);
             }
         }

@@ -1,6 +1,6 @@
 //! The writes that a forced recovery loses, and those that it commits.
 
-use super::entries::holds;
+use super::entries::log_contains;
 use super::previous::Previous;
 use super::report::Report;
 use crate::machine::state::Asked;
@@ -23,12 +23,12 @@ pub(super) fn report_writes(previous: &Previous, server: &Server, report: &mut R
     let story = report.story();
     let mut steps = Vec::new();
     for entry in story.committed_writes().rev() {
-        if holds(world, server, entry) || story.write(entry).lost.is_some() {
+        if log_contains(world, server, entry) || story.write(entry).lost.is_some() {
             break;
         }
         if !is_duplicate(world, entry) {
             let holders =
-                servers_where(world, |it| it.running().is_some() && holds(world, it, entry));
+                servers_where(world, |it| it.running().is_some() && log_contains(world, it, entry));
             steps.push(Step::LostInRecovery(entry.clone(), holders));
         }
     }
@@ -38,7 +38,10 @@ pub(super) fn report_writes(previous: &Previous, server: &Server, report: &mut R
         let entry =
             Entry { index, term: stored.term, content: Content::Payload(stored.payload.clone()) };
         let write = story.write(&entry);
-        if write.appended.is_some() && write.committed.is_none() && holds(world, server, &entry) {
+        if write.appended.is_some()
+            && write.committed.is_none()
+            && log_contains(world, server, &entry)
+        {
             steps.push(Step::CommittedByRecovery(entry));
         }
     }

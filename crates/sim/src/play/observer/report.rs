@@ -24,10 +24,10 @@ const DECISIONS: [Rule; 9] = [
     Rule::FailsToCatchUp,
     Rule::OneChangeAtATime,
     Rule::ChangesAfterOwnCommit,
-    Rule::RefusesChange,
-    Rule::LostItsIdentity,
+    Rule::RejectsChange,
+    Rule::DiskReplaced,
     Rule::OldTermNotCounted,
-    Rule::SnapshotTooLong,
+    Rule::SnapshotTooLarge,
 ];
 
 /// The rules by which a server denies its vote.
@@ -36,7 +36,7 @@ const DENIALS: [Rule; 5] = [
     Rule::VotedForAnother,
     Rule::LogNotUpToDate,
     Rule::HeardFromLeader,
-    Rule::MayHaveHeard,
+    Rule::WaitsAfterRestart,
 ];
 
 /// A record, the world after it, and the history that gets its events.
@@ -121,7 +121,7 @@ impl Report<'_> {
 
         if !followed.decisive.is_empty() {
             for rule in followed.decisive.iter() {
-                self.decision(server, Fired::Disregards { rule });
+                self.decision(server, Fired::SkipsDisabledRule { rule });
             }
         }
 

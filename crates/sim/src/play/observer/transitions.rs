@@ -17,7 +17,7 @@ use raft::{Fired, Rule};
 const RULES: [(Rule, RoleKind, Trigger); 12] = [
     (Rule::ElectionTimeout, Candidate, Trigger::Timeout),
     (Rule::SplitVote, Candidate, Trigger::Timeout),
-    (Rule::AsksForPreVotes, PreCandidate, Trigger::Timeout),
+    (Rule::RequestsPreVotes, PreCandidate, Trigger::Timeout),
     (Rule::WinsPreVote, Candidate, Trigger::PreVotes),
     (Rule::TimesOutNow, Candidate, Trigger::Transfer),
     (Rule::WinsElection, Leader, Trigger::Votes),
@@ -87,7 +87,7 @@ fn of_action(act: &Act, old_role: RoleKind, new_role: RoleKind) -> Option<(RoleK
 
 fn of_rule(fired: &Fired) -> Option<(RoleKind, Trigger)> {
     // Without this rule, a removed leader steps down too, only sooner.
-    if matches!(fired, Fired::Disregards { rule: Rule::RemovedLeaderStepsDown }) {
+    if matches!(fired, Fired::SkipsDisabledRule { rule: Rule::RemovedLeaderStepsDown }) {
         return Some((Follower, Trigger::Removal));
     }
 

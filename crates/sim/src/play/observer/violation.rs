@@ -1,6 +1,6 @@
 //! The violations of a record, with the entries that they are about.
 
-use super::entries::{holds, identify, stored_at};
+use super::entries::{identify, log_contains, stored_at};
 use super::report::Report;
 use crate::check::violation::{Property, Violation};
 use crate::records::story::event::{Entry, EventKind};
@@ -29,7 +29,9 @@ fn entries(violation: &Violation, report: &Report<'_>) -> Vec<Entry> {
     match property {
         Property::LeaderCompleteness => {
             entries.extend(committed.map(|write| write.entry.clone()));
-            entries.retain(|entry| world.server(server).is_none_or(|it| !holds(world, it, entry)));
+            entries.retain(|entry| {
+                world.server(server).is_none_or(|it| !log_contains(world, it, entry))
+            });
         }
         Property::CommittedIsKept if other == Some(server) => entries.extend(held_by(server)),
         Property::CommittedIsKept | Property::AgreementInTime => {

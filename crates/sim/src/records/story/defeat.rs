@@ -38,6 +38,6 @@ impl Denials {
     /// All these voters.
     #[must_use]
     pub const fn voters(self) -> NodeSet {
-        self.ahead.or(self.taken).or(self.loyal).or(self.edited)
+        self.ahead.union(self.taken).union(self.loyal).union(self.edited)
     }
 }

@@ -72,7 +72,7 @@ impl Events {
                 && last >= chapter_start
             {
                 let last = &self.all[last];
-                servers = servers.or(last.servers);
+                servers = servers.union(last.servers);
                 terms = (terms.0.min(last.terms.0), terms.1.max(last.terms.1));
             }
             members.push(position);

@@ -32,7 +32,7 @@ impl<'a> Story<'a> {
         for (_, campaign) in events.iter().filter(|(_, it)| it.step() == Some(&Step::Campaigned)) {
             let candidate = campaign.server()?;
             let tally = Tally::of(candidate, events);
-            let reached = tally.granted.or(tally.taken);
+            let reached = tally.granted.union(tally.taken);
             deciding = deciding.or(tally.configuration.filter(|it| is_majority(it, reached)));
             votes.push((candidate, tally.granted));
         }

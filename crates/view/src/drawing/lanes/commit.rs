@@ -5,7 +5,7 @@ use crate::drawing::mark::Mark;
 use crate::drawing::paint::Colour;
 use crate::drawing::shape::Shape;
 use crate::geometry::{Anchor, Point, path};
-use raft::{Index, Sum};
+use raft::{Index, QuorumCount};
 use scenario::{Language, say};
 use sim::lanes::Copies;
 
@@ -18,7 +18,7 @@ const COUNT_GAP: f64 = 10.0;
 
 /// The count among one group of voters.
 struct Count {
-    sum: Sum,
+    sum: QuorumCount,
     /// Its words: long, then short.
     forms: [String; 2],
 }
@@ -26,10 +26,11 @@ struct Count {
 impl Count {
     /// The counts of the old and the new voters, or the only one.
     fn all(copies: &Copies, language: Language) -> Vec<Self> {
-        let sums = copies.configuration.sums(copies.confirmed);
-        let mut new = Self::new(sums.new, language);
+        let counts = copies.configuration.counts(copies.confirmed);
+        let mut new = Self::new(counts.new, language);
         if copies.waits_for_own_term {
-            let has_majority = sums.new.is_enough() && sums.old.is_none_or(Sum::is_enough);
+            let has_majority =
+                counts.new.is_enough() && counts.old.is_none_or(QuorumCount::is_enough);
             let long = if has_majority {
                 say!(language, "lane-old-term")
             } else {
@@ -38,7 +39,7 @@ impl Count {
             new.forms = [long.into(), say!(language, "lane-old-term-short").into()];
             return vec![new];
         }
-        let Some(old) = sums.old else { return vec![new] };
+        let Some(old) = counts.old else { return vec![new] };
 
         let mut old = Self::new(old, language);
         old.forms = [
@@ -52,9 +53,9 @@ impl Count {
         vec![old, new]
     }
 
-    fn new(sum: Sum, language: Language) -> Self {
-        let Sum { agree, needed } = sum;
-        let forms = if sum.is_enough() {
+    fn new(count: QuorumCount, language: Language) -> Self {
+        let QuorumCount { votes: agree, needed } = count;
+        let forms = if count.is_enough() {
             [say!(language, "lane-majority").into(), say!(language, "lane-majority").into()]
         } else if agree == 1 {
             [
@@ -67,11 +68,11 @@ impl Count {
                 say!(language, "lane-missing", count = needed - agree),
             ]
         };
-        Self { sum, forms }
+        Self { sum: count, forms }
     }
 
     fn fraction(&self) -> String {
-        format!("{}/{}", self.sum.agree.min(self.sum.needed), self.sum.needed)
+        format!("{}/{}", self.sum.votes.min(self.sum.needed), self.sum.needed)
     }
 
     const fn ticks(&self) -> u32 {
@@ -111,7 +112,7 @@ fn count_line(counts: &[Count], form: usize, language: Language) -> (Shape, f64)
     let mut x = 0.0;
     for count in counts {
         for position in 0..count.ticks() {
-            let is_confirmed = position < count.sum.agree;
+            let is_confirmed = position < count.sum.votes;
             let sign = if is_confirmed {
                 tick(language)
             } else {

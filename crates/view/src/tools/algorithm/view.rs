@@ -222,7 +222,9 @@ fn notes(event: &Replayed, shown: &[Step<'_>], language: Language) -> Vec<Reason
 fn deciding_row((_, listing): Step<'_>) -> Option<usize> {
     for fired in scenario::by_weight(&listing.told) {
         let position = listing.rows.iter().position(|row| match fired {
-            Fired::Disregards { rule } => row.state == State::Struck && row.line.rule == *rule,
+            Fired::SkipsDisabledRule { rule } => {
+                row.state == State::Struck && row.line.rule == *rule
+            }
             _ => tells(row, fired.rule()),
         });
         if position.is_some() {

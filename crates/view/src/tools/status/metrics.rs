@@ -108,7 +108,7 @@ impl Series {
         match kind {
             MessageKind::Heartbeat => Self::Heartbeats,
             MessageKind::Acknowledgement
-            | MessageKind::Refusal
+            | MessageKind::Rejection
             | MessageKind::SnapshotProgress
             | MessageKind::ReadIndexRequest
             | MessageKind::ReadIndex => Self::Answers,

@@ -50,14 +50,14 @@ const RARE: [Rule; 12] = [
     Rule::VotedForAnother,
     Rule::LogNotUpToDate,
     Rule::RevertsToFollower,
-    Rule::RefusesEntries,
+    Rule::RejectsEntries,
     Rule::DeletesConflict,
     Rule::OldTermNotCounted,
     Rule::StaleRequest,
     Rule::StaleResponse,
     Rule::HasEntries,
     Rule::LosesQuorum,
-    Rule::LostItsIdentity,
+    Rule::DiskReplaced,
 ];
 
 fn rare(world: &World) -> Vec<(&'static str, &'static str, u32)> {

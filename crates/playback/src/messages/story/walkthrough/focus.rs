@@ -45,21 +45,21 @@ impl StepFocus {
                 if let [Value::Server(id), ..] = action.act.apart().1[..] {
                     self.servers.insert(id);
                 }
-                self.servers = self.servers.or(narrator.site_servers(row));
+                self.servers = self.servers.union(narrator.site_servers(row));
             }
             EventKind::Refused(act, _) => self.has_unsent_request |= act.asks().is_some(),
             EventKind::Server(server, _, step) => self.add_step(*server, step, row, narrator),
             EventKind::Violation(violation, _) if violation.property.is_of_time() => {}
             EventKind::Violation(violation, entries) => {
                 let servers = [violation.server].into_iter().chain(violation.other).collect();
-                self.servers = self.servers.or(servers);
+                self.servers = self.servers.union(servers);
                 self.add_cells(servers, &entries.iter().collect::<Vec<_>>());
             }
         }
     }
 
     fn add_step(&mut self, server: NodeId, step: &Step, row: &Row<'_>, narrator: &Narrator<'_>) {
-        self.servers = self.servers.or(row.servers);
+        self.servers = self.servers.union(row.servers);
         let entries = narrator.entries_in(row);
         let own = NodeSet::from_iter([server]);
         match step {

@@ -36,7 +36,11 @@ impl Turn {
         if let Some((server, rule)) =
             record.followed.server.zip(record.followed.decisive.iter().next())
         {
-            return Some(Self::Rule(Box::new(record.clone()), server, Fired::Disregards { rule }));
+            return Some(Self::Rule(
+                Box::new(record.clone()),
+                server,
+                Fired::SkipsDisabledRule { rule },
+            ));
         }
 
         let fired = |rule: &Rule| record.followed.rules.iter().find(|it| it.rule() == *rule);
