@@ -4,7 +4,7 @@
 use crate::Result;
 use crate::records::check_limit;
 use scenario::{Language, Scenario};
-use sim::{Action, Event, MessageId, Run};
+use sim::{Event, MessageId, Run, WorldInput};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -26,7 +26,7 @@ pub(crate) fn log(scenario: &Scenario) -> Result<String> {
         };
 
         let clock = clocks.entry(server.clone()).or_default();
-        if let Action::Event(Event::Deliver(message)) = &record.action {
+        if let WorldInput::Event(Event::Deliver(message)) = &record.input {
             // A copy that the user made has no sender's event.
             for (other, count) in sent.get(message).into_iter().flatten() {
                 let ours = clock.entry(other.clone()).or_default();

@@ -17,7 +17,7 @@
 //! assert_eq!(timeline.world().leader(), Some(first));
 //! ```
 //!
-//! [`World::step`] is the entry point: it performs an [`Action`], and returns a [`Record`] of the consequences.
+//! [`World::step`] is the entry point: it performs an [`WorldInput`], and returns a [`Record`] of the consequences.
 //! A [`Script`] holds the seed, the settings and the user's actions; a [`Timeline`] plays it, and seeks in it.
 //! [`Script::settings`] has the number of servers, [`ClientAct::Put`] sends a write, and [`World::broken`] lists the
 //! violations so far.
@@ -81,7 +81,7 @@ mod sorted;
 pub mod table;
 mod time;
 
-pub use act::action::Action;
+pub use act::action::WorldInput;
 pub use act::event::Event;
 pub use act::setting::set;
 pub use act::site::{ServerVerb, SiteAct, SiteFold, SiteLinks, crossing_links};

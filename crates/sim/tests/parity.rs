@@ -1,6 +1,6 @@
 //! The same script gives the same records in every build.
 
-use sim::{Act, Action, Kind, Mutability, Run, Setting, SettingAct, Target, Value, parity};
+use sim::{Act, Kind, Mutability, Run, Setting, SettingAct, Target, Value, WorldInput, parity};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -33,11 +33,11 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
         unusual.extend(rows.map(|row| row.name));
         let mut run = Run::new(&script);
         while let Some(record) = run.step(&script, parity::END) {
-            assert_eq!(record.refused, None, "seed {}: {:?}", script.seed, record.action);
+            assert_eq!(record.refused, None, "seed {}: {:?}", script.seed, record.input);
             if script.seed <= parity::WRITTEN {
                 assert_eq!(record.followed.violations, [], "seed {}", script.seed);
             }
-            reached.insert(name(&record.action));
+            reached.insert(name(&record.input));
             if let Some(Act::Setting(SettingAct::Set((setting, _)))) = record.act() {
                 set.insert(setting.name);
             }
@@ -54,9 +54,9 @@ fn the_runs_reach_every_action_every_setting_and_both_targets() {
     assert!(events.iter().all(|event| reached.contains(*event)), "{reached:?}");
 }
 
-fn name(action: &Action) -> String {
-    let Action::Act(act) = action else {
-        let name = format!("{action:?}");
+fn name(input: &WorldInput) -> String {
+    let WorldInput::Act(act) = input else {
+        let name = format!("{input:?}");
         return name.split(['(', ')']).nth(1).unwrap_or_default().to_owned();
     };
     let (verb, values) = act.said().expect("every act has a verb");

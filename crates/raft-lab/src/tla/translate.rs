@@ -5,7 +5,7 @@ use super::spec::{Body, Id, SERVERS, Spec, State, Step};
 use crate::Result;
 use crate::records::check_limit;
 use scenario::{Language, Scenario};
-use sim::{Action, Event, MessageKind, Record, RoleKind, Run, World};
+use sim::{Event, MessageKind, Record, RoleKind, Run, World, WorldInput};
 
 /// The steps, or the record that has none and why.
 pub(super) fn steps(scenario: &Scenario) -> Result<Vec<Step>> {
@@ -83,7 +83,7 @@ impl Behaviour {
             return Ok(());
         }
 
-        if let Action::Event(Event::Deliver(_)) = record.action
+        if let WorldInput::Event(Event::Deliver(_)) = record.input
             && let Some(message) = &record.followed.message
         {
             self.deliver(i, run_state, message)?;

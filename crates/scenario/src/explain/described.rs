@@ -14,8 +14,8 @@ use json_types::{
 };
 use raft::{Fired, Index, Log, NodeId, Payload};
 use sim::{
-    Action, Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome,
-    Record, RequestLife, RequestStatus, Response, Running, Server, Time, Violation, World,
+    Asked, ClientOperation, Event, Fate, Flight, InFlight, MessageId, MessageKind, Outcome, Record,
+    RequestLife, RequestStatus, Response, Running, Server, Time, Violation, World, WorldInput,
 };
 
 /// The number of ended requests that are included, from the newest back.
@@ -44,7 +44,7 @@ pub fn state(world: &World, language: Language) -> ClusterState {
 /// The last record of this world, with the server after its step or after the action on it.
 #[must_use]
 pub fn last_record(world: &World, language: Language) -> RunRecord {
-    let about = world.record().followed.server.or(world.record().action.server());
+    let about = world.record().followed.server.or(world.record().input.server());
     let acted = about.and_then(|id| world.server(id));
     let Record { number, followed, .. } = world.record();
     let broken = followed.violations.iter().map(|it| broken_in(world, *number, it, language));
@@ -59,9 +59,9 @@ pub fn last_record(world: &World, language: Language) -> RunRecord {
 #[must_use]
 pub fn record(record: &Record, language: Language) -> RunRecord {
     let followed = &record.followed;
-    let (act, event) = match &record.action {
-        Action::Act(act) => (Some(crate::syntax::verb::written(act)), None),
-        Action::Event(event) => (None, Some(*event)),
+    let (act, event) = match &record.input {
+        WorldInput::Act(act) => (Some(crate::syntax::verb::written(act)), None),
+        WorldInput::Event(event) => (None, Some(*event)),
     };
     let changes = followed.told.iter().map(|(request, _)| (request, "change"));
     let ended_requests =

@@ -12,9 +12,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use raft::{Fired, Message, NodeId, Rule, Timer};
 use sim::{
-    Act, Action, Amount, Bounds, ClientOperation, Consequences, Event, Kind, LinkSelector,
-    MessageKind, Outcome, ReadBy, Record, Refusal, Several, Target, Unsynced, Value, Verb,
-    Violation,
+    Act, Amount, Bounds, ClientOperation, Consequences, Event, Kind, LinkSelector, MessageKind,
+    Outcome, ReadBy, Record, Refusal, Several, Target, Unsynced, Value, Verb, Violation,
+    WorldInput,
 };
 
 /// The rules that fired, with the one that the headline is about first.
@@ -43,27 +43,27 @@ pub fn headline(record: &Record, language: Language) -> String {
     if let Some(sentence) = lossy_crash(record, language) {
         return sentence;
     }
-    let text = match &record.action {
-        Action::Act(act) if act.asks().is_some() => requested(act, record, language),
-        Action::Event(Event::Patience(request)) => {
+    let text = match &record.input {
+        WorldInput::Act(act) if act.asks().is_some() => requested(act, record, language),
+        WorldInput::Event(Event::Patience(request)) => {
             let line = language.find("event", "patience", one(record.followed.request.is_none()));
             line.map(|line| Values::default().with("request", request.0).fill(line))
         }
-        Action::Act(act) => Some(done(act, message.as_ref(), language)),
-        Action::Event(Event::Lose(_)) => {
+        WorldInput::Act(act) => Some(done(act, message.as_ref(), language)),
+        WorldInput::Event(Event::Lose(_)) => {
             message.as_ref().map(|message| passed("lost", message, language))
         }
-        Action::Event(Event::Hold(_)) => {
+        WorldInput::Event(Event::Hold(_)) => {
             message.as_ref().map(|message| passed("waits", message, language))
         }
-        Action::Event(Event::Sync(server)) if rules.is_empty() => {
+        WorldInput::Event(Event::Sync(server)) if rules.is_empty() => {
             let line = language.part("event", "written", 0);
             Some(Values::default().with("server", server).fill(line))
         }
-        Action::Event(Event::Trouble) => {
+        WorldInput::Event(Event::Trouble) => {
             record.did.as_ref().map(|act| done(act, message.as_ref(), language))
         }
-        Action::Event(
+        WorldInput::Event(
             Event::Deliver(_) | Event::Sync(_) | Event::Batch(_) | Event::Timeout(..),
         ) => None,
     };
@@ -111,13 +111,13 @@ fn lossy_crash(record: &Record, language: Language) -> Option<String> {
 /// The same for a server with another program, which fires none of our rules.
 #[must_use]
 pub fn headline_of_program(record: &Record, language: Language) -> String {
-    let id = match &record.action {
-        Action::Event(Event::Timeout(..)) => Some("timer"),
-        Action::Act(act) if done(act, None, language).is_empty() && act.asks().is_none() => {
+    let id = match &record.input {
+        WorldInput::Event(Event::Timeout(..)) => Some("timer"),
+        WorldInput::Act(act) if done(act, None, language).is_empty() && act.asks().is_none() => {
             Some("timer")
         }
-        Action::Act(act) if act.asks().is_some() => Some("asked"),
-        Action::Event(_) | Action::Act(_) => None,
+        WorldInput::Act(act) if act.asks().is_some() => Some("asked"),
+        WorldInput::Event(_) | WorldInput::Act(_) => None,
     };
     let text = id.zip(record.followed.server).map_or_else(
         || headline(record, language),
@@ -311,8 +311,8 @@ pub fn shown(ways: LinkSelector, language: Language) -> String {
 /// The reason why the action of a record was refused, if it was.
 pub(crate) fn refusal_in(record: &Record, language: Language) -> Option<String> {
     let refusal = record.refused.as_ref()?;
-    Some(match (&record.action, refusal) {
-        (Action::Act(_), Refusal::NothingToSync(server)) => {
+    Some(match (&record.input, refusal) {
+        (WorldInput::Act(_), Refusal::NothingToSync(server)) => {
             crate::say!(language, "torn-idle", server = server)
         }
         (_, _) => why_not(refusal, language),

@@ -14,8 +14,8 @@ use alloc::vec::Vec;
 use core::fmt::{self, Write};
 use raft::{AppendResult, Body, Message, NodeId, RequestId, Timer};
 use sim::{
-    Act, Action, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct,
-    MessageId, Outcome, Record, Response,
+    Act, CallerAct, ClientAct, ClientId, Consequences, Event, LinkAct, MessageAct, MessageId,
+    Outcome, Record, Response, WorldInput,
 };
 use sim::{ClientOperation, Server, ServerAct, Time, Told, World};
 
@@ -115,7 +115,9 @@ fn is_delivered_by_hand(record: &Record, released: &mut Vec<MessageId>) -> bool 
         released.extend(record.followed.rerouted.iter().map(|message| message.id));
     }
 
-    let Action::Event(Event::Deliver(id) | Event::Hold(id)) = record.action else { return false };
+    let WorldInput::Event(Event::Deliver(id) | Event::Hold(id)) = record.input else {
+        return false;
+    };
     let Some(position) = released.iter().position(|other| *other == id) else { return false };
     released.swap_remove(position);
     true
@@ -185,8 +187,8 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
     let lost = |f: &mut String, id: &MessageId, how: &str, lost: &Message| {
         writeln!(f, "{:4}{how}: {} {id}, term {}", "", lost.body.name(), lost.term)
     };
-    match &record.action {
-        Action::Event(event) => match (event, message) {
+    match &record.input {
+        WorldInput::Event(event) => match (event, message) {
             (Event::Deliver(_), Some(message)) => write_delivery(f, message, &record.followed),
             (Event::Hold(_), Some(message)) => write_hold(f, message),
             (Event::Hold(id), None) => writeln!(f, "{:4}hold {id}", ""),
@@ -204,7 +206,7 @@ fn write_action(f: &mut String, world: &World) -> fmt::Result {
             (Event::Patience(request), _) => write_client_timeout(f, *request, &record.followed),
             (Event::Timeout(server, timer), _) => write_timeout(f, *server, *timer),
         },
-        Action::Act(act) => match (act, message) {
+        WorldInput::Act(act) => match (act, message) {
             (Act::Server(to), _) => write_server_act(f, act, to),
             (Act::Message(MessageAct::Drop(id)), Some(message)) => lost(f, id, "dropped", message),
             (Act::Message(MessageAct::Deliver(_)), Some(message)) => {

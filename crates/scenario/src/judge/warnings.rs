@@ -14,8 +14,8 @@ use alloc::vec::Vec;
 use core::ops::Range;
 use raft::Rule;
 use sim::{
-    Act, Action, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, Record, ServerAct, ServerVerb,
-    Value, World, site_folds,
+    Act, ClockAct, FOLLOWER, LEADER, LinkAct, MemberAct, Record, ServerAct, ServerVerb, Value,
+    World, WorldInput, site_folds,
 };
 
 /// A doubt about an action.
@@ -40,7 +40,7 @@ pub fn warnings(scenario: &Scenario, language: Language) -> Vec<Warning> {
     while written.peek().is_some()
         && let Some(record) = play.step(scenario.end)
     {
-        let Action::Act(act) = &record.action else { continue };
+        let WorldInput::Act(act) = &record.input else { continue };
         let act = act.clone();
         let refusal = refusal_in(record, language);
         let rejection = rejected_change(record, language);

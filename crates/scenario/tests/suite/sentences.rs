@@ -3,7 +3,7 @@
 
 use raft::{Fired, Rule};
 use scenario::{Explained, Fact, Language, explain, headline};
-use sim::{Act, Action, Property, Record, Run, Script, Setting, SpanRange, Time};
+use sim::{Act, Property, Record, Run, Script, Setting, SpanRange, Time, WorldInput};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
@@ -173,8 +173,8 @@ fn a_headline_tells_of_elections_then_of_commits_before_all_else() {
 /// The kind of a record, so that each kind is shown once.
 fn kind(record: &Record) -> String {
     let rules: Vec<_> = record.followed.rules.iter().map(|fired| fired.rule().id()).collect();
-    let action = format!("{:?}", record.action);
-    let depth = if matches!(record.action, Action::Act(_)) { 2 } else { 1 };
+    let action = format!("{:?}", record.input);
+    let depth = if matches!(record.input, WorldInput::Act(_)) { 2 } else { 1 };
     let action = action.split(['(', ' ', ')']).nth(depth).unwrap().to_owned();
     let message = record.followed.message.as_ref().map(|sent| sim::MessageKind::from(&sent.body));
     match (&record.refused, rules.is_empty()) {

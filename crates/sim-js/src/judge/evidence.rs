@@ -5,7 +5,7 @@
 
 use crate::host::difference::{Difference, Part};
 use raft::{Body, Index, NodeId, Rule, Term, Timer};
-use sim::{Action, Event, MessageKind, Property, Record, RoleKind, Time, Violation};
+use sim::{Event, MessageKind, Property, Record, RoleKind, Time, Violation, WorldInput};
 
 /// A difference, with its record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ impl Evidence {
             self.suspects.push(Suspect { record: record.number, time: record.time, difference });
         }
 
-        if let Action::Event(Event::Timeout(server, timer)) = record.action {
+        if let WorldInput::Event(Event::Timeout(server, timer)) = record.input {
             self.timeouts.push((record.number, server, timer));
         }
         if let Some(change) = record.followed.change

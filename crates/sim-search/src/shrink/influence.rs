@@ -4,7 +4,7 @@
 use crate::judge::{MAX_RECORDS, MAX_WAITING};
 use alloc::vec::Vec;
 use raft::NodeId;
-use sim::{Act, Action, Event, MessageAct, MessageId, Record, Run, Script, Time};
+use sim::{Act, Event, MessageAct, MessageId, Record, Run, Script, Time, WorldInput};
 
 /// A set of actions, with one bit for each position in the script. Those after the 64th are in no set.
 type ActionSet = u64;
@@ -89,18 +89,18 @@ impl Spread {
     fn add_record(&mut self, record: &Record) -> ActionSet {
         let mut act = 0;
         let mut received = 0;
-        match &record.action {
-            Action::Act(performed) => {
+        match &record.input {
+            WorldInput::Act(performed) => {
                 act = bit(self.acts);
                 self.acts += 1;
                 if let Act::Message(MessageAct::Deliver(id)) = performed {
                     received = self.take_message(*id);
                 }
             }
-            Action::Event(Event::Deliver(id) | Event::Lose(id)) => {
+            WorldInput::Event(Event::Deliver(id) | Event::Lose(id)) => {
                 received = self.take_message(*id)
             }
-            Action::Event(_) => {}
+            WorldInput::Event(_) => {}
         }
 
         // The server's new messages carry everything that has reached it.
@@ -134,12 +134,12 @@ mod tests {
         let (mut run, mut met) = (Run::new(&script), 0);
         while let Some(record) = run.step(&script, end) {
             let causes = [0, 1].map(|act| influence.may_cause(act, record.number));
-            match (&record.action, record.followed.server) {
-                (Action::Act(_), Some(id)) => assert_eq!(causes, [id == three, id == one]),
-                (Action::Event(Event::Deliver(_)), Some(id)) if id == one || id == three => {
+            match (&record.input, record.followed.server) {
+                (WorldInput::Act(_), Some(id)) => assert_eq!(causes, [id == three, id == one]),
+                (WorldInput::Event(Event::Deliver(_)), Some(id)) if id == one || id == three => {
                     met += usize::from(causes == [true, true]);
                 }
-                (Action::Act(_) | Action::Event(_), _) => {}
+                (WorldInput::Act(_) | WorldInput::Event(_), _) => {}
             }
         }
         assert!(0 < met, "each hears of the other");

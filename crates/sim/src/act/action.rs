@@ -6,14 +6,14 @@ use raft::{NodeId, StableHash};
 
 /// Anything that can happen to the world.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Action {
+pub enum WorldInput {
     /// An event that happens by itself.
     Event(Event),
     /// The user does it. A script holds only this.
     Act(Act),
 }
 
-impl Action {
+impl WorldInput {
     /// The server that it happens to, if it happens to one.
     #[must_use]
     pub fn server(&self) -> Option<NodeId> {
@@ -28,19 +28,19 @@ impl Action {
     }
 }
 
-impl From<Event> for Action {
+impl From<Event> for WorldInput {
     fn from(event: Event) -> Self {
         Self::Event(event)
     }
 }
 
-impl<A: Into<Act>> From<A> for Action {
+impl<A: Into<Act>> From<A> for WorldInput {
     fn from(act: A) -> Self {
         Self::Act(act.into())
     }
 }
 
-impl StableHash for Action {
+impl StableHash for WorldInput {
     fn words(&self, sink: &mut impl FnMut(u64)) {
         match self {
             Self::Event(event) => event.words(sink),

@@ -225,7 +225,7 @@ impl Step {
     fn of(world: &World, told: Option<Fired>) -> Self {
         let record = world.record();
         let did = done(record).and_then(Act::server);
-        let server = record.followed.server.or(record.action.server()).or(did);
+        let server = record.followed.server.or(record.input.server()).or(did);
         let node = server.and_then(|id| world.server(id));
         let mut step = Self {
             record: record.clone(),

@@ -7,7 +7,7 @@
 //! Invariant: the result does not depend on the slices in which the runs are played.
 
 use crate::act::Act;
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::network::flight::MessageKind;
 use crate::play::branch::BranchId;
@@ -166,7 +166,7 @@ impl Difference {
 
 fn have_same_input(here: &Record, there: &Record) -> bool {
     here.time == there.time
-        && here.action == there.action
+        && here.input == there.input
         && here.did == there.did
         && here.followed.server == there.followed.server
 }
@@ -275,7 +275,7 @@ impl DivergenceSearch {
         let records = records.each_ref().map(|record| record.as_deref().cloned());
         let first = records.iter().flatten().min_by_key(|record| record.time)?;
         let receiver = first.followed.message.as_ref().map(|message| message.to);
-        let server = first.followed.server.or(first.action.server()).or(receiver)?;
+        let server = first.followed.server.or(first.input.server()).or(receiver)?;
         Some(Difference { at: first.time, server, records })
     }
 
@@ -378,7 +378,7 @@ impl DivergenceSearch {
     /// later. If that timeout is what differs, the time at which it expires is the difference.
     fn deadline(&self, scripts: [&Script; 2], side: usize, record: &Record) -> Time {
         let settings = self.runs[side].world().settings();
-        if let Action::Event(Event::Timeout(_, Timer::Election)) = record.action
+        if let WorldInput::Event(Event::Timeout(_, Timer::Election)) = record.input
             && scripts[1 - side].settings_at(record.time).election_timeout
                 != settings.election_timeout
         {
@@ -420,7 +420,7 @@ impl DivergenceSearch {
 /// Plays a run's next record, and the interventions before it. False if there is none by that time.
 fn play_input(run: &mut Run, script: &Script, until: Time) -> bool {
     while let Some(record) = run.step(script, until) {
-        if !matches!(&record.action, Action::Act(act) if is_intervention(act)) {
+        if !matches!(&record.input, WorldInput::Act(act) if is_intervention(act)) {
             return true;
         }
     }

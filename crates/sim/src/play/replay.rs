@@ -1,6 +1,6 @@
 //! Replays that capture the steps of servers.
 
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::cluster::capture::ServerStep;
 use crate::network::message::MessageId;
 use crate::play::branch::{Branch, BranchId};
@@ -29,9 +29,9 @@ pub fn step_run(run: &mut Run, script: &Script, until: Time) -> Option<Vec<Serve
 }
 
 /// Like [`World::step`], but returns the steps of the new record.
-pub fn step_world(world: &mut World, action: Action) -> Vec<ServerStep> {
+pub fn step_world(world: &mut World, input: WorldInput) -> Vec<ServerStep> {
     world.cluster.captured = Some(Vec::new());
-    world.step(action);
+    world.step(input);
     take_steps(world)
 }
 

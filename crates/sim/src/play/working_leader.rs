@@ -2,7 +2,7 @@
 
 use super::quorum::{Count, reached_by, runs, servers_where};
 use super::world::World;
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::server::role_kind::RoleKind;
 use crate::server::state::Server;
 use raft::{Index, NodeId, Term};
@@ -39,7 +39,7 @@ impl WorkingLeader {
         }
 
         // Most records are heartbeats, which change nothing of this.
-        let is_action = matches!(record.action, Action::Act(_)) || record.did.is_some();
+        let is_action = matches!(record.input, WorldInput::Act(_)) || record.did.is_some();
         let changes_server = record.followed.change.is_some()
             || record.followed.fault.is_some()
             || world.cluster.blocking_changed_in == Some(record.number);

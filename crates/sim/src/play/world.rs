@@ -3,7 +3,7 @@
 //! Invariant: apart from the clock, only [`World::step`] changes it, and every step adds one record to the digest.
 
 use crate::act::Act;
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::check::violation::Violation;
 use crate::client::request::RequestLife;
@@ -87,20 +87,20 @@ impl World {
 
     /// Performs `action` now, and returns its record. An impossible action changes nothing but the
     /// record. An action is an [`Act`] of the user or a script, or an [`Event`] that the simulation has scheduled.
-    pub fn step(&mut self, action: impl Into<Action>) -> &Record {
-        let action = match action.into() {
-            Action::Act(act) => Action::Act(self.resolve(&act).unwrap_or(act)),
-            event @ Action::Event(_) => event,
+    pub fn step(&mut self, input: impl Into<WorldInput>) -> &Record {
+        let input = match input.into() {
+            WorldInput::Act(act) => WorldInput::Act(self.resolve(&act).unwrap_or(act)),
+            event @ WorldInput::Event(_) => event,
         };
 
-        self.record.begin(self.cluster.now, action);
-        let Record { number, action, refused, did, followed: consequences, .. } = &mut self.record;
+        self.record.begin(self.cluster.now, input);
+        let Record { number, input, refused, did, followed: consequences, .. } = &mut self.record;
         self.cluster.record_number = *number;
         self.cluster.checks.unhashed = 0;
 
-        let result = match action {
-            Action::Event(event) => event.perform(&mut self.cluster, did, consequences),
-            Action::Act(act) => {
+        let result = match input {
+            WorldInput::Event(event) => event.perform(&mut self.cluster, did, consequences),
+            WorldInput::Act(act) => {
                 // Only an action ends a departure, so each is seen here or is still present.
                 self.departures = self.departures.with_present(&self.cluster);
                 let result = act.allows(&self.cluster);
@@ -142,7 +142,8 @@ impl World {
 
     /// Asserts the invariants of each server that the last record can have changed.
     fn assert_invariants(&self) {
-        let is_action = matches!(self.record.action, Action::Act(_)) || self.record.did.is_some();
+        let is_action =
+            matches!(self.record.input, WorldInput::Act(_)) || self.record.did.is_some();
         for server in self.servers() {
             if is_action || self.record.followed.server == Some(server.node.id()) {
                 self.cluster.assert_invariants(server);

@@ -42,7 +42,7 @@ impl Digest {
             usize::from(consequences.message.is_some()),
         ];
         sink(counts.iter().fold(0, |counts, count| counts << 12 ^ *count as u64));
-        record.action.words(&mut sink);
+        record.input.words(&mut sink);
         if let Some(act) = &record.did {
             act.words(&mut sink);
         }

@@ -1,7 +1,7 @@
 //! The history of a run, small enough to keep whole.
 
 use crate::act::Act;
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::cluster::consequences::Rerouted;
 use crate::cluster::edit::PastEdit;
@@ -145,7 +145,7 @@ impl History {
         while Self::MAX_FLIGHTS < self.flights.len() {
             self.flights.pop_front();
         }
-        if let Action::Event(Event::Sync(_)) = record.action {
+        if let WorldInput::Event(Event::Sync(_)) = record.input {
             self.syncs.push_back((record.time, record.number));
         }
         while Self::MAX_FLIGHTS < self.syncs.len() {
@@ -175,13 +175,14 @@ impl History {
         if record.number <= self.through {
             return;
         }
-        if was_manual && matches!(record.action, Action::Act(_)) {
+        if was_manual && matches!(record.input, WorldInput::Act(_)) {
             self.steps.push((record.time, record.number));
         }
         self.add_record(record);
-        if let Action::Event(Event::Deliver(id) | Event::Hold(id) | Event::Lose(id)) = record.action
+        if let WorldInput::Event(Event::Deliver(id) | Event::Hold(id) | Event::Lose(id)) =
+            record.input
         {
-            let arrives = !matches!(record.action, Action::Event(Event::Lose(_)));
+            let arrives = !matches!(record.input, WorldInput::Event(Event::Lose(_)));
             self.reroute(Rerouted { id, ends_at: record.time, arrives });
         }
         self.plan(in_flight, is_manual);
@@ -265,7 +266,7 @@ impl History {
     }
 
     fn note_refusal(&mut self, record: &Record) {
-        if let (Action::Act(act), Some(refusal)) = (&record.action, record.refused)
+        if let (WorldInput::Act(act), Some(refusal)) = (&record.input, record.refused)
             && self.left_out.len() < Self::MAX_CHANGES
         {
             let number = record.number;

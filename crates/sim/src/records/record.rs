@@ -1,6 +1,6 @@
 //! The record of one action.
 
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::act::event::Event;
 use crate::act::{Act, LinkAct, MessageAct, ServerAct};
 use crate::cluster::consequences::{Caveat, Consequences};
@@ -19,7 +19,7 @@ pub struct Record {
     /// The time.
     pub time: Time,
     /// The action.
-    pub action: Action,
+    pub input: WorldInput,
     /// The reason why the action could not be done, if it could not.
     pub refused: Option<Refusal>,
     /// The random fault that happened in this record.
@@ -33,7 +33,7 @@ impl Record {
         Self {
             number: 0,
             time: Time::ZERO,
-            action: LinkAct::Heal().into(),
+            input: LinkAct::Heal().into(),
             refused: None,
             did: None,
             followed: Consequences::default(),
@@ -41,10 +41,10 @@ impl Record {
     }
 
     /// Makes room for the next one.
-    pub(crate) fn begin(&mut self, time: Time, action: Action) {
+    pub(crate) fn begin(&mut self, time: Time, input: WorldInput) {
         self.number += 1;
         self.time = time;
-        self.action = action;
+        self.input = input;
         self.refused = None;
         self.did = None;
         self.followed.clear();
@@ -53,16 +53,16 @@ impl Record {
     /// The action of the user, if it could be done.
     #[must_use]
     pub const fn act(&self) -> Option<&Act> {
-        match (&self.action, &self.refused) {
-            (Action::Act(act), None) => Some(act),
-            (Action::Act(_), Some(_)) | (Action::Event(_), _) => None,
+        match (&self.input, &self.refused) {
+            (WorldInput::Act(act), None) => Some(act),
+            (WorldInput::Act(_), Some(_)) | (WorldInput::Event(_), _) => None,
         }
     }
 
     /// The message that a server received.
     #[must_use]
     pub fn delivered(&self) -> Option<MessageId> {
-        if let Action::Event(Event::Deliver(id)) = self.action {
+        if let WorldInput::Event(Event::Deliver(id)) = self.input {
             return Some(id);
         }
         let Act::Message(MessageAct::Deliver(id)) = self.act()? else {
@@ -103,19 +103,19 @@ impl Record {
         {
             return true;
         }
-        match &self.action {
-            Action::Event(Event::Trouble) => self.did.is_some(),
-            Action::Event(Event::Patience(_)) => self.followed.request.is_some(),
-            Action::Event(Event::Deliver(_) | Event::Hold(_) | Event::Lose(_)) => {
+        match &self.input {
+            WorldInput::Event(Event::Trouble) => self.did.is_some(),
+            WorldInput::Event(Event::Patience(_)) => self.followed.request.is_some(),
+            WorldInput::Event(Event::Deliver(_) | Event::Hold(_) | Event::Lose(_)) => {
                 server.is_none() && !self.is_routine()
             }
-            Action::Event(Event::Timeout(_, Timer::Election)) => {
+            WorldInput::Event(Event::Timeout(_, Timer::Election)) => {
                 !rules.iter().any(|rule| matches!(rule, Fired::DoesNotCampaign { .. }))
             }
-            Action::Event(
+            WorldInput::Event(
                 Event::Sync(_) | Event::Batch(_) | Event::Timeout(_, Timer::Heartbeat),
             ) => false,
-            Action::Act(act) => !matches!(act, Act::Server(ServerAct::HeartbeatTimeout(_))),
+            WorldInput::Act(act) => !matches!(act, Act::Server(ServerAct::HeartbeatTimeout(_))),
         }
     }
 
@@ -130,7 +130,8 @@ impl Record {
     /// True if a message reached no server, and nothing followed.
     #[must_use]
     pub fn is_loss(&self) -> bool {
-        let is_message = matches!(self.action, Action::Event(Event::Deliver(_) | Event::Lose(_)));
+        let is_message =
+            matches!(self.input, WorldInput::Event(Event::Deliver(_) | Event::Lose(_)));
         is_message && self.followed.server.is_none() && self.followed.violations.is_empty()
     }
 

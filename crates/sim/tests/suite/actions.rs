@@ -3,8 +3,8 @@
 use crate::common::{Dice, act, ask, message, play, put, server, set, try_something, view};
 use raft::{Fired, Index, NodeId, NodeSet, Rule, Timer};
 use sim::{
-    Act, Action, Amount, Command, Edge, Event, Fate, LinkAct, MessageAct, MessageId, MessageKind,
-    Outcome, Property, Record, RequestStatus, Setting, SettingAct,
+    Act, Amount, Command, Edge, Event, Fate, LinkAct, MessageAct, MessageId, MessageKind, Outcome,
+    Property, Record, RequestStatus, Setting, SettingAct, WorldInput,
 };
 use sim::{Refusal, Run, Script, ServerAct};
 use sim::{RoleKind, Settings, Span, SpanRange, Target, Time, World};
@@ -13,9 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 const LEADER: Target = Target::Leader;
 
 /// Does `action` in a copy of the world.
-fn tried(world: &World, action: impl Into<Action>) -> World {
+fn tried(world: &World, input: impl Into<WorldInput>) -> World {
     let mut world = world.clone();
-    world.step(action);
+    world.step(input);
     world
 }
 
@@ -223,7 +223,7 @@ fn there_are_no_other_servers_than_those_of_the_cluster() {
 }
 
 /// Something that may be nonsense.
-fn anything(world: &World, dice: &mut Dice, value: u64) -> Action {
+fn anything(world: &World, dice: &mut Dice, value: u64) -> WorldInput {
     let one = server(1 + dice.below(7) as u8);
     match dice.below(12) {
         10 => SettingAct::Set((&Setting::ALL[0], Amount::Number(3))).into(),
@@ -249,12 +249,7 @@ fn goes_on_alike(mut one: World, mut other: World, records: usize) -> bool {
     let told = |record: &Record| {
         let sent: Vec<_> =
             record.followed.sent.iter().map(|flight| (flight.id, flight.ended_at)).collect();
-        (
-            record.action.clone(),
-            record.followed.rules.clone(),
-            sent,
-            record.followed.settled.clone(),
-        )
+        (record.input.clone(), record.followed.rules.clone(), sent, record.followed.settled.clone())
     };
     (0..records).all(|_| match (one.next(), other.next()) {
         (Some((here, action)), Some((there, same))) => {
@@ -279,22 +274,22 @@ fn an_action_is_refused_where_the_world_does_not_allow_it_and_then_changes_nothi
                     world.step(action);
                 }
             }
-            let action = anything(&world, dice, value);
-            let allowed = match &action {
-                Action::Act(act) => Some(world.allows(act)),
-                Action::Event(_) => None,
+            let input = anything(&world, dice, value);
+            let allowed = match &input {
+                WorldInput::Act(act) => Some(world.allows(act)),
+                WorldInput::Event(_) => None,
             };
             let (number, digest) = (world.record().number, world.digest());
-            let after = tried(&world, action.clone());
+            let after = tried(&world, input.clone());
             let refused = after.record().refused;
             if let Some(allowed) = allowed {
-                assert_eq!(refused, allowed.err(), "{action:?}");
+                assert_eq!(refused, allowed.err(), "{input:?}");
             }
-            assert_eq!((after.record().number, &after.record().action), (number + 1, &action));
+            assert_eq!((after.record().number, &after.record().input), (number + 1, &input));
             assert_ne!(after.digest(), digest);
             if let Some(refusal) = refused {
-                assert_eq!(view(&after), view(&world), "{action:?} was refused");
-                assert!(goes_on_alike(after, world.clone(), 20), "{action:?} was refused");
+                assert_eq!(view(&after), view(&world), "{input:?} was refused");
+                assert!(goes_on_alike(after, world.clone(), 20), "{input:?} was refused");
                 let name = format!("{refusal:?}");
                 *refusals.entry(name.split('(').next().map(str::to_owned)).or_insert(0) += 1;
             } else {
@@ -385,22 +380,22 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
             let mut delivered = None;
             let set = record.act().is_some_and(|act| matches!(act, Act::Setting(_)));
             shuffles |= set;
-            match &record.action {
-                Action::Event(Event::Deliver(id)) if moved.contains(id) => {
+            match &record.input {
+                WorldInput::Event(Event::Deliver(id)) if moved.contains(id) => {
                     assert!(on_their_way.remove(id), "seed {seed}: {id} arrived twice");
                 }
-                Action::Event(Event::Deliver(id)) => {
+                WorldInput::Event(Event::Deliver(id)) => {
                     let before = last.insert((id.from, id.to), id.number);
                     let kept = shuffles || before < Some(id.number);
                     assert!(kept, "seed {seed}: {id} after {before:?}");
                     assert!(on_their_way.remove(id), "seed {seed}: {id} arrived twice");
                 }
-                Action::Event(Event::Lose(id))
-                | Action::Act(Act::Message(MessageAct::Drop(id))) => {
+                WorldInput::Event(Event::Lose(id))
+                | WorldInput::Act(Act::Message(MessageAct::Drop(id))) => {
                     assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
                 }
-                Action::Act(Act::Message(MessageAct::Deliver(id))) => delivered = Some(*id),
-                Action::Event(
+                WorldInput::Act(Act::Message(MessageAct::Deliver(id))) => delivered = Some(*id),
+                WorldInput::Event(
                     Event::Hold(_)
                     | Event::Sync(_)
                     | Event::Timeout(..)
@@ -408,7 +403,7 @@ fn a_way_keeps_the_order_of_its_messages_and_every_message_ends_once() {
                     | Event::Patience(_)
                     | Event::Trouble,
                 )
-                | Action::Act(_) => {}
+                | WorldInput::Act(_) => {}
             }
             if let Some(Act::Message(MessageAct::Drop(id))) = &record.did {
                 assert!(on_their_way.remove(id), "seed {seed}: {id} ended twice");
@@ -512,7 +507,8 @@ fn a_server_that_wakes_reads_what_waits_before_its_timers_run_out() {
     while let Some(record) = run.step(&script, Time::ms(1_499)) {
         assert_ne!(record.followed.server, Some(frozen), "it does nothing");
         let hold = |id: &MessageId| id.to == frozen;
-        held += usize::from(matches!(&record.action, Action::Event(Event::Hold(id)) if hold(id)));
+        held +=
+            usize::from(matches!(&record.input, WorldInput::Event(Event::Hold(id)) if hold(id)));
     }
     assert_eq!(node(&run, frozen), before);
     let waits = |flight: &&sim::InFlight| flight.fate == Fate::Waits;
@@ -599,9 +595,10 @@ fn a_tally_is_the_sum_of_the_records() {
         }
         let message = record.followed.message.as_ref();
         if let (
-            Action::Event(Event::Deliver(id)) | Action::Act(Act::Message(MessageAct::Deliver(id))),
+            WorldInput::Event(Event::Deliver(id))
+            | WorldInput::Act(Act::Message(MessageAct::Deliver(id))),
             Some(message),
-        ) = (&record.action, message)
+        ) = (&record.input, message)
             && record.followed.server.is_some()
         {
             *received.entry((id.to, MessageKind::from(&message.body))).or_default() += 1;
@@ -658,7 +655,7 @@ fn messages_overtake_each_other_only_where_no_order_is_kept() {
         let (mut last, mut overtaken): (BTreeMap<(NodeId, NodeId), u32>, u32) = Default::default();
         while let Some(record) = run.step(&script, Time::ms(4_000)) {
             assert_eq!(record.followed.violations, []);
-            if let Action::Event(Event::Deliver(id)) = &record.action {
+            if let WorldInput::Event(Event::Deliver(id)) = &record.input {
                 let before = last.insert((id.from, id.to), id.number);
                 overtaken += u32::from(before.is_some_and(|before| id.number < before));
             }

@@ -3,9 +3,9 @@
 use crate::common::{Dice, act, all_at_once, do_something, lived, message, play, report, view};
 use raft::NodeId;
 use sim::{
-    Act, Action, Amount, BranchId, Digest, Event, Flight, LinkAct, Mark, MessageAct, NotActed,
-    Refusal, RoleKind, Run, Script, ServerAct, Setting, SettingAct, Settings, Span, SpanRange,
-    Time, Timeline,
+    Act, Amount, BranchId, Digest, Event, Flight, LinkAct, Mark, MessageAct, NotActed, Refusal,
+    RoleKind, Run, Script, ServerAct, Setting, SettingAct, Settings, Span, SpanRange, Time,
+    Timeline, WorldInput,
 };
 use std::collections::BTreeMap;
 
@@ -301,7 +301,7 @@ fn acting_at_the_end_goes_on_with_the_branch() {
     timeline.act(action.clone()).expect("the world allowed it");
     assert_eq!(timeline.branches().len(), 1);
     assert_eq!(timeline.branch().script().acts.len(), acts + 1);
-    assert_eq!(timeline.world().record().action, Action::Act(action));
+    assert_eq!(timeline.world().record().input, WorldInput::Act(action));
 }
 
 #[test]
@@ -435,23 +435,24 @@ fn a_flight_ends_where_its_message_did() {
     let mut ends = BTreeMap::new();
     let mut run = Run::new(&script);
     while let Some(record) = run.step(&script, timeline.branch().end()) {
-        match &record.action {
+        match &record.input {
             // A message that a frozen server lets wait has arrived before the server reads it.
-            Action::Event(Event::Deliver(id) | Event::Hold(id)) => {
+            WorldInput::Event(Event::Deliver(id) | Event::Hold(id)) => {
                 ends.entry(*id).or_insert((record.time, true));
                 None
             }
-            Action::Event(Event::Lose(id)) | Action::Act(Act::Message(MessageAct::Drop(id))) => {
+            WorldInput::Event(Event::Lose(id))
+            | WorldInput::Act(Act::Message(MessageAct::Drop(id))) => {
                 ends.insert(*id, (record.time, false))
             }
-            Action::Event(
+            WorldInput::Event(
                 Event::Sync(_)
                 | Event::Timeout(..)
                 | Event::Batch(_)
                 | Event::Patience(_)
                 | Event::Trouble,
             )
-            | Action::Act(_) => None,
+            | WorldInput::Act(_) => None,
         };
         ends.extend(record.followed.cut_off.iter().map(|id| (*id, (record.time, false))));
     }

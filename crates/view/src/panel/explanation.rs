@@ -7,7 +7,7 @@ use playback::messages::headline;
 use playback::{OpenLog, messages};
 use raft::{Fired, Rule, Term};
 use scenario::Language;
-use sim::{Action, Event, Record, Time, Timeline};
+use sim::{Event, Record, Time, Timeline, WorldInput};
 
 /// The explanation of one record.
 #[derive(Clone, Debug, PartialEq)]
@@ -86,8 +86,8 @@ impl Why {
 /// True if the record is a timer that changed nothing.
 pub(crate) fn is_idle_timer(record: &Record) -> bool {
     let is_timer = matches!(
-        record.action,
-        Action::Event(Event::Timeout(..) | Event::Batch(_) | Event::Trouble)
+        record.input,
+        WorldInput::Event(Event::Timeout(..) | Event::Batch(_) | Event::Trouble)
     );
     is_timer && record.followed.rules.is_empty() && record.did.is_none() && !record.is_notable()
 }
@@ -115,7 +115,7 @@ fn of_steps(store: &Store) -> Vec<Why> {
 pub(crate) fn step_records(timeline: &Timeline, time: Time, last: u64) -> Vec<Record> {
     let mut records = timeline.records(time, time, MAX_IN_STEP);
     records.retain(|it| it.number <= last);
-    let act = records.iter().rposition(|it| matches!(it.action, Action::Act(_)));
+    let act = records.iter().rposition(|it| matches!(it.input, WorldInput::Act(_)));
     records.split_off(act.unwrap_or(records.len()))
 }
 
@@ -124,7 +124,7 @@ const MAX_IN_STEP: usize = 2_000;
 
 /// An action and the records that follow it at once, as one explanation.
 pub(super) fn step_why(store: &Store, records: &[Record]) -> Option<Why> {
-    let server = |it: &Record| it.followed.server.or(it.action.server());
+    let server = |it: &Record| it.followed.server.or(it.input.server());
     let deciding = || records.iter().filter(|it| !it.followed.rules.is_empty()).filter_map(server);
     let has_several = deciding().min() != deciding().max();
     let mut whys = records.iter().map(|record| {
@@ -166,7 +166,7 @@ fn add_console(all: &mut Vec<Why>, world: &sim::World) {
 fn why(store: &Store, record: &Record) -> Why {
     let language = store.language;
     let world = store.timeline().world();
-    let server = record.followed.server.or(record.action.server());
+    let server = record.followed.server.or(record.input.server());
     let term = match record.followed.change {
         Some(change) => change.term,
         None => server

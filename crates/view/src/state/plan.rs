@@ -3,7 +3,7 @@
 use super::details;
 use raft::{Index, NodeId, Payload};
 use scenario::{Aim, Attempt, Scenario};
-use sim::{Act, Action, RoleKind, Run, Script, Server, Timeline, World};
+use sim::{Act, RoleKind, Run, Script, Server, Timeline, World, WorldInput};
 
 /// The size of the stage. It is counted ahead, so that the picture never jumps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -94,7 +94,7 @@ impl Outlook {
                     shows_all = false;
                     break 'run;
                 }
-                if let Action::Act(act) = &record.action {
+                if let WorldInput::Act(act) = &record.input {
                     shows_all &= !is_of_clocks(act) && shows(run.world());
                 }
                 has_joint |= run.world().configuration().0.is_joint();

@@ -11,7 +11,7 @@ use raft::{Index, NodeId, Term};
 use scenario::Language;
 use scenario::typography::join;
 use sim::story::{Event, EventKind, Step, Story, Subject};
-use sim::{Act, Action, CausalChain, Property, ServerAct, Violation};
+use sim::{Act, CausalChain, Property, ServerAct, Violation, WorldInput};
 
 /// The most rows, apart from forced recoveries and edits. Beyond that the oldest are left out, but no essential one.
 const MAX_ROWS: usize = 8;
@@ -94,7 +94,7 @@ fn is_timeout(step: &sim::Step, chain: &CausalChain) -> bool {
 /// properties about those, or the violation itself for a completed write, which only makes an earlier step durable.
 fn last_event(story: Story<'_>, chain: &CausalChain) -> Option<usize> {
     let last = &chain.steps.last()?.record;
-    let is_write = matches!(last.action, Action::Event(sim::Event::Sync(..)));
+    let is_write = matches!(last.input, WorldInput::Event(sim::Event::Sync(..)));
     let property = chain.violation.property;
 
     story.positions_in(chain.broke).find(|position| match &story.single(*position).event.kind {

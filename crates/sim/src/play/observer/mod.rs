@@ -15,7 +15,7 @@ pub(crate) mod sequel;
 mod transitions;
 mod violation;
 
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::play::working_leader::WorkingLeader;
 use crate::play::world::World;
 use crate::records::history::History;
@@ -55,7 +55,7 @@ impl Observer {
         report.decisions();
 
         // An event changes at most one server, and an action any number.
-        let is_action = matches!(record.action, Action::Act(_)) || record.did.is_some();
+        let is_action = matches!(record.input, WorldInput::Act(_)) || record.did.is_some();
         for (slot, server) in world.servers().iter().enumerate() {
             let id = server.node().id();
             if !is_action && record.followed.server != Some(id) {

@@ -1,6 +1,6 @@
 //! The events that a record states itself.
 
-use crate::act::action::Action;
+use crate::act::action::WorldInput;
 use crate::act::{Act, CallerAct, ServerAct};
 use crate::client::request::{ClientOperation, Outcome, RequestLife};
 use crate::cluster::edit::{EditTarget, PastEdit};
@@ -74,7 +74,7 @@ impl Report<'_> {
 
     pub(super) fn action(&mut self, resets_links: bool) {
         let record = self.record;
-        if let (Action::Act(act), Some(refusal)) = (&record.action, record.refused) {
+        if let (WorldInput::Act(act), Some(refusal)) = (&record.input, record.refused) {
             return self.add(EventKind::Refused(Arc::new(act.clone()), refusal));
         }
         let Some(act) = record.act().or(record.did.as_ref()) else { return };

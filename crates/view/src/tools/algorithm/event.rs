@@ -5,7 +5,7 @@ use crate::panel::explanation::{is_idle_timer, step_records};
 use crate::state::store::Store;
 use raft::NodeId;
 use sim::replay::{run_before, step_run, step_world};
-use sim::{Act, Action, MessageAct, MessageId, Time, Timeline, World};
+use sim::{Act, MessageAct, MessageId, Time, Timeline, World, WorldInput};
 use sim_pseudocode::{Handler, Listing};
 use std::rc::Rc;
 
@@ -141,11 +141,11 @@ fn latest(timeline: &Timeline, server: Option<NodeId>, last: u64) -> Replayed {
 /// The delivery of a message in a copy of the world, and the disk writes that follow it at once.
 fn preview(mut world: World, id: MessageId) -> Replayed {
     let mut records = Vec::new();
-    let mut next = Some(Action::Act(Act::from(MessageAct::Deliver(id))));
-    while let Some(action) = next {
-        let steps = step_world(&mut world, action);
+    let mut next = Some(WorldInput::Act(Act::from(MessageAct::Deliver(id))));
+    while let Some(input) = next {
+        let steps = step_world(&mut world, input);
         records.push((world.record().clone(), Listing::of_record(&steps)));
-        next = world.next().map(|(_, event)| Action::Event(event));
+        next = world.next().map(|(_, event)| WorldInput::Event(event));
     }
     records
 }

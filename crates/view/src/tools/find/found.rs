@@ -4,7 +4,7 @@
 use raft::{Rule, RuleSet};
 use scenario::typography::join;
 use scenario::{Claim, Language, Moment, Scenario, Text, say};
-use sim::{Act, Action, Amount, Property, Run, SettingAct, Time};
+use sim::{Act, Amount, Property, Run, SettingAct, Time, WorldInput};
 use sim_search::{Effect, effects};
 
 /// The run with its notes in this language. Its own expectation says what breaks; without one the
@@ -112,7 +112,7 @@ impl Sentences {
         while run.step(&scenario.script, until).is_some() {
             let world = run.world();
             let record = run.world().record();
-            if let Action::Act(_) = record.action {
+            if let WorldInput::Act(_) = record.input {
                 sentences.acts.push(scenario::headline(record, language));
             }
             let mut broken = record.followed.violations.iter();

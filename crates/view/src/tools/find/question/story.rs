@@ -3,7 +3,7 @@
 use playback::messages::table::narrated;
 use raft::{Fired, NodeId, Rule};
 use scenario::{Circumstances, Claim, Expect, Language, Scenario, SourceLine, did_in};
-use sim::{Act, Action, Record, Run, Script, Time, Timeline, Violation};
+use sim::{Act, Record, Run, Script, Time, Timeline, Violation, WorldInput};
 
 /// A run that continues a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,7 +49,7 @@ impl Turn {
         if let Some((server, fired)) = record.followed.server.zip(rules.iter().find_map(fired)) {
             return Some(Self::Rule(Box::new(record.clone()), server, *fired));
         }
-        let Action::Act(act) = &record.action else { return None };
+        let WorldInput::Act(act) = &record.input else { return None };
         let is_fault =
             matches!(act, Act::Disk(_) | Act::Link(_) | Act::Server(sim::ServerAct::Crash(_)));
         ((is_fault || !is_manual) && act.switches_manual().is_none())
